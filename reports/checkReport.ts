@@ -3,9 +3,10 @@ import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
 import type { ByLanguage, Language } from '../harness/contract/language.ts';
-import { localized } from '../harness/contract/messages/index.ts';
+import { localized, message, phraseOf, withCoded } from '../harness/contract/messages/index.ts';
 import type { InternalFailure, Problem } from '../harness/contract/results.ts';
 import type { SequentialSpec } from '../harness/specs/spec.ts';
+import { withCodedAnomalies } from '../harness/verdict/codedAnomalies.ts';
 import { unknownReasons, type CheckOutcome } from '../harness/verdict/runChecks.ts';
 import { linearizationsOf } from '../harness/verdict/linearizations.ts';
 import { viewOfColumns } from './data/columns.ts';
@@ -60,7 +61,9 @@ export function renderCheckReport(input: CheckReportInput): string {
     ...viewOfColumns(outcome.history, timeOf, describerOf(spec), language),
     isTimed,
     language,
-    meanings: Object.fromEntries(checkers.map(({ name, meaning }) => [name, meaning])),
+    meanings: Object.fromEntries(
+      checkers.map((checker) => [checker.name, phraseOf(checker, checker.meaning)]),
+    ),
     linearizations: linearizationsOf(
       outcome.history,
       plan.checkerOf('linearizable'),
@@ -83,9 +86,9 @@ function resultsOf({
   warnings = [],
   repro,
 }: CheckReportInput): HistoryResults {
-  const { valid, levels, checkers, plan, history } = outcome;
+  const { valid, levels, plan, history } = outcome;
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  return {
+  return withCoded({
     valid,
     reasons: unknownReasons(outcome),
     gaps: plan.gaps ?? [],
@@ -94,13 +97,17 @@ function resultsOf({
       ...{ claimed: [], judged: plan.levels, held, violated, undecided, strongestHeld },
       impliedBy: Object.fromEntries(impliedBy),
     },
-    checkers: Object.fromEntries(checkers),
+    checkers: Object.fromEntries(withCodedAnomalies(outcome)),
     operations: outcomesOf(history),
     warnings,
     ...(repro !== undefined && { repro }),
     ...(failure && { valid: false, internalFailure: failure }),
-    ...(problem && { valid: 'unknown', problem, reasons: problem.explanation.split('\n', 1) }),
-  };
+    ...(problem && {
+      valid: 'unknown',
+      problem,
+      reasons: [message('first-line', { text: phraseOf(problem, problem.explanation) })],
+    }),
+  });
 }
 
 /**

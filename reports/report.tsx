@@ -79,7 +79,7 @@ export function renderPage(
   const anomalies = anomaliesOf(view);
   const explanation =
     results.valid === false && !results.internalFailure
-      ? explainFirst(languages[language]!, results, anomalies, view)
+      ? explainFirst(languages[language], results, anomalies, view)
       : undefined;
   const faults = faultPlotsOf(
     [...plannedFaults.map((name) => visible(name, 40)), ...view.bands.map(({ fault }) => fault)],

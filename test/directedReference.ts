@@ -31,7 +31,7 @@ function row(test: DirectedTest): string {
   ];
   const isForAll = models.every((model) => test.models.includes(model.name));
   const lists = [isForAll ? ['all'] : test.models, faultsIn(test), needs];
-  return `|\`${name}\`|${mistake}|${lists.map((list) => list.join(', ')).join('|')}|\n`;
+  return `|\`${name}\`|${mistake.text}|${lists.map((list) => list.join(', ')).join('|')}|\n`;
 }
 
 if (process.argv.includes('--write')) writeFileSync(directedPage, directedReference());

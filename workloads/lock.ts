@@ -2,6 +2,7 @@
  * Locks without a time to live, where each acquisition returns a fencing token. Detects simultaneous holders and
  * tokens that do not increase.
  */
+import { message, withCoded } from '../harness/contract/messages/index.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
 import type { Checker } from '../harness/checkers/checker.ts';
 import { mutualExclusion } from '../harness/checkers/objects/index.ts';
@@ -51,7 +52,7 @@ function fencingTokens(): Checker {
   const tokens = mutualExclusion(fencedLock);
   return {
     name: 'fencing-tokens',
-    meaning: 'every acquisition gets a larger token than those before it',
+    ...withCoded({ meaning: message('checks-lock') }),
     check: (history, budget) => {
       const verdict = tokens.check(history, budget);
       return verdict.stats['tokens'] === 0 ? { valid: true, anomalies: [], stats: verdict.stats } : verdict;

@@ -2,6 +2,7 @@
  * A checker computes a verdict from a history alone. It is pure, with no clock and no I/O. If the caller's budget
  * runs out, it returns `unknown`.
  */
+import type { Coded } from '../contract/messages/index.ts';
 import type { History } from '../history/columns/history.ts';
 import type { Linearization } from '../contract/linearization.ts';
 import type { Verdict } from '../contract/verdict.ts';
@@ -14,7 +15,7 @@ export interface Budget {
   share?(part: number): Budget;
 }
 
-export interface Checker {
+export interface Checker extends Coded {
   /** The checker's key in results.json: the guarantee that it checks, or a name of its own. */
   readonly name: string;
   readonly meaning: string;

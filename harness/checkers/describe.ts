@@ -4,6 +4,7 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Op, Operation } from '../contract/event.ts';
+import { inEnglish, listOf, message, type Message } from '../contract/messages/index.ts';
 import { describeInput, describeValue, isSaleOf, elideMiddle, onlyAcknowledges } from '../specs/describe.ts';
 
 /** The indices of an operation's events. */
@@ -115,8 +116,21 @@ export function counted(count: number, noun: string): string {
 }
 
 /** `a`, `a or b`, `a, b or c`. A longer list is truncated to `max` items. */
-export function listed(items: readonly string[], conjunction: 'and' | 'or', max = 6): string {
-  if (items.length > max) return `${items.slice(0, max).join(', ')} … (${items.length} in all)`;
-  if (items.length < 2) return items.join('');
-  return `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
+export function listed(items: readonly string[], conjunction: 'and' | 'or', max?: number): string {
+  return inEnglish(listOf(items, conjunction, max));
+}
+
+/** `describeOperation` as a message. */
+export function operationPhrase(operation: Operation): Message {
+  const { invocation } = operation;
+  const { f, value, key } = invocation;
+  return message('operation', {
+    english: describeOperation(operation),
+    f,
+    input: value === null ? null : elideMiddle(describeInput({ f, value })),
+    key: isKeyless(invocation) ? null : elideMiddle(String(key)),
+    node: nodeOf(operation) ?? null,
+    client: processName(invocation),
+    events: indicesOf(operation).join('–'),
+  });
 }

@@ -14,11 +14,14 @@
  */
 import { fieldsOf, type Json } from '../base/json.ts';
 import type { NemesisEvent, Op, Operation } from '../contract/event.ts';
+import type { AnomalyKind } from '../contract/messages/anomalyKinds.ts';
+import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { storedPhrase } from '../contract/messages/stored.ts';
 import type { Anomaly, Verdict } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { nameOfValue } from '../specs/describe.ts';
 import type { Checker } from './checker.ts';
-import { describeOperation, indicesOf } from './describe.ts';
+import { indicesOf, operationPhrase } from './describe.ts';
 import { conclude } from './conclude.ts';
 
 export interface Expected {
@@ -39,8 +42,7 @@ export function expectedEvent(expected: Expected): NemesisEvent {
 
 export const expectations: Checker = {
   name: 'expectations',
-  meaning:
-    'requests succeed when the system must be available, and are rejected when serving them would be unsafe',
+  ...withCoded({ meaning: message('checks-expectations') }),
   check,
 };
 
@@ -49,7 +51,7 @@ function check(history: History): Verdict {
   const expected = expectedIn(history.ops());
   const { size } = expected;
   const anomalies: Anomaly[] = [];
-  const reasons: string[] = [];
+  const reasons: Phrase[] = [];
   for (const operation of expected.size === 0 ? [] : history.pairs()) {
     const { index } = operation.invocation;
     const { outcome, since = '', value = null, tookMs = 0, withinMs = Infinity } = expected.get(index) ?? {};
@@ -57,18 +59,19 @@ function check(history: History): Verdict {
     const isDone = operation.completion?.type === 'ok';
     const returned = nameOfValue(operation.completion?.value ?? null);
     if (outcome === 'repair' && isDone && returned !== nameOfValue(value))
-      anomalies.push(anomalyOf(operation, 'not-repaired', `returned ${returned}`, since));
+      anomalies.push(anomalyOf(operation, 'not-repaired', message('returned', { value: returned }), since));
     if (tookMs > withinMs) anomalies.push(tooSlow(operation, tookMs, withinMs));
     if (outcome === undefined || isDone === (outcome !== 'refusal')) continue;
     if (outcome === 'done' || outcome === 'repair')
-      reasons.push(`the test is inconclusive: ${describeOperation(operation)} ${describeEnd(operation)}`);
+      reasons.push(
+        message('inconclusive', { operation: operationPhrase(operation), end: describeEnd(operation) }),
+      );
     else if (outcome === 'refusal')
-      anomalies.push(anomalyOf(operation, 'not-refused', 'was acknowledged', since));
+      anomalies.push(anomalyOf(operation, 'not-refused', message('was-acknowledged'), since));
     else anomalies.push(anomalyOf(operation, 'unanswered', describeEnd(operation), since));
   }
   const stats = { expected: size, ...(reasons.length > 0 && { unserved: reasons.length }) };
-  for (const index of expected.keys())
-    reasons.push(`an expectation refers to op ${index}, which is not an invocation`);
+  for (const index of expected.keys()) reasons.push(message('stray-expectation', { index }));
   return conclude(anomalies, stats, reasons[0]);
 }
 
@@ -92,33 +95,41 @@ export function expectedIn(history: Iterable<Op>): Map<number, Recorded> {
   return expected;
 }
 
-function anomalyOf(operation: Operation, kind: string, end: string, since: string): Anomaly {
+function anomalyOf(operation: Operation, kind: AnomalyKind, end: Phrase, since: string): Anomaly {
   const { key } = operation.invocation;
-  return {
+  return withCoded({
     kind,
     ops: indicesOf(operation),
-    explanation: `${describeOperation(operation)} ${end}, although ${since}`,
+    explanation: message('although', {
+      operation: operationPhrase(operation),
+      end,
+      since: storedPhrase(since),
+    }),
     ...(key !== undefined && { key }),
-  };
+  });
 }
 
 function tooSlow(operation: Operation, tookMs: number, withinMs: number): Anomaly {
   const { key } = operation.invocation;
   // Rounded up, so that it never equals the limit.
   const seconds = { took: Math.ceil(tookMs / 100) / 10, limit: withinMs / 1000 };
-  return {
+  return withCoded({
     kind: 'too-slow',
     ops: indicesOf(operation),
-    explanation: `${describeOperation(operation)} took ${seconds.took} s, limit ${seconds.limit} s`,
+    explanation: message('too-slow', {
+      operation: operationPhrase(operation),
+      took: seconds.took,
+      limit: seconds.limit,
+    }),
     seconds,
     ...(key !== undefined && { key }),
-  };
+  });
 }
 
 /** Describes how an unsuccessful operation ended. */
-function describeEnd({ completion }: Operation): string {
-  if (completion?.error === undefined || completion.error === 'timeout') return 'got no response';
+function describeEnd({ completion }: Operation): Phrase {
+  if (completion?.error === undefined || completion.error === 'timeout') return message('got-no-response');
   return completion.type === 'info'
-    ? `had an unknown outcome (${completion.error})`
-    : `was rejected (${completion.error})`;
+    ? message('unknown-outcome', { error: storedPhrase(completion.error) })
+    : message('was-rejected', { error: storedPhrase(completion.error) });
 }

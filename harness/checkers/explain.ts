@@ -3,6 +3,7 @@
  */
 import type { Operation } from '../contract/event.ts';
 import type { Json } from '../base/json.ts';
+import type { AnomalyKind } from '../contract/messages/anomalyKinds.ts';
 import type { Anomaly } from '../contract/verdict.ts';
 import type { History } from '../history/columns/history.ts';
 import { failOutcome, noEvent } from '../history/columns/operations.ts';
@@ -82,7 +83,7 @@ export function eventsOfRows(history: Pick<History, 'operations'>, rows: Iterabl
  */
 export function anomalyOfRows(
   history: History,
-  kind: string,
+  kind: AnomalyKind,
   rows: readonly number[],
   explanation: string,
   keyRow = rows[0] ?? -1,

@@ -91,7 +91,7 @@ function asText(): string {
     `faults (default: ${faultsDefault.join(', ')}, except any that the system does not claim to survive)`,
     ...named(faults),
     'directed tests (--test), and the mistake in a program that each one catches',
-    ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake} (${models.join(', ')})`),
+    ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake.text} (${models.join(', ')})`),
     'sequential specs (check --spec)',
     ...named(specs),
     'guarantees (--guarantee)',

@@ -38,7 +38,7 @@ function headline(
   explanation: Explanation | undefined,
   language: Language,
 ): string {
-  const sentences = languages[language]!;
+  const sentences = languages[language];
   const { ok, fail, info } = operations;
   if (valid === true) return sentences.headline.clean(ok + fail + info);
   return valid === false
@@ -174,7 +174,9 @@ function metricLines(results: Results, language: Language): string[] {
   return [
     ...(convergedMs === null ? [] : [`  ${words.converged(words.count(convergedMs))}`]),
     ...(lost === null ? [] : [lostLine(results, lost, language)]),
-    ...(staleReads === null || staleness === undefined ? [] : [`  ${summarizeStaleness(staleness)}`]),
+    ...(staleReads === null || staleness === undefined
+      ? []
+      : [`  ${summarizeStaleness(staleness, language)}`]),
   ];
 }
 

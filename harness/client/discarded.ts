@@ -3,6 +3,8 @@
  * as failed and such an update as unknown, so whatever the response revealed escapes the checkers. Users must hear of it.
  */
 import type { Op } from '../contract/event.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
+import { storedPhrase } from '../contract/messages/stored.ts';
 import { decodeError } from '../contract/operationError.ts';
 
 /** The completions of these operations, by operation name. A rejected update is a result, so it is not among them. */
@@ -30,20 +32,25 @@ function followsSuccess(stored: string): boolean {
 export function discardWarnings(
   history: readonly Op[],
   observers: readonly string[] = [],
-): readonly string[] {
+): readonly Phrase[] {
   return [...discardedIn(history, observers)].map(([f, completions]) => {
     const { index, error } = completions[0]!;
-    return `${completions.length} of ${uncheckedResponses(f)}. The first is op ${index}: ${error}`;
+    return message('discarded-responses', {
+      count: completions.length,
+      responses: uncheckedResponses(f),
+      index,
+      error: storedPhrase(String(error)),
+    });
   });
 }
 
 /** The same without details, so that the seeds of a campaign share one sentence. */
-export function discardCaveats(history: readonly Op[], observers: readonly string[] = []): readonly string[] {
-  return [...discardedIn(history, observers).keys()].map(
-    (f) => `some of ${uncheckedResponses(f)}. The jepsen command quotes such responses`,
+export function discardCaveats(history: readonly Op[], observers: readonly string[] = []): readonly Phrase[] {
+  return [...discardedIn(history, observers).keys()].map((f) =>
+    message('some-discarded', { responses: uncheckedResponses(f) }),
   );
 }
 
-function uncheckedResponses(f: string): string {
-  return `the responses to ${f} had a success status but no usable result, and went unchecked`;
+function uncheckedResponses(f: string): Phrase {
+  return message('unchecked-responses', { f });
 }

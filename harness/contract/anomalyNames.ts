@@ -2,6 +2,8 @@
  * The names that the literature uses for anomalies, for human-readable output. Several checker kinds can map to one
  * name. Verdicts keep the kinds, because programs parse them.
  */
+import type { Language } from './language.ts';
+import { kindInSpanish } from './messages/anomalyKinds.ts';
 const names: Readonly<Record<string, string>> = {
   // A value that was never written (Elle; "thin air" in Bouajjani et al., POPL 2017).
   'garbage-read': 'garbage read',
@@ -17,6 +19,7 @@ const names: Readonly<Record<string, string>> = {
 };
 
 /** The display name of an anomaly kind. Defaults to the kind itself. */
-export function nameOfAnomaly(kind: string): string {
+export function nameOfAnomaly(kind: string, language: Language = 'en'): string {
+  if (language === 'es') return kindInSpanish(kind)?.name ?? kind;
   return Object.hasOwn(names, kind) ? (names[kind] ?? kind) : kind;
 }

@@ -1,8 +1,9 @@
 /** What a system promises its clients. */
 import type { Guarantee } from './guarantee.ts';
+import type { Coded } from './messages/index.ts';
 
 /** The guarantees that a model gives clients under given options, and the parameters needed to check them. */
-export interface Claim {
+export interface Claim extends Coded {
   readonly guarantees: readonly Guarantee[];
   /** A one-sentence justification, shown in reports. */
   readonly because: string;

@@ -1,5 +1,5 @@
 /** Exit codes, and the errors that can end a command. */
-import { inEnglish, type Coded, type Message, type Phrase } from './messages/message.ts';
+import { inEnglish, phraseOf, type Coded, type Message, type Phrase } from './messages/message.ts';
 import type { Problem } from './results.ts';
 
 export const exitCodes = {
@@ -46,7 +46,7 @@ export class ProgramError extends HarnessError {
   readonly problem: Problem;
 
   constructor(problem: Problem) {
-    super(problem.explanation);
+    super(phraseOf(problem, problem.explanation));
     this.problem = problem;
   }
 }

@@ -3,6 +3,7 @@
  * Scores are a pure function of the rubric and the trials.
  */
 import type { Guarantee } from './guarantee.ts';
+import type { Coded } from './messages/index.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';
@@ -87,7 +88,7 @@ export type Policy = 'all' | 'proportional' | { readonly atLeast: number };
 export type Visibility = 'visible' | 'hidden' | 'after-due-date' | 'after-published';
 
 /** One run for one item. */
-export interface GradedTrial {
+export interface GradedTrial extends Coded {
   /** The name of a directed test, `seed 7`, or `seeds 7000–7019`. */
   readonly name: string;
   readonly outcome: TrialOutcome;
@@ -179,7 +180,7 @@ export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolea
  */
 export type ItemStatus = 'passed' | 'failed' | 'vacuous' | 'broken' | 'blocked' | 'withheld';
 
-export interface ItemGrade {
+export interface ItemGrade extends Coded {
   readonly id: string;
   readonly title: Text;
   readonly status: ItemStatus;
@@ -291,7 +292,7 @@ export interface Reconciliation {
 }
 
 /** The submissions that have items withheld for one cause or, if that is unknown, for one reason. */
-export interface WithheldGroup {
+export interface WithheldGroup extends Coded {
   readonly cause?: Cause;
   /** The reason of the first of these items. */
   readonly why: Text;

@@ -3,6 +3,7 @@
  * (`System.survives`). A runtime says which faults it can inject, given how the system's nodes can be reached.
  */
 import type { NetworkKind } from './config.ts';
+import type { Phrase } from './messages/index.ts';
 import type { FaultKind } from './system.ts';
 
 /** The facts about a system's nodes that decide which faults a runtime can inject. */
@@ -16,7 +17,7 @@ export interface NodeAccess {
    */
   readonly peers: 'given' | 'fixed' | 'direct' | 'unknown';
   /** Further kinds of fault that cannot be injected into the real processes, each with the reason. */
-  readonly immune?: Readonly<Partial<Record<FaultKind, string>>>;
+  readonly immune?: Readonly<Partial<Record<FaultKind, Phrase>>>;
 }
 
 /** A system's nodes, and the network that its settings select. */
@@ -30,9 +31,9 @@ export interface RuntimeAbilities {
   /** The network that the nodes will run on. */
   networkOf(placement: Placement): NetworkKind;
   /** Why faults of this kind cannot be injected, on any machine; undefined if they can. */
-  whyNotInjectable(kind: FaultKind, placement: Placement): string | undefined;
+  whyNotInjectable(kind: FaultKind, placement: Placement): Phrase | undefined;
   /** Why this machine cannot inject them all the same, such as a missing package. */
-  whyNotHere(kind: FaultKind, placement: Placement): string | undefined;
+  whyNotHere(kind: FaultKind, placement: Placement): Phrase | undefined;
   /** Whether a power loss only drops unsynced writes, unless the user asks for torn ones. Default: false. */
   tearsOnlyIfAsked?(placement: Placement): boolean;
 }

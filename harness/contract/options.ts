@@ -1,14 +1,16 @@
 /** Parses and validates model options (`--set reads=follower`), and fills in defaults. */
 import { closest } from '../base/closest.ts';
+import { CodedError } from './exit.ts';
+import { joined, message, type Phrase } from './messages/index.ts';
 import type { OptionSpec, OptionValues, System } from './system.ts';
 
 /** All problems with the given options, one sentence each. */
-export class OptionsError extends Error {
+export class OptionsError extends CodedError {
   override name = 'OptionsError';
-  readonly problems: readonly string[];
+  readonly problems: readonly Phrase[];
 
-  constructor(problems: readonly string[]) {
-    super(problems.join('\n'));
+  constructor(problems: readonly Phrase[]) {
+    super(joined(problems, '\n'));
     this.problems = problems;
   }
 }
@@ -49,12 +51,12 @@ function typedValue(spec: OptionSpec, value: string | number): string | number |
 /** Parses `name=value` pairs and fills in defaults. Throws an `OptionsError` that lists all problems. */
 export function parseOptions(model: ModelWithOptions, pairs: readonly string[]): OptionValues {
   const given: Record<string, string> = {};
-  const problems: string[] = [];
+  const problems: Phrase[] = [];
   for (const pair of pairs) {
     const at = pair.indexOf('=');
     const name = pair.slice(0, at);
-    if (at <= 0) problems.push(`"${pair}" is not of the form name=value`);
-    else if (Object.hasOwn(given, name)) problems.push(`option "${name}" is given twice`);
+    if (at <= 0) problems.push(message('not-a-pair', { pair }));
+    else if (Object.hasOwn(given, name)) problems.push(message('option-twice', { name }));
     else given[name] = pair.slice(at + 1);
   }
   return checkOptions(model, given, problems);
@@ -67,7 +69,7 @@ export function parseOptions(model: ModelWithOptions, pairs: readonly string[]):
 export function checkOptions(
   model: ModelWithOptions,
   given: Readonly<Record<string, unknown>>,
-  known: readonly string[] = [],
+  known: readonly Phrase[] = [],
 ): OptionValues {
   const problems = [...known];
   const values: Record<string, string | number> = { ...defaultOptions(model) };
@@ -79,7 +81,9 @@ export function checkOptions(
     }
     const value = valueOf(option, text);
     if (value === null)
-      problems.push(`option "${name}" must be ${expected(option)}, not ${JSON.stringify(text)}`);
+      problems.push(
+        message('option-value', { name, expected: expected(option), given: JSON.stringify(text) }),
+      );
     else values[name] = value;
   }
   if (problems.length > 0) throw new OptionsError(problems);
@@ -107,16 +111,23 @@ function inMs(given: unknown): unknown {
   return amount === undefined ? given : Number(amount) * (unit === 's' ? 1000 : 1);
 }
 
-function expected(option: OptionSpec): string {
+function expected(option: OptionSpec): Phrase {
   return option.type === 'choice'
-    ? `one of ${option.choices.join(', ')}`
-    : `a number from ${option.min} to ${option.max}${option.unit === 'ms' ? ' (ms, or with a unit: 5s)' : ''}`;
+    ? message('one-of', { choices: option.choices.join(', ') })
+    : message('number-between', {
+        min: option.min,
+        max: option.max,
+        unit: option.unit === 'ms' ? message('in-ms') : '',
+      });
 }
 
-function unknownOption(model: ModelWithOptions, name: string): string {
+function unknownOption(model: ModelWithOptions, name: string): Phrase {
   const names = model.options.map((option) => option.name);
-  if (names.length === 0) return `model ${model.name} has no options, but "${name}" was given`;
+  if (names.length === 0) return message('no-options', { model: model.name, name });
   const suggestion = closest(name, names);
-  const hint = suggestion === null ? `it has ${names.join(', ')}` : `did you mean "${suggestion}"?`;
-  return `model ${model.name} has no option "${name}"; ${hint}`;
+  const hint =
+    suggestion === null
+      ? message('it-has', { names: names.join(', ') })
+      : message('did-you-mean', { name: `"${suggestion}"` });
+  return message('unknown-option', { model: model.name, name, hint });
 }

@@ -1,5 +1,6 @@
 /** What a runtime observed during one run. It is plain JSON, and with the plan it is all that a verdict depends on. */
 import type { Op } from './event.ts';
+import type { Phrase } from './messages/index.ts';
 import type { InternalFailure, Problem } from './results.ts';
 import type { StateFindings } from './state.ts';
 
@@ -10,7 +11,7 @@ export interface Recorded {
   /** Set if the program did not start or did not understand its requests. Its responses are then no evidence. */
   readonly problem?: Problem;
   /** Why the runtime gave the run up. Its history can then show a violation, but not the absence of one. */
-  readonly abandoned?: string;
+  readonly abandoned?: Phrase;
   /** Whether the user or a deadline ended the run early. */
   readonly interrupted?: boolean;
   /** What samples of the nodes' state were checked for. Absent if the state was not asked for. */
@@ -20,5 +21,5 @@ export interface Recorded {
   /** Counts of what the links did to messages. Absent in virtual time. */
   readonly linkCounts?: Readonly<Record<string, number>>;
   /** Observations that do not affect the verdict. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly Phrase[];
 }

@@ -1,6 +1,7 @@
 /** The verdict of a run: results.json. */
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
+import type { Coded } from './messages/index.ts';
 import type { Validity, Verdict } from './verdict.ts';
 
 /** How a fault was injected during a run, and whether it had an effect. */
@@ -22,7 +23,7 @@ export interface FaultReport {
 }
 
 /** Headline metrics, independent of the claimed guarantee. A metric is null if the run cannot measure it. */
-export interface RunMetrics {
+export interface RunMetrics extends Coded {
   /** Time from healing the last fault until all nodes were observed to agree. */
   readonly convergedMs: number | null;
   /** Acknowledged writes that are missing at the end of the run. */
@@ -36,7 +37,7 @@ export interface RunMetrics {
 }
 
 /** Traffic metrics of a Maelstrom run. A metric is null if the run cannot measure it. */
-export interface Traffic {
+export interface Traffic extends Coded {
   /** Counts messages between nodes, and to and from services. */
   readonly messagesPerOperation: number | null;
   /** Time from a value's acknowledgement until it was visible on every node that was read. */
@@ -60,7 +61,7 @@ export interface Traffic {
 export type MetricName = 'convergedMs' | 'lost' | 'staleReads';
 
 /** A client request and the node's response, formatted for display. */
-export interface Exchange {
+export interface Exchange extends Coded {
   /** The operation, such as `read` or `write`. */
   readonly operation: string;
   readonly node: string;
@@ -75,7 +76,7 @@ export interface Exchange {
 }
 
 /** Why the program could not be checked: it failed to build, start or respond, or its API is not the expected one. */
-export interface Problem {
+export interface Problem extends Coded {
   readonly kind: 'build' | 'start' | 'no-answer' | 'api';
   /** The full description, with the program's last lines of output where they may help. */
   readonly explanation: string;
@@ -89,7 +90,7 @@ export interface Problem {
 export const stallKind = 'stall';
 
 /** A broken invariant, or a crash or stall in a simulated run. The history need not show it. */
-export interface InternalFailure {
+export interface InternalFailure extends Coded {
   /** `crash`, `stall`, or the name of the invariant. */
   readonly kind: string;
   readonly node: string;
@@ -121,7 +122,7 @@ export type GapCode =
   | 'no-end';
 
 /** Evidence that a pass requires, and that the history lacks. */
-export interface Gap {
+export interface Gap extends Coded {
   readonly code: GapCode;
   /** What is missing and why, in one English sentence. */
   readonly text: string;
@@ -137,7 +138,7 @@ export interface Gap {
   readonly error?: string;
 }
 
-export interface Results {
+export interface Results extends Coded {
   /** Whether the system met its claim, or the level given with --guarantee. */
   readonly valid: Validity;
   /** Why `valid` is not true, one sentence each. */
@@ -157,7 +158,7 @@ export interface Results {
   /** Only for Maelstrom programs. */
   readonly traffic?: Traffic;
   /** The database under test, if any, and its vendor's guarantee for these options. */
-  readonly system?: {
+  readonly system?: Coded & {
     readonly version: string | null;
     readonly promise: string;
     /** The nodes of each role, if it has several roles. */

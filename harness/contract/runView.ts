@@ -1,5 +1,6 @@
 /** A snapshot of a run for the live view. It is plain data and can be taken at any time. */
 import type { NodeId } from '../base/ids.ts';
+import type { Coded } from './messages/index.ts';
 
 /**
  * `warm-up`: clients run without faults. `faults`: clients and the nemesis run. `heal`: all faults are undone.
@@ -16,7 +17,7 @@ export interface ActiveFault {
   readonly sinceMs: number;
 }
 
-export interface RunView {
+export interface RunView extends Coded {
   readonly phase: Phase;
   /** Time since the start of the run, and time left until the limit (0 once it has passed). */
   readonly elapsedMs: number;

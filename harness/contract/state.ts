@@ -1,6 +1,7 @@
 /** How a run samples the state of its nodes. */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
+import type { Phrase } from './messages/index.ts';
 import type { InternalFailure } from './results.ts';
 import type { NodeState, RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';
@@ -8,7 +9,7 @@ import type { WireRequest } from './wire.ts';
 export interface StateSource {
   readonly request: WireRequest;
   /** For warnings, such as `GET /state`. */
-  readonly name: string;
+  readonly name: Phrase;
   /** The field of the response that holds the state. Default: the whole response. */
   readonly within?: string;
   /** Set if the system implements Raft. */
@@ -39,7 +40,7 @@ export interface StateFindings {
   /** The invariants that were checked. */
   readonly invariants: readonly string[];
   /** They name no node or time, so that those of many runs can be merged. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Phrase[];
 }
 
 export interface RaftReading {
@@ -49,7 +50,7 @@ export interface RaftReading {
   /** The program's own index for the first entry of `raft.log`, if `raft.logFrom` differs from it. */
   readonly givenFrom?: number;
   /** The fields that were left out because they are malformed, one clause each. */
-  readonly problems?: readonly string[];
+  readonly problems?: readonly Phrase[];
 }
 
 /** One line in the terms of the Raft paper, such as `leader, term 3, log [1 1 3], commit 2`. */

@@ -4,6 +4,7 @@
  * kinds.
  */
 import type { NetworkKind, RunConfig } from './config.ts';
+import { phraseOf, withCoded } from './messages/index.ts';
 import type { Results } from './results.ts';
 
 export interface TargetDescription {
@@ -46,11 +47,11 @@ export function describeTarget({ model, submission, system, maelstrom }: TargetC
         ['system', `${model} ${system.version ?? ''}`.trim()],
       ],
       resultFields: {
-        system: {
+        system: withCoded({
           version: system.version,
-          promise: system.claim.because,
+          promise: phraseOf(system.claim, system.claim.because),
           ...(system.roles && { roles: system.roles }),
-        },
+        }),
       },
       flags: [['system', system.given]],
       defaultNetwork: 'netns',

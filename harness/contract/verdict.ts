@@ -1,9 +1,10 @@
 /** A checker's result, with the evidence for it. */
+import { withCoded, type Coded, type Phrase } from './messages/index.ts';
 
 export type Validity = true | false | 'unknown';
 
 /** Evidence of a violation. */
-export interface Anomaly {
+export interface Anomaly extends Coded {
   /** `non-linearizable`, `lost-update` … */
   readonly kind: string;
   /** Indices of the history's events that prove it, ascending. */
@@ -35,7 +36,7 @@ export interface Dependency {
   readonly key?: string;
 }
 
-export interface Verdict {
+export interface Verdict extends Coded {
   readonly valid: Validity;
   readonly anomalies: readonly Anomaly[];
   /**
@@ -54,6 +55,6 @@ export function worst(validities: readonly Validity[]): Validity {
   return validities.includes('unknown') ? 'unknown' : true;
 }
 
-export function unknownVerdict(reason: string): Verdict {
-  return { valid: 'unknown', anomalies: [], reason, stats: {} };
+export function unknownVerdict(reason: Phrase): Verdict {
+  return withCoded({ valid: 'unknown', anomalies: [], reason, stats: {} });
 }

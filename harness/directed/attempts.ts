@@ -7,6 +7,7 @@ import type { NodeId } from '../base/ids.ts';
 import { expectedEvent } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
 import type { SituationCause } from '../contract/faultEvent.ts';
+import { distinct, type Phrase } from '../contract/messages/index.ts';
 import { stretchOf, type Pace } from '../contract/pace.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
@@ -50,7 +51,7 @@ export class Attempts implements Director {
   private readonly aim: Aim;
   private readonly lateReads: LateReads | null;
   private readonly waits: Waits = this.playAll();
-  private readonly notes = new Set<string>();
+  private readonly notes = new Set<Phrase>();
   private readonly ends: AttemptEnd[] = [];
   /** The nodes that have had their turn as node 1. */
   private readonly tried = new Set<NodeId>();
@@ -68,8 +69,8 @@ export class Attempts implements Director {
     this.lateReads = options.waitsForWrites ? new LateReads(stretchOf(options.pace)) : null;
   }
 
-  get warnings(): readonly string[] {
-    return [...this.notes];
+  get warnings(): readonly Phrase[] {
+    return distinct([...this.notes]);
   }
 
   dispatch(): Next {

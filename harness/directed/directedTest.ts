@@ -7,6 +7,7 @@
  * that is unknown (attempts.ts). Otherwise it is n1.
  */
 import type { Guarantee } from '../contract/guarantee.ts';
+import type { Message } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
 import type { Json } from '../base/json.ts';
 import type { Boundary } from '../contract/breakpoint.ts';
@@ -15,7 +16,7 @@ import type { InvariantName } from '../checkers/raft/finding.ts';
 export interface DirectedTest {
   readonly name: string;
   /** The bug, as a sentence without its subject: `answers reads from its own memory`. */
-  readonly mistake: string;
+  readonly mistake: Message;
   /** The models that the test applies to. */
   readonly models: readonly string[];
   /** The minimum number of nodes. Default: `nodesMinDefault`. */
@@ -54,7 +55,7 @@ export interface OperationStep {
   readonly by?: number;
   readonly expect?: Expectation;
   /** Why the outcome is expected, as the end of a sentence: `a majority was out of reach`. */
-  readonly since?: string;
+  readonly since?: Message;
   /** Repeats a read until it returns this value, for as long as replicas may take to converge. */
   readonly until?: Json;
   /**

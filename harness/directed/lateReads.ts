@@ -5,6 +5,7 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Op } from '../contract/event.ts';
+import { message } from '../contract/messages/index.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import { nameOfValue } from '../specs/describe.ts';
 import { casOf } from '../specs/register.ts';
@@ -62,7 +63,7 @@ export class LateReads {
     newest.missedNs ??= nowNs;
     if (nowNs >= newest.missedNs + appearsWithinNs * this.stretch) return undefined;
     if (newest.node === completion.node) this.lateWriters.add(newest.node);
-    const error = `returned ${nameOfValue(seen)} before ${newest.name} had appeared, so the test read again`;
+    const error = message('read-again', { seen: nameOfValue(seen), newest: newest.name }).text;
     return { ...completion, type: 'fail', value: null, error };
   }
 }

@@ -6,6 +6,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
 import type { Expected } from '../checkers/expectations.ts';
 import type { Op, Operation } from '../contract/event.ts';
+import { message } from '../contract/messages/index.ts';
 import type { Next } from '../run/director.ts';
 import { nameOfValue } from '../specs/describe.ts';
 import type { OperationStep } from './directedTest.ts';
@@ -196,7 +197,7 @@ export class RetryingOperation {
 
   private end(): Next {
     const { step, expected, withinMs, until = null } = this.options;
-    const { expect = 'done', since = 'no fault was preventing the node from responding' } = step;
+    const { expect = 'done', since = message('unhindered') } = step;
     const isMissing = expect === 'done' && this.success === undefined;
     const reportedOp = this.success?.invocation ?? this.invocation;
     if (expect === 'anything' || expect === 'eventually') return 'done';
@@ -204,7 +205,7 @@ export class RetryingOperation {
       expected({
         op: reportedOp.index,
         outcome: expect,
-        since,
+        since: since.text,
         ...(expect === 'repair' && { value: until }),
         ...(expect !== 'refusal' && this.hasAwaitedResult && { tookMs: this.tookMs }),
         ...(expect === 'answer' && withinMs !== undefined && { withinMs }),

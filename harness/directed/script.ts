@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { expectedEvent, type Expected } from '../checkers/expectations.ts';
 import type { Op } from '../contract/event.ts';
@@ -44,15 +45,14 @@ export interface ScriptOptions {
   readonly timeoutMs: number;
   /** The limit for an operation that must be served, if speed counts. */
   readonly withinMs: number | undefined;
-  readonly warn: (warning: string) => void;
+  readonly warn: (warning: Phrase) => void;
 }
 
 /** Time for a few heartbeats of a program with an ordinary pace. */
 const heartbeatsMs = 1500;
 
-const lateWarning = 'an acknowledged write could not be read at once, so the test waited for it';
-const fillerWarning =
-  'some updates of this test were left out, because the program failed one or was too slow';
+const lateWarning = message('late-write');
+const fillerWarning = message('fillers-left-out');
 
 export class Script {
   private readonly run: DirectedRun;
@@ -126,7 +126,7 @@ export class Script {
     const { lateReads, warn } = this.options;
     const own = this.operation?.owns(invocation) === true ? this.operation : null;
     if (own?.step.isUnjudged === true && completion.type === 'ok')
-      return { ...completion, type: 'info', error: 'acknowledged, but the test does not rely on that' };
+      return { ...completion, type: 'info', error: message('unjudged-ack').text };
     if (lateReads === null) return completion;
     // A proxy does not tell which node served a request.
     const isAlwaysLate = this.run.members.some((node) => lateReads.lateWriters.has(node));
@@ -155,10 +155,7 @@ export class Script {
     const steps = sweepRounds.nextRound(`x${this.sweptKeys + 1}`, this.run.port.nowNs);
     if (steps === null) {
       const { swept, total } = sweepRounds.coverage;
-      if (swept < total)
-        this.options.warn(
-          `the fault sweep stopped early: it tried only ${swept} of ${total} injection points in the operation`,
-        );
+      if (swept < total) this.options.warn(message('sweep-stopped', { swept, total }));
       this.sweepRounds = null;
       return;
     }

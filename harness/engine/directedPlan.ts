@@ -1,4 +1,5 @@
 /** `--test NAME`: plans a run that a directed test drives, instead of random operations and faults. */
+import { message } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -43,8 +44,7 @@ export function planDirected<Model extends System>(
   };
   const plan = planRun(target, directed, runtime);
   const { nodes } = plan.config;
-  if (nodes < nodesMin)
-    throw new UsageError(`the directed test ${name} needs ${nodesMin} nodes, not ${nodes}`);
+  if (nodes < nodesMin) throw new UsageError(message('test-needs-nodes', { name, nodesMin, nodes }));
   return { ...plan, workload: withExpectations(plan.workload, test) };
 }
 
@@ -52,7 +52,12 @@ function requireApplicable({ name, models }: DirectedTest, model: string): void 
   if (models.includes(model)) return;
   const applicable = directedTests.filter((test) => test.models.includes(model)).map((test) => test.name);
   throw new UsageError(
-    `the directed test ${name} applies to ${models.join(', ')}, not to ${model}. Tests for ${model}: ${applicable.join(', ')}`,
+    message('test-for-other-model', {
+      name,
+      models: models.join(', '),
+      model,
+      applicable: applicable.join(', '),
+    }),
   );
 }
 
@@ -67,6 +72,6 @@ function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: S
   for (const pair of set)
     for (const need of required)
       if (optionName(pair) === optionName(need) && pair !== need)
-        throw new UsageError(`the directed test ${test.name} needs ${need}: omit --set ${pair}`);
+        throw new UsageError(message('test-needs-option', { name: test.name, need, pair }));
   return [...set, ...required.filter((need) => !set.includes(need))];
 }

@@ -1,6 +1,7 @@
 /** Chooses a run's faults from those that the target survives and the runtime can inject. */
 import { UsageError } from '../contract/exit.ts';
 import type { Placement, RuntimeAbilities } from '../contract/injection.ts';
+import { inEnglish, joined, message, type Phrase } from '../contract/messages/index.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
@@ -25,7 +26,7 @@ export function isInjectable(fault: string, target: Placement, runtime: RuntimeA
 }
 
 /** A user's own faults bring their code, so every runtime that runs the test can inject them. */
-function whyNotInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): string | undefined {
+function whyNotInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): Phrase | undefined {
   const kind = faultNamed(fault)?.kind;
   return kind && (runtime.whyNotInjectable(kind, target) ?? runtime.whyNotHere(kind, target));
 }
@@ -51,21 +52,27 @@ export function requireInjectable(
   runtime: RuntimeAbilities,
   name: string,
 ): void {
-  const byReason = new Map<string, readonly string[]>();
+  const byReason = new Map<string, { readonly why: Phrase; readonly some: string[] }>();
   for (const fault of faults) {
     const why = whyNotInjectable(fault, target, runtime);
-    if (why !== undefined) byReason.set(why, [...(byReason.get(why) ?? []), fault]);
+    if (why === undefined) continue;
+    const group = byReason.get(inEnglish(why)) ?? { why, some: [] };
+    group.some.push(fault);
+    byReason.set(inEnglish(why), group);
   }
   if (byReason.size === 0) return;
-  const problems = [...byReason].map(
-    ([why, some]) => `${some.join(', ')} cannot be injected into ${name}: ${why}`,
+  const problems = [...byReason.values()].map(({ why, some }) =>
+    message('not-injectable', { faults: some.join(', '), name, why }),
   );
   const { customFaults = [], membership } = target.model;
   const available = builtInFaults
     .filter((fault) => isInjectable(fault.name, target, runtime) && (fault.kind !== 'members' || membership))
     .map((fault) => fault.name);
   throw new UsageError(
-    `${problems.join('; ')}. Available faults: ${[...available, ...customFaults].join(', ') || 'none'}`,
+    message('available-faults', {
+      problems: joined(problems, '; '),
+      faults: [...available, ...customFaults].join(', ') || message('none'),
+    }),
   );
 }
 
@@ -73,6 +80,7 @@ export function requireInjectable(
 export function requireMembership(faults: readonly string[], model: System, hasProxies: boolean): void {
   const changing = faults.filter((fault) => faultNamed(fault)?.kind === 'members');
   if (changing.length === 0 || (model.membership !== undefined && !hasProxies)) return;
-  const where = model.membership === undefined ? `in ${model.name}` : 'behind proxies';
-  throw new UsageError(`${changing.join(', ')} cannot be injected: membership is fixed ${where}`);
+  const where =
+    model.membership === undefined ? message('in-model', { name: model.name }) : message('behind-proxies');
+  throw new UsageError(message('fixed-membership', { faults: changing.join(', '), where }));
 }

@@ -7,6 +7,7 @@ import { createPrng, type Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
+import { message } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf, type Roster } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
@@ -141,9 +142,7 @@ function stretched(entry: ScheduleEntry, stretch: number): ScheduleEntry {
 function clusterSize(target: SystemUnderTest, requested: number | undefined, options: OptionValues): number {
   const required = target.requiredNodes?.(options);
   if (required !== undefined && requested !== undefined && requested !== required)
-    throw new UsageError(
-      `with these options, ${target.model.name} needs a cluster size of ${required}, not ${requested}: omit --nodes`,
-    );
+    throw new UsageError(message('cluster-size', { name: target.model.name, required, requested }));
   const nodes = requested ?? required ?? target.model.nodesDefault;
   target.validateSize?.(nodes);
   return nodes;

@@ -1,6 +1,7 @@
 /** Collects what was observed during a run on real processes. */
 import { serviceOf } from '../client/profile.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
+import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { StateFindings } from '../contract/state.ts';
 import { injectedFaults } from '../results/evidence/faults.ts';
@@ -45,7 +46,7 @@ export async function recordedOf(
     linkCounts,
     warnings: [
       ...(target.warnings?.(config) ?? []),
-      ...view.warnings,
+      ...phrasesOf(view, view.warnings),
       ...systemWarnings,
       ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), printedBy),
       ...unreadWarnings(history, profile),

@@ -2,6 +2,7 @@
 import { languages } from '../../reports/story/languages.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
+import { message } from '../contract/messages/index.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
@@ -67,12 +68,10 @@ async function runIn(
   await capture?.writeLog(plan, outcome.history, results).catch(() => undefined);
   // The verdict is reported even if it cannot be stored.
   const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results, { language })]);
-  const explanation = explainStored(languages[language]!, result.folder, outcome.history, results);
+  const explanation = explainStored(languages[language], result.folder, outcome.history, results);
   onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
   if (execution?.writeError)
-    throw new HarnessError(
-      `${execution.writeError.message}\nThe run ended there, and the history so far was checked. Free some space, or choose another folder with --out DIR.`,
-    );
+    throw new HarnessError(message('history-unwritable', { error: execution.writeError.message }));
   if (execution && written.status === 'rejected') throw written.reason;
   return result;
 }
@@ -80,7 +79,7 @@ async function runIn(
 /** Planning loads the user's file, which may wait for a long time. */
 function unlessAborted<T>(planning: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
-    const abort = (): void => reject(new Interrupted('the run was aborted before it started'));
+    const abort = (): void => reject(new Interrupted(message('aborted-early')));
     if (signal.aborted) abort();
     signal.addEventListener('abort', abort, { once: true });
     void planning.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));

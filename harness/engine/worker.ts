@@ -7,6 +7,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 import { deserializeError, overdueDescriptor, type FromWorker, type ToWorker } from './workerProtocol.ts';
@@ -43,7 +44,7 @@ export async function askWorker(
   trial?: InitRequest,
 ): Promise<RunResult | InitResponse> {
   const { signal, onProgress, killAfterMs, isolation, launcher = process.argv[1] ?? '' } = options;
-  if (signal?.aborted === true) throw new Interrupted('the run was aborted before it started');
+  if (signal?.aborted === true) throw new Interrupted(message('aborted-early'));
   const worker = await spawnWorker(options);
   isolation?.serve(worker);
   // A message to a worker that has died is dropped; its exit is reported below.
@@ -77,13 +78,15 @@ export async function askWorker(
   signal?.addEventListener('abort', abort);
   if (signal?.aborted) abort();
   try {
-    const exit = await new Promise<string>((resolve, reject) => {
-      worker.once('error', reject).once('close', (code, name) => resolve(name ?? `exit code ${code}`));
+    const exit = await new Promise<Phrase>((resolve, reject) => {
+      worker
+        .once('error', reject)
+        .once('close', (code, name) => resolve(name ?? message('exit-code', { code: String(code) })));
     });
     if (overdue !== '') throw new HookOverdue(overdue.trimEnd());
     if (failure !== undefined) throw failure.error;
     if (result !== undefined) return result;
-    throw new HarnessError(`the run was killed externally (${exit}), and all its processes were stopped`);
+    throw new HarnessError(message('killed-externally', { exit }));
   } finally {
     clearTimeout(killTimer);
     signal?.removeEventListener('abort', abort);

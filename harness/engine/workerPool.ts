@@ -3,6 +3,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { jobFlags } from '../build/processes.ts';
 import { HarnessError } from '../contract/exit.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import { dieWithParent } from '../runtime/watch/processWatch.ts';
 import { deserializeError, serializeError, type SerializedError } from './workerProtocol.ts';
 
@@ -40,7 +41,7 @@ export class WorkerLost extends HarnessError {
   /** What it had printed. */
   readonly stderr: string;
 
-  constructor(message: string, stderr = '') {
+  constructor(message: Phrase, stderr = '') {
     super(message);
     this.stderr = stderr;
   }
@@ -115,7 +116,7 @@ export class WorkerPool<Task, Result> {
   private async request(task: Task): Promise<Result> {
     const { program, taskTimeoutMs } = this.options;
     const path = typeof program === 'string' ? program : await (this.program ??= program());
-    if (this.isClosed) throw new WorkerLost('the simulation was stopped');
+    if (this.isClosed) throw new WorkerLost(message('simulation-stopped'));
     const worker = this.idle.pop() ?? startWorker(path);
     this.all.add(worker);
     const timer = taskTimeoutMs === undefined ? undefined : setTimeout(() => worker.kill(), taskTimeoutMs);

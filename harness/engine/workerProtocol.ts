@@ -1,5 +1,6 @@
 /** The messages between a worker and the process that started it, sent over Node's IPC channel. */
 import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
+import { phraseOf, phraseOfError, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
@@ -24,10 +25,8 @@ export type FromWorker =
   | { readonly kind: 'result'; readonly result: RunResult | InitResponse }
   | { readonly kind: 'error'; readonly error: SerializedError };
 
-export interface SerializedError extends Pick<
-  NodeJS.ErrnoException,
-  'name' | 'message' | 'stack' | 'code' | 'syscall'
-> {
+export interface SerializedError
+  extends Coded, Pick<NodeJS.ErrnoException, 'name' | 'message' | 'stack' | 'code' | 'syscall'> {
   readonly problem?: Problem | undefined;
 }
 
@@ -38,17 +37,26 @@ export function serializeError(thrown: unknown): SerializedError {
   const name = Object.entries(publicErrors).find(([, type]) => error instanceof type)?.[0] ?? 'Error';
   // Formatting a stack loads the source map, which takes up to a second, and only a bug in Ordeal needs one.
   const stack = name === 'Error' ? (error.stack ?? message) : message;
-  return { name, message, stack, code, syscall, problem: (error as Partial<ProgramError>).problem };
+  return withCoded({
+    name,
+    message: phraseOfError(error),
+    stack,
+    code,
+    syscall,
+    problem: (error as Partial<ProgramError>).problem,
+  });
 }
 
 export function deserializeError({ name, message, problem, ...details }: SerializedError): Error {
   if (problem !== undefined) return new ProgramError(problem);
   const type = publicErrors[name];
-  return type === undefined ? Object.assign(new Error(message), details) : new type(message);
+  return type === undefined
+    ? Object.assign(new Error(message), details)
+    : new type(phraseOf(details, message));
 }
 
 /** Most specific first. */
-const publicErrors: Readonly<Record<string, new (message: string) => Error>> = {
+const publicErrors: Readonly<Record<string, new (message: Phrase) => Error>> = {
   HookOverdue,
   UsageError,
   Interrupted,

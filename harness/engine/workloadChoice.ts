@@ -1,5 +1,6 @@
 /** Chooses a run's workload, and rejects one that cannot run or cannot check the claim. Throws UsageError. */
 import { guarantees } from '../contract/guarantee.ts';
+import { message } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import { serviceOf } from '../client/profile.ts';
@@ -29,7 +30,12 @@ function builtInWorkload(target: SystemUnderTest, { workload, set = [] }: RunSet
   const unsupported = supported.some((one) => one.name === name) ? undefined : workloadNamed(name);
   if (unsupported === undefined) return choose(`${baseModel.name} workload`, supported, name);
   throw new UsageError(
-    `${baseModel.name} does not run the workload ${name}: ${whyUnsupported(baseModel, unsupported, profileOf)}. It runs ${namesOf(supported)}`,
+    message('workload-not-run', {
+      model: baseModel.name,
+      name,
+      why: whyUnsupported(baseModel, unsupported, profileOf)!,
+      supported: namesOf(supported),
+    }),
   );
 }
 
@@ -71,8 +77,13 @@ export function requireSupported(target: SystemUnderTest, workload: Workload, op
     .filter((option) => isSupportedWith({ ...options, [option.name]: option.default }))
     .map((option) => `${option.name}=${option.default}`);
   throw new UsageError(
-    `the workload ${workload.name} needs ${needsOf(workload)}, which ${model.name}${given === '' ? '' : ` with ${given}`} does not support` +
-      (fixes.length === 0 ? '' : `. Try ${fixes.join(' or ')}`),
+    message('workload-unsupported', {
+      name: workload.name,
+      needs: needsOf(workload),
+      model: model.name,
+      options: given === '' ? '' : message('with-options', { given }),
+      advice: fixes.length === 0 ? '' : message('try-options', { fixes: message('or', { parts: fixes }) }),
+    }),
   );
 }
 
@@ -82,11 +93,15 @@ export function requireCheckable(target: SystemUnderTest, workload: Workload, op
   const claim = target.model.claim(options);
   const unsound = workload.whyUnsound?.(serviceOf(target.profile(options)), claim.guarantees) ?? null;
   if (unsound !== null)
-    throw new UsageError(`the workload ${workload.name} would give a wrong verdict for ${name}: ${unsound}`);
+    throw new UsageError(message('workload-unsound', { workload: workload.name, name, unsound }));
   if (!cannotCheckClaim(workload, claim)) return;
   const checkable = guarantees.filter((level) => workload.checker(level) !== null);
   throw new UsageError(
-    `${name} with these options claims ${claim.guarantees.join(', ')}, which the workload ${workload.name} cannot check; ` +
-      `choose another workload, or a level that it can check: --guarantee ${checkable.join(', ')}`,
+    message('claim-uncheckable', {
+      name,
+      guarantees: claim.guarantees.join(', '),
+      workload: workload.name,
+      checkable: checkable.join(', '),
+    }),
   );
 }

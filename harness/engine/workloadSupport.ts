@@ -1,4 +1,5 @@
 /** Which workloads each model runs, and which of its claims they check under its default options. */
+import { message, type Phrase } from '../contract/messages/index.ts';
 import type { System, OptionValues } from '../contract/system.ts';
 import { defaultOptions } from '../contract/options.ts';
 import { aligned } from '../../reports/data/format.ts';
@@ -39,15 +40,15 @@ export function whyUnsupported(
   model: System,
   workload: Workload,
   profileOf: ProfileOf = defaultProfileOf(model),
-): string | null {
+): Phrase | null {
   const { name } = workload;
   if (model.unsuited?.[name] !== undefined) return model.unsuited[name];
   const options = workloadOptions(model, workload);
   const profile = profileOf(options);
   if (!isSupportedBy(workload, profile) && !isSupportedBy(workload, clientProfileOf(model, options)))
-    return `it needs ${needsOf(workload)}, which ${model.name} does not support`;
+    return message('needs-operations', { needs: needsOf(workload), name: model.name });
   const claim = model.claim(options);
-  if (cannotCheckClaim(workload, claim)) return `it cannot check anything that ${model.name} claims`;
+  if (cannotCheckClaim(workload, claim)) return message('checks-no-claim', { name: model.name });
   return workload.whyUnsound?.(serviceOf(profile), claim.guarantees) ?? null;
 }
 

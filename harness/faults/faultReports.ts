@@ -6,6 +6,8 @@
 import type { RunConfig } from '../contract/config.ts';
 import { decodeFaultEvent, faultEventsIn, type FaultEvent } from '../contract/faultEvent.ts';
 import type { Op } from '../contract/event.ts';
+import { message, phrase, type Phrase } from '../contract/messages/index.ts';
+import { storedPhrase } from '../contract/messages/stored.ts';
 import type { FaultReport } from '../contract/results.ts';
 import { faultNamed } from './index.ts';
 import type { Json } from '../base/json.ts';
@@ -81,47 +83,49 @@ export function faultWarnings(
   history: readonly Op[],
   reports: Readonly<Record<string, FaultReport>>,
   isLeaderless = false,
-): string[] {
+): Phrase[] {
   const events = faultEventsIn(history);
-  const warnings = Object.entries(reports)
+  const warnings: Phrase[] = Object.entries(reports)
     .filter(([, { effective }]) => !effective)
     .map(([fault, { injected, unavailable }]) =>
       injected > 0
-        ? `the fault ${fault} had no effect, although it was injected ${times(injected)}`
-        : `the fault ${fault} was never injected${unavailable > 0 ? `: ${whyUnavailable(events, fault)}` : ''}`,
+        ? message('fault-ineffective', { fault, times: times(injected) })
+        : message('fault-never-injected', {
+            fault,
+            detail: unavailable > 0 ? phrase`: ${storedPhrase(whyUnavailable(events, fault))}` : '',
+          }),
     );
   const injected = Object.values(reports).some((report) => report.injected > 0);
   const unknown = unknownLeaderWarnings(events);
   if (unknown.length > 0) warnings.push(...unknown);
   else if (injected && !isLeaderless && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
-    warnings.push('no fault ever hit the leader');
+    warnings.push(message('leader-never-hit'));
   for (const event of events) {
-    if (event.kind === 'members-given-up') warnings.push('the original membership could not be restored');
+    if (event.kind === 'members-given-up') warnings.push(message('members-not-restored'));
     if (event.kind === 'node-exited') warnings.push(exitWarning(event.node, event.why));
     if (event.kind === 'no-answer')
-      warnings.push(`no response after the faults were healed: ${event.nodes.join(', ')}`);
+      warnings.push(message('silent-after-heal', { nodes: event.nodes.join(', ') }));
     warnings.push(...hiddenReplicaWarnings(event), ...event.problems.map(problemWarning));
   }
   return warnings;
 }
 
 /** Empty if the leader was known whenever a fault started, or is known to have been hit. */
-export function unknownLeaderWarnings(events: readonly FaultEvent[]): readonly string[] {
-  if (events.some(({ kind }) => kind === 'each-node-tried'))
-    return ['the leader was unknown, so the test tried each node in its place'];
+export function unknownLeaderWarnings(events: readonly FaultEvent[]): readonly Phrase[] {
+  if (events.some(({ kind }) => kind === 'each-node-tried')) return [message('each-node-tried')];
   const starts = events.filter((event) => event.kind === 'start');
   if (starts.some(({ leaderHit }) => leaderHit) || !starts.some(({ isLeaderUnknown }) => isLeaderUnknown))
     return [];
-  return ['the leader was unknown, so the faults may have missed it'];
+  return [message('leader-unknown')];
 }
 
-export function hiddenReplicaWarnings(event: FaultEvent): readonly string[] {
+export function hiddenReplicaWarnings(event: FaultEvent): readonly Phrase[] {
   if (event.kind !== 'replicas' || event.hidden.length === 0) return [];
   const { compared, hidden } = event;
   return [
     compared.length === 0
-      ? 'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy'
-      : `some replicas were not compared, because they could not be read directly: ${hidden.join(', ')}`,
+      ? message('replicas-hidden')
+      : message('some-replicas-hidden', { hidden: hidden.join(', ') }),
   ];
 }
 
@@ -130,7 +134,7 @@ function whyUnavailable(events: readonly FaultEvent[], fault: string): string {
   return events.map(attemptOf).find((attempt) => attempt?.fault === fault)?.failure ?? noTargets;
 }
 
-const noTargets = 'its targets did not exist';
+const noTargets = message('no-targets').text;
 
 /** The fault injection attempt that an event records. It failed if it had no target or all its actions failed. */
 export function attemptOf(
@@ -144,18 +148,19 @@ export function attemptOf(
 }
 
 /** The warning for a node that exited without being killed. */
-export function exitWarning(node: string, why: string): string {
-  return `node ${node} exited on its own: ${why}`;
+export function exitWarning(node: string, why: string): Phrase {
+  return message('node-exited', { node, why: storedPhrase(why) });
 }
 
 /** The warning for a fault action that failed. A failed start is the program's failure, not the fault's. */
-export function problemWarning(problem: string): string {
-  if (problem.startsWith('start: ')) return `a restart failed: ${problem.slice('start: '.length)}`;
-  return `a fault could not be injected: ${problem}`;
+export function problemWarning(problem: string): Phrase {
+  if (problem.startsWith('start: '))
+    return message('restart-failed', { problem: storedPhrase(problem.slice('start: '.length)) });
+  return message('fault-failed', { problem: storedPhrase(problem) });
 }
 
-function times(count: number): string {
-  return count === 1 ? 'once' : `${count} times`;
+function times(count: number): Phrase {
+  return count === 1 ? message('once') : message('times', { count });
 }
 
 function emptyTally(): Tally {

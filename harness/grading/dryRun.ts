@@ -6,6 +6,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import { textIn, type Reconciliation } from '../contract/grading.ts';
+import { localized } from '../contract/messages/index.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
 import { holdsTeachersGrade } from './exports/entries.ts';
 import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
@@ -148,7 +149,7 @@ function obstaclesOf(
   for (const item of submission.rubric.items) {
     const settled = planOrSettle(submission, item, isolation);
     if (!('status' in settled)) continue;
-    const why = textIn(settled.why ?? '', language);
+    const why = textIn(localized(settled, language).why ?? '', language);
     const items = [...(byReason.get(why)?.items ?? []), item.id];
     byReason.set(why, { isWithheld: settled.status === 'withheld', why, items });
   }

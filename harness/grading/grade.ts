@@ -4,6 +4,7 @@ import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
+import { isLanguage } from '../contract/language.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
@@ -233,7 +234,7 @@ async function gradeAll(
   submissions: readonly GradableSubmission[],
   { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
   isolation: TrialOptions,
-  { jobs = defaultJobs(), rerunFailed = false, signal, onProgress }: GradeOptions,
+  { jobs = defaultJobs(), rerunFailed = false, language = 'en', signal, onProgress }: GradeOptions,
 ): Promise<readonly SubmissionGrade[]> {
   const total = submissions.length;
   const parallel = Math.max(1, Math.min(jobs, total));
@@ -250,6 +251,7 @@ async function gradeAll(
         journal,
         signal,
         workers,
+        reportLanguage: isLanguage(language) ? language : 'en',
         onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / parallel }),
       });
       if (graded !== undefined) grades.push(graded);

@@ -10,6 +10,7 @@ import {
   type RubricItem,
   type SubmissionGrade,
 } from '../contract/grading.ts';
+import { phraseOf, phraseOfError, withCoded } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { OwnAdapter } from '../targets/submission/trust.ts';
@@ -27,7 +28,10 @@ import { runItems, type ItemsContext } from './trials/runItems.ts';
 import { secondsSince } from './trials/runTrial.ts';
 import { flagsOf, networkOf, type TrialOptions } from './trials/trialOptions.ts';
 
-type Context = Pick<ItemsContext, 'workers' | 'out' | 'journal' | 'signal' | 'onTrial' | 'deadline'>;
+type Context = Pick<
+  ItemsContext,
+  'workers' | 'out' | 'journal' | 'signal' | 'onTrial' | 'deadline' | 'reportLanguage'
+>;
 
 /** Returns undefined if interrupted; the finished trials are in the journal. */
 export async function gradeSubmission(
@@ -69,7 +73,8 @@ export async function gradeSubmission(
   rmSync(builds, { recursive: true, force: true });
   const graded = items.filter(({ status }) => status !== 'blocked');
   const omitted = [...(submission.omitted ?? []), ...graded.flatMap(({ id }) => omissions.get(id) ?? [])];
-  const cause = problem === undefined ? commonCause(items) : { kind: 'start' as const, explanation: problem };
+  const cause =
+    problem === undefined ? commonCause(items) : withCoded({ kind: 'start', explanation: problem });
   return {
     name,
     hash,
@@ -102,7 +107,7 @@ export function planOrSettle(
       const { why, cause } = causeOfError(studentMessage(error, name, folder));
       return withheldItem(item, why, cause);
     }
-    if (error instanceof OwnAdapter) return withheldItem(item, error.message, { kind: 'adapter' });
+    if (error instanceof OwnAdapter) return withheldItem(item, phraseOfError(error), { kind: 'adapter' });
     if (!(error instanceof UsageError)) throw error;
     const mistake =
       error instanceof MissingManifest ? error.forModel(rulesFor(submission.rubric, item).model) : error;
@@ -119,6 +124,6 @@ function commonCause(items: readonly ItemGrade[]): Problem | undefined {
   const [why, otherWhy] = new Set(items.map((item) => item.why));
   const neverRan = items.every(({ trials }) => trials.length === 0);
   if (neverRan && typeof why === 'string' && otherWhy === undefined)
-    return { kind: 'start', explanation: why };
+    return withCoded({ kind: 'start', explanation: phraseOf(items[0]!, why) });
   return items.flatMap(({ trials }) => trials.flatMap(({ problem }) => problem ?? []))[0];
 }

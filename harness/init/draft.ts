@@ -4,6 +4,7 @@ import { models } from '../../nodes/index.ts';
 import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Candidates } from '../contract/initTrial.ts';
+import { joined } from '../contract/messages/index.ts';
 import type { Manifest } from '../contract/submission.ts';
 import { parseCommand } from '../text/commandText.ts';
 import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
@@ -157,7 +158,7 @@ export function draftManifest(
 function checked(manifest: Manifest): Manifest {
   const malformed = manifestSchemaProblems(manifest as unknown as JsonObject);
   const problems = malformed.length > 0 ? malformed : manifestProblems(manifest, models);
-  if (problems.length > 0) throw new UsageError(problems.join('\n  '));
+  if (problems.length > 0) throw new UsageError(joined(problems, '\n  '));
   return manifest;
 }
 

@@ -6,6 +6,7 @@ import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
 import type { Op } from '../contract/event.ts';
+import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { FaultReport, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
@@ -13,6 +14,7 @@ import { faultWarnings } from '../faults/faultReports.ts';
 import { claimsToSurvive } from '../faults/survival.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
+import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
 import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
 import { claimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
@@ -39,7 +41,7 @@ export interface CheckRunInput extends RunFacts {
   readonly faults: Readonly<Record<string, FaultReport>>;
   readonly probes?: Readonly<Record<string, number>>;
   /** Warnings collected during the run. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly Phrase[];
   /** Lets the reproduce command omit default values. */
   readonly model?: ModelDefaults;
 }
@@ -55,9 +57,10 @@ export function checkRun(input: CheckRunInput): Results {
       ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
       : { strongest: 'extra', measured: 'always' }),
   });
-  const { valid, levels, checkers, deciding } = outcome;
+  const { valid, levels, deciding } = outcome;
+  const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  return {
+  return withCoded({
     valid,
     reasons:
       valid === false
@@ -86,20 +89,18 @@ export function checkRun(input: CheckRunInput): Results {
     figures: metricsOf({ history, spec, held, checkers }),
     faults: input.faults,
     probes: input.probes ?? {},
-    warnings: [
-      ...new Set([
-        ...(input.warnings ?? []),
-        ...claimScopeWarnings(claim, config.guarantee, levels),
-        ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
-        ...discardWarnings(input.history, plan.observers),
-        ...silenceWarnings(history),
-        ...unclaimedFaultWarnings(input),
-        ...faultWarnings(input.history, input.faults, input.model?.leaderless),
-        ...diskAssumptions(faultEventsIn(input.history)),
-      ]),
-    ],
+    warnings: distinct([
+      ...(input.warnings ?? []),
+      ...claimScopeWarnings(claim, config.guarantee, levels),
+      ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
+      ...discardWarnings(input.history, plan.observers),
+      ...silenceWarnings(history),
+      ...unclaimedFaultWarnings(input),
+      ...faultWarnings(input.history, input.faults, input.model?.leaderless),
+      ...diskAssumptions(faultEventsIn(input.history)),
+    ]),
     repro: reproLine(config, input.model),
-  };
+  });
 }
 
 /** A description of each of the run's checkers, by name. */
@@ -107,27 +108,31 @@ export function meaningsOf({
   config,
   claim,
   workload,
-}: Pick<CheckRunInput, 'config' | 'claim' | 'workload'>): Readonly<Record<string, string>> {
+}: Pick<CheckRunInput, 'config' | 'claim' | 'workload'>): Readonly<Record<string, Phrase>> {
   const { measures, always } = claimPlan(workload, claim, config.guarantee);
   const ofLevels = guarantees.flatMap((level) => workload.checker(level) ?? []);
   return Object.fromEntries(
-    [...measures, ...ofLevels, ...always].map(({ name, meaning }) => [name, meaning]),
+    [...measures, ...ofLevels, ...always].map((checker) => [
+      checker.name,
+      phraseOf(checker, checker.meaning),
+    ]),
   );
 }
 
 /** Violations are expected under faults that the system does not claim to survive. */
-function unclaimedFaultWarnings({ config, model }: CheckRunInput): string[] {
+function unclaimedFaultWarnings({ config, model }: CheckRunInput): Phrase[] {
   return config.faults
     .filter((fault) => !claimsToSurvive({ config, model }, fault))
-    .map((fault) => `with these options, ${config.model} does not claim to survive ${fault} faults`);
+    .map((fault) => message('unclaimed-fault', { model: config.model, fault }));
 }
 
-function reasonOf(name: string, verdict: Verdict | undefined): string[] {
+function reasonOf(name: string, verdict: Verdict | undefined): Phrase[] {
   if (verdict === undefined || verdict.valid === true) return [];
   const { anomalies, reason } = verdict;
   const [first] = anomalies;
-  const more = anomalies.length > 1 ? ` (and ${anomalies.length - 1} more)` : '';
-  return [`${name}: ${first ? first.explanation + more : (reason ?? 'unknown, with no reason given')}`];
+  const more = anomalies.length > 1 ? message('and-more', { count: anomalies.length - 1 }) : '';
+  if (first) return [phrase`${name}: ${phraseOf(first, first.explanation)}${more}`];
+  return [phrase`${name}: ${reason === undefined ? message('no-reason') : phraseOf(verdict, reason)}`];
 }
 
 /**

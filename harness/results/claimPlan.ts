@@ -4,6 +4,7 @@ import type { Guarantee } from '../contract/guarantee.ts';
 import { guarantees } from '../contract/guarantee.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { forSingleCopy } from '../checkers/objects/index.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { lossCheckerOf } from '../run/lossChecker.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
@@ -41,15 +42,13 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
     ...(claim.guarantees.length === 0 &&
       requested === null &&
       workload.custom === undefined &&
-      !workload.always.includes(expectations) && { nothing: 'no guarantee is claimed, so none was checked' }),
+      !workload.always.includes(expectations) && { nothing: message('nothing-claimed') }),
   };
 }
 
-function whyNot({ name, checker }: CheckedWorkload): string {
+function whyNot({ name, checker }: CheckedWorkload): Phrase {
   const checkable = guarantees.filter((level) => checker(level) !== null);
   const instead =
-    checkable.length > 0
-      ? `; use --guarantee to choose one that the workload supports: ${checkable.join(', ')}`
-      : '';
-  return `the workload ${name} has no checker for this guarantee${instead}`;
+    checkable.length > 0 ? message('choose-guarantee', { checkable: checkable.join(', ') }) : '';
+  return message('workload-lacks-checker', { name, instead });
 }

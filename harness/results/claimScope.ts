@@ -1,7 +1,7 @@
 /** Says which part of a claim a run could not judge, because its clients moved between nodes. */
-import { listed } from '../checkers/describe.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import { listOf, message, type Phrase } from '../contract/messages/index.ts';
 import { roamingWarnings } from '../run/sessions.ts';
 import type { LevelsFound } from '../verdict/strongest.ts';
 
@@ -10,16 +10,12 @@ export function claimScopeWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
   requested: Guarantee | null,
   { violated, undecided }: Pick<LevelsFound, 'violated' | 'undecided'>,
-): readonly string[] {
+): readonly Phrase[] {
   if (roamingWarnings(claim, requested).length === 0) return [];
   const excused = claim.guarantees.filter((level) => violated.includes(level));
   const open = claim.guarantees.filter((level) => undecided.includes(level));
   return [
-    ...(excused.length === 0
-      ? []
-      : [
-          `violating ${listed(excused, 'and')} does not break the system's claim: it applies only to clients that stay on one node, and these clients moved`,
-        ]),
+    ...(excused.length === 0 ? [] : [message('claim-excused', { excused: listOf(excused, 'and') })]),
     ...(open.length === 0 ? [] : roamingWarnings({ ...claim, guarantees: open }, requested)),
   ];
 }

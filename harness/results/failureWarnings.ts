@@ -4,6 +4,8 @@
  */
 import { toWire } from '../client/profile.ts';
 import type { Action } from '../contract/action.ts';
+import { distinct, joined, message, phrase, type Phrase } from '../contract/messages/index.ts';
+import { storedPhrase } from '../contract/messages/stored.ts';
 import { isCrashSymptom } from '../contract/operationError.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
@@ -34,7 +36,7 @@ export function failureWarnings(
   profile: ApiProfile,
   actionOf: (invocation: Op) => Action,
   printedBy: PrintedBy = () => undefined,
-): readonly string[] {
+): readonly Phrase[] {
   const byKind = new Map<string, Failures>();
   for (const op of history) {
     const { process, type, f, error } = op;
@@ -51,15 +53,15 @@ export function failureWarnings(
     failures.hasSucceeded ||= type === 'ok';
     if (error !== undefined) failures.failed.push(op);
   }
-  const printed = new Set<string>();
+  const printed: Phrase[] = [];
   const warnings = [...byKind].flatMap(([f, { invocation, count, hasSucceeded, failed }]) => {
     const groups = hasSucceeded ? [] : commonErrors(failed);
     const isTranslated = profile.isTranslated === true;
-    const describe = (error: string): string =>
-      truncate(isTranslated ? error.replace(/^\d{3} /, '') : describeError(error));
+    const describe = (error: string): Phrase =>
+      isTranslated ? storedPhrase(truncate(error.replace(/^\d{3} /, ''))) : describeError(error);
     for (const [error, [{ node = '', timeNs } = invocation]] of groups) {
       const why = isCrashSymptom(error) ? errorIn(printedBy(node, timeNs)) : undefined;
-      if (why !== undefined) printed.add(`${node} printed: ${truncate(why)}`);
+      if (why !== undefined) printed.push(message('node-printed', { node, output: truncate(why) }));
     }
     const [first] = groups;
     if (first === undefined) return [];
@@ -67,19 +69,21 @@ export function failureWarnings(
     const route = isTranslated ? path.slice(1) : `${method} ${path}`;
     const details =
       groups.length === 1
-        ? [`${first[1].length} of ${count} ended with: ${describe(first[0])}`]
+        ? [message('ended-with', { failed: first[1].length, count, why: describe(first[0]) })]
         : groups.map(
-            ([error, ops]) => `${[...new Set(ops.map(({ node }) => node))].join(', ')}: ${describe(error)}`,
+            ([error, ops]) =>
+              phrase`${[...new Set(ops.map(({ node }) => node))].join(', ')}: ${describe(error)}`,
           );
-    const hint =
-      profile.name === 'operations' && first[0] === 'timeout'
-        ? '. If the operation needs more time, raise timeoutMs'
-        : '';
+    const hint = profile.name === 'operations' && first[0] === 'timeout' ? message('raise-timeout') : '';
     return [
-      `no ${route === f || route === 'call' ? f : `${f} (${route})`} ever succeeded; ${details.join('; ')}${hint}`,
+      message('never-succeeded', {
+        operation: route === f || route === 'call' ? f : `${f} (${route})`,
+        why: joined(details, '; '),
+        advice: hint,
+      }),
     ];
   });
-  return [...warnings, ...printed];
+  return [...warnings, ...distinct(printed)];
 }
 
 /**
@@ -115,10 +119,9 @@ function errorIn(printed: ReturnType<PrintedBy>): string | undefined {
   return lines.findLast((line) => errorLine.test(line) && !connectionError.test(line))?.trim();
 }
 
-function describeError(error: string): string {
-  if (/^2\d\d$/.test(error))
-    return `HTTP ${error}; only 200 counts as success, unless "statuses" in submission.json says otherwise`;
-  return /^\d{3}$/.test(error) ? `HTTP ${error}` : error;
+function describeError(error: string): Phrase {
+  if (/^2\d\d$/.test(error)) return message('only-200', { status: error });
+  return /^\d{3}$/.test(error) ? `HTTP ${error}` : storedPhrase(truncate(error));
 }
 
 function truncate(text: string): string {

@@ -3,6 +3,7 @@ import type { Guarantee } from '../contract/guarantee.ts';
 import { idsOf } from '../checkers/objects/rows.ts';
 import { settledNs } from '../checkers/objects/settled.ts';
 import { type Unread, unreadKeys, unreadReason } from '../checkers/objects/unreadKeys.ts';
+import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { nemesisProcess } from '../history/columns/events.ts';
 import type { History } from '../history/columns/history.ts';
 import { okOutcome } from '../history/columns/operations.ts';
@@ -39,7 +40,13 @@ export function metricsOf(inputs: MetricInputs): RunMetrics {
     metrics[name] === null ? [[name, reasons[name](inputs)] as const] : [],
   );
   const isLostOrRepeated = spec !== undefined && hasStocks(spec) && (metrics.lost ?? 0) > 0;
-  return { ...metrics, ...(isLostOrRepeated && { isLostOrRepeated }), whyNot: Object.fromEntries(whyNot) };
+  const { coded, ...texts } = withCoded(Object.fromEntries(whyNot));
+  return {
+    ...metrics,
+    ...(isLostOrRepeated && { isLostOrRepeated }),
+    whyNot: texts,
+    ...(coded && { coded }),
+  };
 }
 
 /** Whether only reads succeeded. Every guarantee then holds vacuously. */
@@ -50,18 +57,18 @@ export function isUnchanged(history: History, observers: readonly string[] = [])
 }
 
 /** Why each metric is missing. */
-const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => string>> = {
+const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => Phrase>> = {
   convergedMs: ({ history, checkers }) => {
     const verdict = checkers.get('convergence');
-    if (verdict === undefined) return 'this run does not check convergence';
-    if (verdict.valid === false) return 'the replicas did not converge';
+    if (verdict === undefined) return message('convergence-unchecked');
+    if (verdict.valid === false) return message('not-converged');
     if (verdict.valid === 'unknown') return reasonOf(verdict);
     return history.events.process.includes(nemesisProcess)
-      ? 'no key was read at two nodes after the last write and the last fault'
-      : 'no faults were injected';
+      ? message('no-key-compared')
+      : message('no-faults');
   },
   lost: ({ history, spec, checkers }) => {
-    if (isUnchanged(history, spec?.observers)) return 'no write succeeded';
+    if (isUnchanged(history, spec?.observers)) return message('no-write-succeeded');
     const unknown = lossCheckers
       .flatMap((name) => checkers.get(name) ?? [])
       .find(({ valid }) => valid === 'unknown');
@@ -69,18 +76,18 @@ const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => string>> = 
     const unread = unreadIn(history, spec);
     if (unread.keys.length > 0) return unreadReason(unread);
     return hasFinalRead(history, spec?.observers)
-      ? 'this workload does not count lost writes'
-      : 'nothing was read after the last fault';
+      ? message('losses-uncounted')
+      : message('no-read-after-fault');
   },
   staleReads: ({ spec, checkers }) => {
     const verdict = checkers.get('staleness');
     if (verdict !== undefined) return reasonOf(verdict);
-    return spec?.accesses ? 'not measured' : 'measured only for registers';
+    return spec?.accesses ? message('not-measured') : message('only-registers');
   },
 };
 
-function reasonOf({ reason = 'the check gave no verdict' }: Verdict): string {
-  return reason;
+function reasonOf(verdict: Verdict): Phrase {
+  return verdict.reason === undefined ? message('no-verdict') : phraseOf(verdict, verdict.reason);
 }
 
 function lostIn({ history, spec, held, checkers }: MetricInputs): number | null {

@@ -9,6 +9,7 @@
  */
 import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { stallKind, type Problem, type Results } from '../contract/results.ts';
 import type { System } from '../contract/system.ts';
@@ -38,7 +39,13 @@ export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
   const checked = withSamples(checkHistory(plan, recorded, effort), recorded);
   const results =
     failure?.kind === stallKind && checked.valid === false
-      ? { ...checked, warnings: [...checked.warnings, `the system also stalled: ${failure.explanation}`] }
+      ? withCoded({
+          ...checked,
+          warnings: [
+            ...checked.warnings,
+            message('also-stalled', { explanation: phraseOf(failure, failure.explanation) }),
+          ],
+        })
       : withFailure(checked, failure);
   if (linkCounts === undefined) return results;
   return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
@@ -59,7 +66,7 @@ function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
     faults: faultReports(history, config),
     probes: { ...probes, ...linkCounts },
     warnings: [
-      ...(interrupted ? ['interrupted: the run ended early, and only the history so far was checked'] : []),
+      ...(interrupted ? [message('run-interrupted')] : []),
       ...(abandoned === undefined ? [] : [abandoned]),
       ...warnings,
     ],
@@ -72,20 +79,25 @@ function withSamples(results: Results, { sampled, failure }: Recorded): Results 
   const warnings = [...results.warnings, ...sampled.warnings];
   // Summaries explain what clients saw instead of listing the reasons.
   if (results.valid === false && failure !== null && invariants.includes(failure.kind))
-    warnings.push(`the nodes' state also violates ${failure.kind}: ${failure.explanation}`);
-  const noted = { ...results, hasState, warnings };
+    warnings.push(
+      message('state-also-violates', {
+        kind: failure.kind,
+        explanation: phraseOf(failure, failure.explanation),
+      }),
+    );
+  const noted = withCoded({ ...results, hasState, warnings });
   return invariants.length === 0 ? noted : { ...noted, invariants };
 }
 
 function untested(plan: JudgedPlan, { history }: Recorded, problem: Problem, effort: JudgeEffort): Results {
-  return {
+  return withCoded({
     ...checkHistory(plan, { history: [], failure: null }, effort),
     valid: 'unknown',
-    reasons: problem.explanation.split('\n', 1),
+    reasons: [message('first-line', { text: phraseOf(problem, problem.explanation) })],
     gaps: [],
     problem,
     operations: outcomesOf(History.of(history)),
     faults: {},
     warnings: [],
-  };
+  });
 }

@@ -4,6 +4,7 @@
  */
 import { closest } from '../base/closest.ts';
 import { UsageError } from '../contract/exit.ts';
+import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import type { Results, Traffic } from '../contract/results.ts';
 
 export function trafficOf({ valid, probes, operations, checkers }: Results): Traffic {
@@ -55,7 +56,7 @@ export const metricNames = Object.keys(metrics);
 export interface Threshold {
   readonly name: string;
   /** The requirement, such as `below 30`. */
-  readonly wanted: string;
+  readonly wanted: Phrase;
   readonly isMissed: (value: number) => boolean;
 }
 
@@ -64,10 +65,10 @@ const exponents: Readonly<Record<string, number>> = { '': 0, ms: 0, s: 3, '%': -
 
 /** For each `--fail-if` operator, the opposite requirement and the failure test. */
 const signs = {
-  '>': { wanted: 'at most', isMissed: (value: number, bound: number) => value > bound },
-  '>=': { wanted: 'below', isMissed: (value: number, bound: number) => value >= bound },
-  '<': { wanted: 'at least', isMissed: (value: number, bound: number) => value < bound },
-  '<=': { wanted: 'above', isMissed: (value: number, bound: number) => value <= bound },
+  '>': { wanted: message('at-most'), isMissed: (value: number, bound: number) => value > bound },
+  '>=': { wanted: message('below'), isMissed: (value: number, bound: number) => value >= bound },
+  '<': { wanted: message('at-least'), isMissed: (value: number, bound: number) => value < bound },
+  '<=': { wanted: message('above'), isMissed: (value: number, bound: number) => value <= bound },
 } as const;
 
 /** Parses a condition such as `msgs-per-op>30`. Throws UsageError if it is invalid. */
@@ -83,15 +84,15 @@ export function parseThreshold(text: string): Threshold {
   }
   const bound = Number(`${amount}e${exponents[unit] ?? 0}`);
   const { wanted, isMissed } = signs[sign as keyof typeof signs];
-  return { name, wanted: `${wanted} ${amount}${unit}`, isMissed: (value) => isMissed(value, bound) };
+  return { name, wanted: phrase`${wanted} ${amount}${unit}`, isMissed: (value) => isMissed(value, bound) };
 }
 
 /** Describes each missed threshold. A threshold on a metric that was not measured counts as missed. */
-export function missedThresholds(traffic: Traffic, thresholds: readonly Threshold[]): readonly string[] {
+export function missedThresholds(traffic: Traffic, thresholds: readonly Threshold[]): readonly Phrase[] {
   return thresholds.flatMap(({ name, wanted, isMissed }) => {
     const { of, format } = metrics[name] as Metric;
     const value = of(traffic);
-    if (value === null) return [`${name} was not measured; required: ${wanted}`];
-    return isMissed(value) ? [`${name} is ${format(value)}; required: ${wanted}`] : [];
+    if (value === null) return [message('threshold-unmeasured', { name, wanted })];
+    return isMissed(value) ? [message('threshold-missed', { name, value: format(value), wanted })] : [];
   });
 }

@@ -14,7 +14,7 @@ export function isOnlyUnavailable(results: Results): boolean {
   if (standing === 'stuck') return true;
   // A directed test could not be completed: a step that it depends on never succeeded.
   const hasStalled = gaps.some(
-    ({ code, error }) => code === 'no-situation' && error === situationCauses.stalled,
+    ({ code, error }) => code === 'no-situation' && error === situationCauses.stalled.text,
   );
   const { stats } = checkers[expectations.name] ?? {};
   return hasStalled || (standing !== 'broken' && stats?.['unserved'] !== undefined);

@@ -4,6 +4,7 @@
  * end. Whatever the runtime never completes times out.
  */
 import type { NodeId } from '../base/ids.ts';
+import { message } from '../contract/messages/index.ts';
 import type { ClusterAction, Held } from '../contract/runtime.ts';
 import type { RuntimePort } from './runtimePort.ts';
 
@@ -134,9 +135,9 @@ export class Batches {
       if (restart.open.size > 0) {
         if (port.nowNs < this.restartEndNs(restart)) continue;
         if (port.nowNs >= this.lastNs) {
-          restart.problems.push(`start: node ${node} was still starting when the run was interrupted`);
+          restart.problems.push(`start: ${message('still-starting', { node }).text}`);
         } else {
-          restart.problems.push(`start: node ${node} was not ready within ${timeoutMs} ms`);
+          restart.problems.push(`start: ${message('not-ready', { node, ms: timeoutMs }).text}`);
           restart.down.push(node);
           this.options.onStartFailed(node);
         }
@@ -150,7 +151,7 @@ export class Batches {
   private endBatch(batch: Batch): void {
     const { timeoutMs, onBatch } = this.options;
     const { sinceNs, open, problems } = batch;
-    if (!this.hasOnlyRestarts(batch)) problems.push(`not performed within ${timeoutMs} ms`);
+    if (!this.hasOnlyRestarts(batch)) problems.push(message('not-performed', { ms: timeoutMs }).text);
     const starting: NodeId[] = [];
     for (const [id, part] of open) {
       if (!this.isRestart(part)) continue;

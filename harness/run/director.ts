@@ -3,6 +3,7 @@ import type { NodeId } from '../base/ids.ts';
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { Op } from '../contract/event.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
@@ -25,7 +26,7 @@ export interface Director {
   /** Called before healing, also if the time limit or an interrupt came before it was done. */
   onEnd?(isInterrupted: boolean): void;
   /** Describes what it could not cover. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Phrase[];
   /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */
   readonly readsAll?: boolean | undefined;
 }

@@ -4,6 +4,7 @@
  * them.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -50,7 +51,7 @@ const interruptedRestartMs = 8000;
 
 export class FaultInjection implements DirectedFaults {
   readonly leaderWatch: LeaderWatch;
-  readonly warnings: string[] = [];
+  readonly warnings: Phrase[] = [];
   private readonly options: FaultInjectionOptions;
   private readonly nemesis: Nemesis;
   private readonly members: MemberChanges | null;

@@ -5,6 +5,7 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { ConvergenceTiming, WriteOrder } from '../contract/claim.ts';
 import type { Op } from '../contract/event.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import type { Roster } from '../contract/roster.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
@@ -38,7 +39,7 @@ export interface FinishedRun {
   readonly fixedLeader: NodeId | undefined;
   /** Whether each key is stored on only some of the nodes. */
   readonly isPartlyReplicated: boolean;
-  readonly warn: (warning: string) => void;
+  readonly warn: (warning: Phrase) => void;
 }
 
 /** Lasts until `dispatch` returns `done`, but at most until `endNs`. */

@@ -14,6 +14,7 @@
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
@@ -62,7 +63,7 @@ export class Runner implements Run {
   private readonly director: Director | undefined;
   /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
-  private readonly warnings: string[] = [];
+  private readonly warnings: Phrase[] = [];
   private readonly history: Op[] = [];
   private readonly overtime: Overtime | undefined;
   private followUps: FollowUps | undefined;
@@ -213,7 +214,7 @@ export class Runner implements Run {
     const now = Math.max(this.port.nowNs, nowNs);
     const elapsedMs = this.port.elapsedMs(now);
     const { leader, term, changes, elections } = this.faults.leaderWatch;
-    return {
+    return withCoded({
       phase: this.phase,
       elapsedMs,
       remainingMs: Math.max(0, this.config.timeLimitSeconds * 1000 - elapsedMs),
@@ -223,7 +224,7 @@ export class Runner implements Run {
       term,
       probes: { ...this.clients.probes, 'leader-changes': changes, elections },
       warnings: [...this.faults.warnings, ...(this.director?.warnings ?? []), ...this.warnings],
-    };
+    });
   }
 
   private handle(report: Report): void {
@@ -309,7 +310,7 @@ export class Runner implements Run {
     } else if (this.phase === 'final-reads') {
       const { endNs, before } = this.finalReads;
       if (port.nowNs < endNs && this.clients.succeeded > before) return port.timers.set('phase', endNs);
-      this.warnings.push('the final reads timed out');
+      this.warnings.push(message('final-reads-timed-out'));
       this.startFollowUps(false);
     }
   }

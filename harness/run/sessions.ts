@@ -1,6 +1,7 @@
 /** Client behavior for the guarantee being checked: session affinity, and how long final reads continue. */
 import type { Claim, Sessions, ConvergenceTiming } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import { implies } from '../verdict/levels.ts';
 
 /**
@@ -43,10 +44,8 @@ export function checksFinalState(
 export function roamingWarnings(
   claim: Pick<Claim, 'guarantees' | 'sessions'>,
   requested: Guarantee | null,
-): readonly string[] {
+): readonly Phrase[] {
   const needsStickySessions = claim.sessions !== undefined && claim.sessions !== 'roaming';
   if (requested === null || !needsStickySessions || sessionsFor(claim, requested) !== 'roaming') return [];
-  return [
-    `the claim (${claim.guarantees.join(', ')}) was not checked: it applies only to clients that stay on one node, and these clients moved`,
-  ];
+  return [message('claim-not-checked', { guarantees: claim.guarantees.join(', ') })];
 }

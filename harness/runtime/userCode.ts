@@ -5,6 +5,7 @@
  */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { HookOverdue, Interrupted, messageOf } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import { afterRunningFor, deadlineOr, deadlinesMs, inSeconds } from './watch/deadlines.ts';
 import { noteProgress, switchToHook, watchHook } from './watch/processWatch.ts';
 import { userPlaceIn } from './watch/userPlace.ts';
@@ -103,7 +104,7 @@ export async function callHook<T>(
   hook: () => T | PromiseLike<T>,
   { deadlineMs, extraMs, clock, signal }: HookLimits,
 ): Promise<T> {
-  const interrupted = (): Error => new Interrupted(`interrupted while waiting for your ${origin}`);
+  const interrupted = (): Error => new Interrupted(message('hook-interrupted', { origin }));
   if (signal?.aborted === true) throw interrupted();
   let giveUp = (_: Error): void => undefined;
   const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
@@ -112,7 +113,7 @@ export async function callHook<T>(
   const overdue = (ms: number): void => {
     const leftMs = clock === undefined ? 0 : startMs + ms - clock.nowMs;
     if (leftMs > 0) cancel = afterRunningFor(leftMs, () => overdue(ms));
-    else giveUp(new HookOverdue(`your ${origin} did not finish within ${inSeconds(ms)}`));
+    else giveUp(new HookOverdue(message('hook-overdue', { origin, time: inSeconds(ms) })));
   };
   let cancel = afterRunningFor(deadlineMs, () => {
     const moreMs = extraMs?.() ?? 0;

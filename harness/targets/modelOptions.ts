@@ -1,6 +1,7 @@
 /** Validates `--model`, `--set` and `--bug`, the same way for every command. All functions throw UsageError. */
 import { models } from '../../nodes/index.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
+import { message, phraseOfError } from '../contract/messages/index.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { OptionsError, parseOptions } from '../contract/options.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
@@ -29,8 +30,7 @@ export function chosenBug(model: NodeModel, options: OptionValues, name: string 
   if (name === undefined) return null;
   const { name: bug } = choose(`${model.name} bug`, plantableBugs(model), name);
   const isNodeBug = model.bugs.some((one) => one.name === bug);
-  if (!isNodeBug && !model.front?.of(options))
-    throw new UsageError(`${bug} is a proxy bug, but this cluster has no proxies: add --set proxy=on`);
+  if (!isNodeBug && !model.front?.of(options)) throw new UsageError(message('proxy-bug', { bug }));
   return bug;
 }
 
@@ -59,6 +59,6 @@ function withUsageErrors(options: () => OptionValues): OptionValues {
   try {
     return options();
   } catch (error) {
-    throw error instanceof OptionsError ? new UsageError(error.message) : error;
+    throw error instanceof OptionsError ? new UsageError(phraseOfError(error)) : error;
   }
 }

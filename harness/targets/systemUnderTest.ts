@@ -4,6 +4,7 @@
  */
 import type { Claim } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import type { ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -49,7 +50,7 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The optional operations that the system is known to implement. Default: every operation in its profile. */
   readonly offered?: readonly ActionKind[];
   /** What a verdict takes on trust from the user's settings, one sentence each. */
-  readonly assumptions?: readonly string[];
+  readonly assumptions?: readonly Phrase[];
   /** Set if its nodes serve their state. */
   readonly state?: StateSource | undefined;
 
@@ -80,7 +81,7 @@ export interface SystemUnderTest<Model extends System = System> {
   /** For programs that might not implement their declared protocol. */
   preflight?(run: Run, plan: RunPlan, paths: RunPaths): Preflight;
   /** Caveats that apply to any run with this configuration. */
-  warnings?(config: RunConfig): readonly string[];
+  warnings?(config: RunConfig): readonly Phrase[];
   /** Adds target-specific metrics to the results. */
   extendResults?(
     results: Results,
@@ -121,7 +122,7 @@ export interface RunningSystem {
    */
   connect(): Promise<NodeClient>;
   /** Problems noticed during the run. Call it before `close`. */
-  warnings?(): Promise<readonly string[]>;
+  warnings?(): Promise<readonly Phrase[]>;
   close(): Promise<void>;
   /** After `close`: removes the nodes' data, unless it is of use even after a pass. */
   removeData?(): Promise<void>;

@@ -4,6 +4,7 @@ import { closest } from '../base/closest.ts';
 import type { Json } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
+import { inEnglish } from '../contract/messages/index.ts';
 import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
 import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
@@ -104,7 +105,9 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
 export function resultOf(
   outcome: CheckOutcome,
   spec: SequentialSpec,
-  warnings: readonly string[] = conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined),
+  warnings: readonly string[] = conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined).map(
+    inEnglish,
+  ),
 ): CheckResult {
   const { valid, checkers, history } = outcome;
   const { held, violated, undecided, strongestHeld } = outcome.levels;

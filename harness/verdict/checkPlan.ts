@@ -1,5 +1,6 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
 import type { Guarantee } from '../contract/guarantee.ts';
+import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Gap } from '../contract/results.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { anyReplica } from '../checkers/objects/index.ts';
@@ -13,7 +14,7 @@ export interface CheckPlan {
   readonly levels: readonly Guarantee[];
   readonly checkerOf: (level: Guarantee) => Checker | null;
   /** Why a level without a checker cannot be decided. */
-  readonly whyNot: (level: Guarantee) => string;
+  readonly whyNot: (level: Guarantee) => Phrase;
   /** Cheap checks that count towards the verdict whichever levels are requested. */
   readonly always: readonly Checker[];
   /** Measurements, which do not affect the verdict. */
@@ -31,7 +32,7 @@ export interface CheckPlan {
    */
   readonly settledByLevels?: readonly string[];
   /** Why there is nothing to check. The verdict is then unknown at best. */
-  readonly nothing?: string;
+  readonly nothing?: Phrase;
   /** The evidence that the history lacks (results/evidence). With any gap, the verdict is unknown at best. */
   readonly gaps?: readonly Gap[];
 }
@@ -50,7 +51,7 @@ export function checkPlanOf(
       const checker = checkerOf(level, subject);
       return level === 'no-lost-writes' && checker ? anyReplica(checker) : checker;
     },
-    whyNot: (level) => `${spec.name} has no checker for ${level}`,
+    whyNot: (level) => message('spec-lacks-checker', { name: spec.name, level }),
     always: [...invariants, ...extra],
     ...(ignoreRealTime(levels) && { settledByLevels: namesOf(invariants) }),
     measures: measuresOf(subject),
@@ -78,7 +79,7 @@ const namesOf = (checkers: readonly Checker[]): readonly string[] => checkers.ma
 /** Weakens a plan that rests on an assumption: a valid result for a selected level becomes unknown, with `reason`. */
 export function inconclusive(
   plan: CheckPlan,
-  reason: string,
+  reason: Phrase,
   isAffected: (level: Guarantee) => boolean = () => true,
 ): CheckPlan {
   return {
@@ -90,7 +91,7 @@ export function inconclusive(
         ...checker,
         check: (history, budget) => {
           const verdict = checker.check(history, budget);
-          return verdict.valid === true ? { ...verdict, valid: 'unknown', reason } : verdict;
+          return verdict.valid === true ? withCoded({ ...verdict, valid: 'unknown', reason }) : verdict;
         },
       };
     },

@@ -30,7 +30,7 @@ export function orReplayed(checker: Checker, spec: SequentialSpec, initial?: Jso
       const inferred = checker.check(history, budget);
       const isReplayable = history.reading.ownWrites !== 'unseen';
       const isUnmatched =
-        inferred.stats['repeatedValues'] !== undefined || inferred.reason === needsEmptyStart;
+        inferred.stats['repeatedValues'] !== undefined || inferred.reason === needsEmptyStart.text;
       if (!isUnmatched || !isReplayable) return inferred;
       const share = shareOf(budget, replayShare);
       const replayed = realTime.has(checker.name)

@@ -1,10 +1,10 @@
 /** Runs checkers so that every outcome, including an exception, becomes a verdict. */
 import type { Guarantee } from '../contract/guarantee.ts';
+import { message, phraseOfError, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { History } from '../history/columns/history.ts';
 import { okType } from '../history/columns/events.ts';
 import { failOutcome, okOutcome } from '../history/columns/operations.ts';
 import type { Budget, Checker } from '../checkers/checker.ts';
-import { messageOf } from '../contract/exit.ts';
 import { unknownVerdict, type Verdict } from '../contract/verdict.ts';
 
 export type RunChecker = (checker: Checker, budget: Budget) => Verdict;
@@ -45,17 +45,16 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
       verdicts.get(name) ?? unlessVacuous(hasEvidence, history, runSafely(checker, history, budget));
     verdicts.set(name, verdict);
     if (checker.name === 'strict-serializable' && verdict.valid === true && hasSplitTransactions(history))
-      return { ...verdict, valid: 'unknown', reason: onlyParts };
+      return withCoded({ ...verdict, valid: 'unknown', reason: onlyParts });
     return hasSessions || !sessionLevels.has(checker.name) || verdict.valid !== true
       ? verdict
-      : { ...verdict, valid: 'unknown', reason: noSessions };
+      : withCoded({ ...verdict, valid: 'unknown', reason: noSessions });
   };
 }
 
-const noSessions = 'the history has no process ids, so session order is unknown; add a "process" column';
+const noSessions = message('no-sessions');
 
-const onlyParts =
-  'the single sends and polls are linearizable, but whole Kafka transactions are not checked for isolation';
+const onlyParts = message('only-parts');
 
 function hasSplitTransactions({ events: { logParts }, operations: { start, length } }: History): boolean {
   return (
@@ -65,22 +64,22 @@ function hasSplitTransactions({ events: { logParts }, operations: { start, lengt
 
 function unlessVacuous(hasEvidence: boolean, { operations, events }: History, verdict: Verdict): Verdict {
   if (verdict.valid !== true || hasEvidence) return verdict;
-  const reason = `${whyVacuous(operations, events)}, so nothing is proved`;
-  return { ...verdict, valid: 'unknown', reason };
+  const reason = message('nothing-proved', { why: whyVacuous(operations, events) });
+  return withCoded({ ...verdict, valid: 'unknown', reason });
 }
 
-function whyVacuous({ length }: History['operations'], { type }: History['events']): string {
-  if (length === 0) return 'there are no operations';
+function whyVacuous({ length }: History['operations'], { type }: History['events']): Phrase {
+  if (length === 0) return message('no-operations');
   // A nil read whose value is treated as unknown does not count as a success.
-  return type.includes(okType) ? 'no read returned a value' : 'no operation succeeded';
+  return type.includes(okType) ? message('no-value-read') : message('nothing-succeeded');
 }
 
 /** Runs a checker. If it throws, the result is unknown. */
 export function runSafely(checker: Checker, history: History, budget: Budget): Verdict {
   try {
     const verdict = checker.check(history, budget) as Verdict | undefined;
-    return verdict ?? unknownVerdict('the checker returned no verdict');
+    return verdict ?? unknownVerdict(message('checker-silent'));
   } catch (error) {
-    return unknownVerdict(`the checker failed: ${messageOf(error)}`);
+    return unknownVerdict(message('checker-failed', { error: phraseOfError(error) }));
   }
 }

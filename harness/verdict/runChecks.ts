@@ -3,6 +3,7 @@
  * strongest levels that hold, and minimises counterexamples.
  */
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
+import { message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { History } from '../history/columns/history.ts';
 import { atMost, shareOf } from '../checkers/budget.ts';
 import { budgetUsedUp } from '../checkers/conclude.ts';
@@ -155,16 +156,22 @@ function validityOf(plan: CheckPlan, requested: Named, always: Named): Validity 
  * Why the verdict is unknown, one sentence each: the gaps, then the checkers that have a reason of their own. A
  * violation stands whatever is missing, so it has only the latter.
  */
-export function unknownReasons({ valid, plan, checkers, deciding }: CheckOutcome): readonly string[] {
-  const gaps = valid === false ? [] : (plan.gaps ?? []).map(({ text }) => text);
+export function unknownReasons({ valid, plan, checkers, deciding }: CheckOutcome): readonly Phrase[] {
+  const gaps = valid === false ? [] : (plan.gaps ?? []);
   const own = deciding.flatMap((name) => {
-    const { valid: found, reason = 'unknown, with no reason given' } = checkers.get(name) ?? {};
-    return found === 'unknown' && !gaps.includes(reason) ? [`${name}: ${reason}`] : [];
+    const verdict = checkers.get(name);
+    if (verdict?.valid !== 'unknown' || gaps.some(({ text }) => text === verdict.reason)) return [];
+    const reason = verdict.reason === undefined ? message('no-reason') : phraseOf(verdict, verdict.reason);
+    return [phrase`${name}: ${reason}`];
   });
-  return [...gaps, ...(plan.nothing === undefined ? [] : [plan.nothing]), ...own];
+  return [
+    ...gaps.map((gap) => phraseOf(gap, gap.text)),
+    ...(plan.nothing === undefined ? [] : [plan.nothing]),
+    ...own,
+  ];
 }
 
-const triedBriefly = 'not requested, so tried only briefly';
+const triedBriefly = message('tried-briefly');
 
 /** Levels that were not requested get a small allowance of their own, which a larger budget would hardly raise. */
 function strongestLevels(
@@ -177,8 +184,8 @@ function strongestLevels(
   if (effort.strongest === 'asked') return found;
   const verdicts = new Map(found.verdicts);
   for (const [level, verdict] of verdicts)
-    if (!known.has(level) && verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp))
-      verdicts.set(level, { ...verdict, reason: triedBriefly });
+    if (!known.has(level) && verdict.valid === 'unknown' && verdict.reason?.includes(budgetUsedUp.text))
+      verdicts.set(level, withCoded({ ...verdict, reason: triedBriefly }));
   return { ...found, verdicts };
 }
 

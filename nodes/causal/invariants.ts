@@ -1,4 +1,5 @@
 /** The invariants of the causal store, as observers of released statuses. Each costs O(change). */
+import { message, type Phrase } from '../../harness/contract/messages/index.ts';
 import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';
@@ -21,8 +22,8 @@ function stampOf({ lamport, origin }: Version): string {
   return `${lamport}@${origin}`;
 }
 
-function describeWrite({ key, origin, sequence, dependencies }: Write): string {
-  return `write ${sequence} of node ${origin} (${key}), which depends on ${textOfVector(dependencies)}`;
+function describeWrite({ key, origin, sequence, dependencies }: Write): Phrase {
+  return message('causal-write', { sequence, origin, key, dependencies: textOfVector(dependencies) });
 }
 
 export const invariants: readonly Invariant<CausalProtocol>[] = [
@@ -36,7 +37,11 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const before = previous.get(node) ?? {};
         previous.set(node, applied);
         if (covers(applied, before)) return null;
-        return `the applied vector of ${node} went back from ${textOfVector(before)} to ${textOfVector(applied)}`;
+        return message('vector-decreased', {
+          node,
+          before: textOfVector(before),
+          applied: textOfVector(applied),
+        });
       };
     },
   },
@@ -57,13 +62,19 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const isNext = write.sequence === counterOf(now, write.origin) + 1;
           // Check against the vector after the step, which includes any state transfer in the same step.
           if ((!isNext && !jumped) || !covers(applied, write.dependencies))
-            return `${node} applied ${describeWrite(write)}, while its applied vector was only ${textOfVector(now)}`;
+            return message('applied-early', { node, write: describeWrite(write), now: textOfVector(now) });
           now = withEntry(now, write.origin, write.sequence);
         }
         for (const [origin, sequence] of Object.entries(applied)) {
           const needed = dependencies.get(`${origin}:${sequence}`) ?? {};
           if (!covers(applied, needed))
-            return `${node} has applied write ${sequence} of node ${origin}, which depends on ${textOfVector(needed)}, but its applied vector is only ${textOfVector(applied)}`;
+            return message('dependency-missing', {
+              node,
+              sequence,
+              origin,
+              needed: textOfVector(needed),
+              applied: textOfVector(applied),
+            });
         }
         return null;
       };
@@ -81,7 +92,13 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const self = String(nodeNumber(node));
         for (const write of status.writes) {
           if (write.origin === self && !(covers(write.dependencies, applied) && write.lamport > lamport))
-            return `${node} gave timestamp ${write.lamport} to ${describeWrite(write)}. A new write must depend on all applied writes (${textOfVector(applied)}) and have a timestamp above ${lamport}`;
+            return message('write-ignores-past', {
+              node,
+              given: write.lamport,
+              write: describeWrite(write),
+              applied: textOfVector(applied),
+              lamport,
+            });
           applied = withEntry(applied, write.origin, write.sequence);
           lamport = Math.max(lamport, write.lamport);
         }
@@ -105,7 +122,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const text = JSON.stringify([write.key, write.value, write.lamport]);
           const other = known.get(dotOf(write)) ?? text;
           if (other !== text)
-            return `${node} applied ${describeWrite(write)} as ${text}, but another node applied it as ${other}`;
+            return message('write-renumbered', { node, write: describeWrite(write), text, other });
           known.set(dotOf(write), text);
         }
         return null;
@@ -125,7 +142,12 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
           const before = versions.get(key);
           versions.set(key, version);
           if (before !== undefined && isLater(before, version))
-            return `${node} replaced version ${stampOf(before)} of ${key} with the older version ${stampOf(version)}`;
+            return message('older-version', {
+              node,
+              before: stampOf(before),
+              key,
+              version: stampOf(version),
+            });
         }
         return null;
       };
@@ -152,7 +174,7 @@ export const invariants: readonly Invariant<CausalProtocol>[] = [
         const known = digests.get(text) ?? { digest: replica.digest, node };
         digests.set(text, known);
         if (known.digest === replica.digest) return null;
-        return `${node} and ${known.node} have applied the same writes (version vector ${text}), but their states differ`;
+        return message('states-differ', { node, otherNode: known.node, vector: text });
       };
     },
   },

@@ -1,5 +1,6 @@
 /** The invariants of the CRDT model, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../../harness/base/ids.ts';
+import { message, phrase, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { BoundedCounterState } from './boundedCounter.ts';
 import { type AnyType, dataTypeNamed, type State } from './dataTypes.ts';
@@ -8,8 +9,8 @@ import type { LwwState } from './lwwRegister.ts';
 import type { CrdtProtocol, Entries } from './messages.ts';
 import { netOf } from './pnCounter.ts';
 
-function describeRegression(node: NodeId, key: string, old: State, now: State): string {
-  return `${node} went from ${describeState(key, old)} to ${describeState(key, now)}, which does not include the earlier state`;
+function describeRegression(node: NodeId, key: string, old: State, now: State): Phrase {
+  return message('state-shrank', { node, before: describeState(key, old), now: describeState(key, now) });
 }
 
 function stampsOf({ name }: AnyType, state: State): readonly (readonly [stamp: string, value: string])[] {
@@ -51,8 +52,8 @@ function missingAt(
   return null;
 }
 
-function describeState(key: string, state: State): string {
-  return `${key === '' ? 'the counter' : key} = ${JSON.stringify(state)}`;
+function describeState(key: string, state: State): Phrase {
+  return phrase`${key === '' ? message('the-counter') : key} = ${JSON.stringify(state)}`;
 }
 
 export const invariants: readonly Invariant<CrdtProtocol>[] = [
@@ -91,7 +92,11 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const joined = type.merge(all, state);
           // After a crash, an update that was journaled but not yet released may be present.
           if (joined !== all && !isFirst && !isOwn)
-            return `${node} has ${describeState(key, state)} after a merge, but merging all earlier states gives only ${describeState(key, all)}`;
+            return message('merge-invented', {
+              node,
+              state: describeState(key, state),
+              all: describeState(key, all),
+            });
           known.set(key, joined);
         }
         return null;
@@ -110,8 +115,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           for (const [stamp, value] of stampsOf(type, state)) {
             const name = JSON.stringify([key, stamp]);
             const known = values.get(name) ?? value;
-            if (known !== value)
-              return `${stamp} of ${key} identifies ${value} on ${node}, but ${known} on another replica`;
+            if (known !== value) return message('stamp-reused', { stamp, key, value, node, known });
             values.set(name, value);
           }
         }
@@ -132,7 +136,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
           const all = type.merge(known.get(key) ?? type.bottom, state);
           known.set(key, all);
           const left = netOf(all as BoundedCounterState);
-          if (left < 0) return `a decrement on ${node} took the total to ${left}: ${describeState(key, all)}`;
+          if (left < 0) return message('below-zero', { node, left, state: describeState(key, all) });
         }
         return null;
       };
@@ -158,7 +162,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
         for (const [peer, through] of kept) {
           const missing = missingAt(type, held.get(peer), all, peer, through);
           if (missing !== null)
-            return `${node} assumes that ${peer} has ${describeState(...missing)}, but ${peer} does not`;
+            return message('delta-discarded', { node, peer, state: describeState(...missing) });
         }
         return null;
       };

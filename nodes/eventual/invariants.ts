@@ -1,6 +1,7 @@
 /** The invariants of the eventual store, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';
+import { message, phrase, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Invariant } from '../kernel/model.ts';
 import { counterOf, covers } from '../kernel/vector.ts';
 import { textOfClock } from './clock.ts';
@@ -9,7 +10,7 @@ import { obsoletes, textOfJson, type Version, type Versions } from './versions.t
 
 /** Builds an observer that compares a key's versions on a node with the previous ones, including across restarts. */
 function observeChanges(
-  check: (node: NodeId, key: string, now: Versions, before: Versions) => string | null,
+  check: (node: NodeId, key: string, now: Versions, before: Versions) => Phrase | null,
 ): Invariant<EventualProtocol>['observer'] {
   return () => {
     const held = new Map<NodeId, Map<string, Versions>>();
@@ -39,9 +40,9 @@ function isCopy(one: Version, other: Version): boolean {
   );
 }
 
-function describeVersions(key: string, versions: Versions): string {
+function describeVersions(key: string, versions: Versions): Phrase {
   const texts = versions.map(({ value, clock }) => `${textOfJson(value)} {${textOfClock(clock)}}`);
-  return `${key} = ${texts.join(' and ') || 'nothing'}`;
+  return phrase`${key} = ${texts.length === 0 ? message('nothing') : message('and', { parts: texts })}`;
 }
 
 export const invariants: readonly Invariant<EventualProtocol>[] = [
@@ -54,7 +55,11 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
         (old) => !now.some((version) => isCopy(version, old) || obsoletes(version, old)),
       );
       if (forgotten === undefined) return null;
-      return `${node} lost ${describeVersions(key, [forgotten])}; it now has ${describeVersions(key, now)}`;
+      return message('version-lost', {
+        node,
+        lost: describeVersions(key, [forgotten]),
+        now: describeVersions(key, now),
+      });
     }),
   },
   {
@@ -70,13 +75,12 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
           const name = `${self} ${key}`;
           const last = given.get(name) ?? 0;
           const wrote = write?.key === key ? counterOf(write.clock, self) : null;
-          if (wrote !== null && wrote <= last)
-            return `${node} wrote ${key} with counter ${wrote}, but had already used counter ${last}`;
+          if (wrote !== null && wrote <= last) return message('counter-reused', { node, key, wrote, last });
           const own = versions.find(({ by }) => by === self);
           const held = own === undefined ? 0 : counterOf(own.clock, self);
           // After a crash, a write that was journaled but not yet released may or may not be present.
           if (held > (wrote ?? last) && !isFirst)
-            return `${node} holds ${describeVersions(key, versions)} but never made a write with counter ${held}`;
+            return message('counter-invented', { node, versions: describeVersions(key, versions), held });
           given.set(name, Math.max(last, held, wrote ?? 0));
         }
         return null;
@@ -92,7 +96,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
       ({ node, status: { write } }) => {
         if (write === null || covers(write.clock, write.context)) return null;
         const [given, seen] = [textOfClock(write.clock), textOfClock(write.context)];
-        return `${node} wrote ${write.key} with clock ${given}, although its client had seen ${seen}`;
+        return message('context-ignored', { node, key: write.key, given, seen });
       },
   },
   {
@@ -108,7 +112,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
             const value = textOfJson(version.value);
             const known = values.get(name) ?? value;
             if (known !== value)
-              return `${node} holds ${describeVersions(key, [version])}, but another node has ${known} with the same clock`;
+              return message('clock-reused', { node, version: describeVersions(key, [version]), known });
             values.set(name, value);
           }
         }

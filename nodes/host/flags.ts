@@ -1,6 +1,7 @@
 /** Parses and validates the command line of a node process. All problems are reported together. */
 import { parseArgs } from 'node:util';
 import { nodeId, type NodeId } from '../../harness/base/ids.ts';
+import { inEnglish } from '../../harness/contract/messages/index.ts';
 import type { NodeModel } from '../kernel/model.ts';
 import type { OptionValues } from '../../harness/contract/system.ts';
 import { checkOptions, OptionsError } from '../../harness/contract/options.ts';
@@ -152,7 +153,7 @@ function optionsOf(text: string, model: NodeModel, problems: string[]): OptionVa
     }
     problems.push('--options must be a JSON object: {"name": value}');
   } catch (error) {
-    if (error instanceof OptionsError) problems.push(...error.problems);
+    if (error instanceof OptionsError) problems.push(...error.problems.map(inEnglish));
     else problems.push(`--options is not JSON: ${(error as Error).message}`);
   }
   return {};

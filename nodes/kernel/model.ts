@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../harness/base/ids.ts';
 import type { Prng } from '../../harness/base/prng.ts';
+import type { Phrase } from '../../harness/contract/messages/index.ts';
 import type { Front, OptionValues, System } from '../../harness/contract/system.ts';
 import type { Display } from './display.ts';
 import type { Protocol, ProtocolCore } from './protocol.ts';
@@ -61,7 +62,7 @@ export interface Invariant<P extends Protocol> {
   /** Paper and section. */
   readonly source: string;
   readonly meaning: string;
-  observer(): (released: Released<P['status']>) => string | null;
+  observer(): (released: Released<P['status']>) => Phrase | null;
 }
 
 /** A node's status, once the step that produced it is durable. */

@@ -3,6 +3,7 @@
  * (nodes/log/safety.ts). An entry is "safe" if it must survive any change of leader. If acknowledgements wait for a
  * majority, every acknowledged write is safe.
  */
+import { message } from '../../harness/contract/messages/index.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
 import { describeCommand } from '../machines/describe.ts';
@@ -13,7 +14,11 @@ function describeEntry({ index, epoch, command }: Entry): string {
   return `${index}/${epoch} ${command.type === 'operation' ? describeCommand(command) : command.type}`;
 }
 
-const terms: safety.Terminology<Entry> = { term: 'epoch', committed: 'safe', entry: describeEntry };
+const terms: safety.Terminology<Entry> = {
+  term: message('epoch'),
+  committed: message('safe'),
+  entry: describeEntry,
+};
 
 /** Adapts a generic log observer to this model's status. */
 function fromLogObserver(observe: safety.Observe<safety.LogStatus<Entry>>): safety.Observe<Released<Status>> {
@@ -34,7 +39,9 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     meaning: 'a node that has promised an epoch never follows an earlier leader, even after a restart',
     observer: () =>
       safety.withPrevious<Released<Status>>(({ node, status: now }, { status: before }) =>
-        now.epoch < before.epoch ? `${node} went back from epoch ${before.epoch} to ${now.epoch}` : null,
+        now.epoch < before.epoch
+          ? message('epoch-decreased', { node, before: before.epoch, now: now.epoch })
+          : null,
       ),
   },
   {
@@ -70,13 +77,17 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
         const { safeIndex } = before;
         const isKept =
           safeIndex <= now.log.baseIndex || now.log.termAt(safeIndex) === before.log.termAt(safeIndex);
-        return isKept ? null : `${node} lost entry ${safeIndex}, which it knew to be safe (committed)`;
+        return isKept ? null : message('safe-entry-lost', { node, safeIndex });
       });
       return (released) => {
         const { node, status } = released;
         const lost = compare(released);
         if (lost !== null || status.shownIndex <= status.log.lastIndex) return lost;
-        return `${node} serves reads that reflect entries up to index ${status.shownIndex}, but its log ends at index ${status.log.lastIndex}`;
+        return message('reads-past-log', {
+          node,
+          shownIndex: status.shownIndex,
+          lastIndex: status.log.lastIndex,
+        });
       };
     },
   },

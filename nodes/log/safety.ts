@@ -4,6 +4,7 @@
  * O(change) per status. Each model supplies the names, citations and terminology.
  */
 import type { NodeId } from '../../harness/base/ids.ts';
+import { message, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Index, LogEntry, LogView, Term } from './log.ts';
 
 /** The part of a released status that these properties need. */
@@ -18,18 +19,18 @@ export interface LogStatus<E extends LogEntry> {
 }
 
 /** Returns a description of the violation, or null if the property holds. */
-export type Observe<S> = (status: S) => string | null;
+export type Observe<S> = (status: S) => Phrase | null;
 
 /** The model's words for "term" and "committed", and its entry formatter. */
 export interface Terminology<E extends LogEntry> {
-  readonly term: string;
-  readonly committed: string;
+  readonly term: Phrase;
+  readonly committed: Phrase;
   entry(entry: E): string;
 }
 
 /** An observer that compares each status with the same node's previous status. */
 export function withPrevious<S extends { readonly node: NodeId }>(
-  check: (current: S, previous: S) => string | null,
+  check: (current: S, previous: S) => Phrase | null,
 ): Observe<S> {
   const latest = new Map<NodeId, S>();
   return (current) => {
@@ -46,7 +47,7 @@ export function oneLeaderPerTerm<E extends LogEntry>(terms: Terminology<E>): Obs
     if (!isLeader) return null;
     const leader = leaders.get(term) ?? node;
     leaders.set(term, leader);
-    return leader === node ? null : `${leader} and ${node} are both leaders in ${terms.term} ${term}`;
+    return leader === node ? null : message('two-leaders', { leader, node, period: terms.term, term });
   };
 }
 
@@ -58,7 +59,12 @@ export function leaderAppendsOnly<E extends LogEntry>(terms: Terminology<E>): Ob
     if (!isSameLeader) return null;
     const changed = now.log.firstChangeSince(before.log);
     if (changed > before.log.lastIndex) return null;
-    return `${now.node}, leader of ${terms.term} ${now.term}, overwrote or deleted its log entry at index ${changed}`;
+    return message('leader-overwrote', {
+      node: now.node,
+      period: terms.term,
+      term: now.term,
+      index: changed,
+    });
   });
 }
 
@@ -76,7 +82,7 @@ export function durableLog<E extends LogEntry>(): Observe<LogStatus<E>> {
     while (now.termAt(index) === before.termAt(index)) index++;
     const isReplaced = index > before.baseIndex && now.termAt(index) !== null;
     if (isReplaced && current.term > (before.termAt(index) ?? 0)) return null;
-    return `the log of ${current.node} shrank from ${last} to ${now.lastIndex} entries across a restart`;
+    return message('log-shrank', { node: current.node, before: last, now: now.lastIndex });
   });
 }
 
@@ -110,7 +116,7 @@ export function logMatching<E extends LogEntry>(terms: Terminology<E>): Observe<
       let prefix = seen.get(key);
       if (prefix === undefined) seen.set(key, (prefix = { entry, before }));
       else if (prefix.before !== before || !isSame(prefix.entry, entry))
-        return `${node} and another node both have ${terms.entry(entry)}, but their logs differ at or before that entry`;
+        return message('logs-differ', { node, entry: terms.entry(entry) });
       prefixes[index] = prefix;
     }
     return null;
@@ -131,11 +137,25 @@ export function committedAgree<E extends LogEntry>(terms: Terminology<E>): Obser
       const other = committed.get(index);
       if (other === undefined) committed.set(index, { entry, term, node });
       else if (other.term !== term || !isSame(other.entry, entry))
-        return `${other.node} considers ${terms.entry(other.entry)} ${terms.committed}, but ${node} considers ${terms.entry(entry)} ${terms.committed}`;
+        return message('entries-disagree', {
+          node: other.node,
+          entry: terms.entry(other.entry),
+          committed: terms.committed,
+          otherNode: node,
+          otherEntry: terms.entry(entry),
+        });
     }
     const base = committed.get(log.baseIndex);
     if (base === undefined || base.term === log.baseTerm) return null;
-    return `${node} has a snapshot that ends at index ${log.baseIndex} in ${terms.term} ${log.baseTerm}, but ${base.node} considers ${terms.entry(base.entry)} ${terms.committed}`;
+    return message('snapshot-disagrees', {
+      node,
+      baseIndex: log.baseIndex,
+      period: terms.term,
+      baseTerm: log.baseTerm,
+      otherNode: base.node,
+      entry: terms.entry(base.entry),
+      committed: terms.committed,
+    });
   };
 }
 
@@ -152,8 +172,16 @@ export function leaderHasCommitted<E extends LogEntry>(terms: Terminology<E>): O
     ledIn: Term,
     last: { index: Index; term: Term },
     since: Term,
-  ): string =>
-    `${node} is the leader in ${terms.term} ${ledIn} but lacks entry ${last.index} (from ${terms.term} ${last.term}), which was already ${terms.committed} in ${terms.term} ${since}`;
+  ): Phrase =>
+    message('leader-incomplete', {
+      node,
+      period: terms.term,
+      ledIn,
+      index: last.index,
+      term: last.term,
+      committed: terms.committed,
+      since,
+    });
   return ({ node, isLeader, term, log, committedIndex }) => {
     if (committedIndex > highest && committedIndex >= log.baseIndex) {
       highest = committedIndex;

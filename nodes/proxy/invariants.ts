@@ -1,4 +1,5 @@
 /** The proxy's invariants, which hold regardless of how the nodes and the network behave. */
+import { message } from '../../harness/contract/messages/index.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { ProxyProtocol } from './messages.ts';
 
@@ -12,6 +13,6 @@ export const invariants: readonly Invariant<ProxyProtocol>[] = [
       ({ node, status: { leader, term, latestTerm } }) =>
         leader === null || term >= latestTerm
           ? null
-          : `${node} still uses ${leader}, the leader of term ${term}, although it knows of a leader in term ${latestTerm}`,
+          : message('outdated-leader', { node, leader, term, latestTerm }),
   },
 ];

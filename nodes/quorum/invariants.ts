@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';
+import { message, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import type { Change, QuorumProtocol, Status, Timestamp } from './messages.ts';
 import { compareTimestamps, describeTimestamp } from './timestamps.ts';
@@ -15,8 +16,8 @@ type OfType<T extends Change['type']> = Extract<Change, { type: T }>;
 function checkChanges<T extends Change['type']>(
   { status }: Released<Status>,
   type: T,
-  check: (change: OfType<T>) => string | null,
-): string | null {
+  check: (change: OfType<T>) => Phrase | null,
+): Phrase | null {
   for (const change of status.changes) {
     const found = change.type === type ? check(change as OfType<T>) : null;
     if (found !== null) return found;
@@ -48,15 +49,21 @@ class TimestampsByNode {
 function findLost(
   before: ReadonlyMap<string, Timestamp>,
   now: ReadonlyMap<string, Timestamp>,
-  what: (key: string) => string,
-): string | null {
+  what: (key: string) => Phrase,
+): Phrase | null {
   for (const [key, timestamp] of before) {
     const later = now.get(key);
     if (later !== undefined && compareTimestamps(later, timestamp) >= 0) continue;
-    const found = later === undefined ? 'nothing' : describeTimestamp(later);
-    return `${what(key)} at ${describeTimestamp(timestamp)}, but has ${found} after its restart`;
+    const found = later === undefined ? message('nothing') : describeTimestamp(later);
+    return message('lost-in-restart', { held: what(key), timestamp: describeTimestamp(timestamp), found });
   }
   return null;
+}
+
+/** `hint` is the node that the write is for, a space and the key. */
+function describeHint(node: NodeId, hint: string): Phrase {
+  const space = hint.indexOf(' ');
+  return message('held-hint', { node, owner: hint.slice(0, space), key: hint.slice(space + 1) });
 }
 
 export const invariants: readonly Invariant<QuorumProtocol>[] = [
@@ -74,9 +81,14 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
           const earlier = held.get(key);
           held.set(key, timestamp);
           if (earlier === undefined || compareTimestamps(timestamp, earlier) >= 0) return null;
-          return `${node} went back from ${describeTimestamp(earlier)} to ${describeTimestamp(timestamp)} for ${key}`;
+          return message('timestamp-decreased', {
+            node,
+            earlier: describeTimestamp(earlier),
+            timestamp: describeTimestamp(timestamp),
+            key,
+          });
         });
-        return wentBack ?? (before && findLost(before, held, (key) => `${node} held ${key}`));
+        return wentBack ?? (before && findLost(before, held, (key) => message('held-key', { node, key })));
       };
     },
   },
@@ -96,7 +108,12 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
           latest.set(slot, timestamp);
           const isForward = earlier === undefined || compareTimestamps(timestamp, earlier) > 0;
           if (isForward && timestamp[1] === nodeNumber(node)) return null;
-          return `${node} issued ${describeTimestamp(timestamp)} for ${key} after ${earlier === undefined ? 'nothing' : describeTimestamp(earlier)}`;
+          return message('timestamp-reused', {
+            node,
+            timestamp: describeTimestamp(timestamp),
+            key,
+            earlier: earlier === undefined ? message('nothing') : describeTimestamp(earlier),
+          });
         });
     },
   },
@@ -122,7 +139,13 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
             return own !== undefined && compareTimestamps(own, timestamp) >= 0;
           });
           if (holding.length >= holders) return null;
-          return `${node} returned ${key} at ${describeTimestamp(timestamp)} to a client, but only ${holding.length} of the required ${holders} replicas have it`;
+          return message('quorum-not-reached', {
+            node,
+            key,
+            timestamp: describeTimestamp(timestamp),
+            count: holding.length,
+            holders,
+          });
         });
       };
     },
@@ -138,10 +161,10 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
         const before = known.previousIncarnation(released);
         const kept = known.of(node);
         for (const change of released.status.changes) {
-          if (change.type === 'hinted') kept.set(`${change.key} for ${change.node}`, change.timestamp);
-          else if (change.type === 'delivered') kept.delete(`${change.key} for ${change.node}`);
+          if (change.type === 'hinted') kept.set(`${change.node} ${change.key}`, change.timestamp);
+          else if (change.type === 'delivered') kept.delete(`${change.node} ${change.key}`);
         }
-        return before && findLost(before, kept, (hint) => `${node} held a hinted write to ${hint}`);
+        return before && findLost(before, kept, (hint) => describeHint(node, hint));
       };
     },
   },

@@ -3,12 +3,17 @@
  * The log properties are shared with other models (nodes/log/safety.ts); those about votes and restarts are defined
  * here.
  */
+import { message } from '../../harness/contract/messages/index.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
 import { describeEntry } from './describe.ts';
 import type { Entry, RaftProtocol, Status } from './messages.ts';
 
-const terms: safety.Terminology<Entry> = { term: 'term', committed: 'committed', entry: describeEntry };
+const terms: safety.Terminology<Entry> = {
+  term: message('term'),
+  committed: message('committed'),
+  entry: describeEntry,
+};
 
 /** Adapts a generic log observer to Raft's status. */
 function fromLogObserver(observe: safety.Observe<safety.LogStatus<Entry>>): safety.Observe<Released<Status>> {
@@ -58,15 +63,15 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
         const isSameIncarnation = current.incarnation === previous.incarnation;
         const bound = isSameIncarnation ? before.commitIndex : before.journaledCommitIndex;
         if (now.commitIndex >= bound) return null;
-        const when = isSameIncarnation ? '' : ' across a restart';
-        return `the commit index of ${current.node} went back from ${bound} to ${now.commitIndex}${when}`;
+        const when = isSameIncarnation ? '' : message('across-restart');
+        return message('commit-went-back', { node: current.node, bound, commitIndex: now.commitIndex, when });
       });
       return (released) => {
         const { node, status } = released;
         const { commitIndex, log } = status;
         const wentBack = compare(released);
         if (wentBack !== null || commitIndex <= log.lastIndex) return wentBack;
-        return `${node} has commit index ${commitIndex}, but its log ends at index ${log.lastIndex}`;
+        return message('commit-past-log', { node, commitIndex, lastIndex: log.lastIndex });
       };
     },
   },
@@ -76,11 +81,13 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     meaning: 'a node votes at most once per term, and its term and vote survive a restart',
     observer: () =>
       safety.withPrevious<Released<Status>>(({ node, status: now }, { status: before }) => {
-        if (now.term < before.term) return `${node} went back from term ${before.term} to ${now.term}`;
+        if (now.term < before.term)
+          return message('term-decreased', { node, bound: before.term, term: now.term, when: '' });
         if (now.term > before.term || before.votedFor === null || now.votedFor === before.votedFor)
           return null;
-        const later = now.votedFor === null ? 'forgot it' : `then voted for ${now.votedFor}`;
-        return `${node} voted for ${before.votedFor} in term ${now.term}, and ${later}`;
+        const later =
+          now.votedFor === null ? message('forgot-vote') : message('then-voted', { votedFor: now.votedFor });
+        return message('vote-changed', { node, votedFor: before.votedFor, term: now.term, later });
       }),
   },
   {

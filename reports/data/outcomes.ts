@@ -1,6 +1,8 @@
 /** Outcomes and errors as pages show them. A cas that found another value is recorded as `fail`, but nothing went wrong. */
 import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { phraseIn } from '../../harness/contract/messages/index.ts';
+import { storedPhrase } from '../../harness/contract/messages/stored.ts';
 import { decodeError, hasStatus, returnedFalse } from '../../harness/contract/operationError.ts';
 
 export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
@@ -67,5 +69,7 @@ export function errorText(stored: string, language: Language): string {
   const error = decodeError(stored);
   if (error.code === 'status' || error.code === 'other') return stored;
   const name = clientErrors[language][error.code];
-  return 'why' in error && error.why !== undefined ? `${name}: ${error.why}` : name;
+  return 'why' in error && error.why !== undefined
+    ? `${name}: ${phraseIn(storedPhrase(error.why), language)}`
+    : name;
 }

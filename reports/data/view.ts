@@ -14,7 +14,7 @@ import {
 } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
-import { errorIn, localized } from '../../harness/contract/messages/index.ts';
+import { errorIn, localized, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { Descriptions } from '../../harness/contract/system.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
@@ -45,7 +45,7 @@ interface HistoryInput {
   readonly language?: Language | undefined;
   readonly linearizations?: readonly Linearization[];
   /** A one-sentence description of each checker, keyed by name. */
-  readonly meanings?: Readonly<Record<string, string>>;
+  readonly meanings?: Readonly<Record<string, Phrase>>;
   /** A node's output up to a given time in the run, if available. */
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
   /** The message log, if the harness relayed the messages. */
@@ -66,7 +66,7 @@ export interface ReportInput extends HistoryInput {
   /** The options that were set, as `name=value`. Default: those that the repro command names. */
   readonly changedOptions?: readonly string[];
   /** The mistake that the run's directed test looks for. */
-  readonly mistake?: string | undefined;
+  readonly mistake?: Phrase | undefined;
   /** What the nodes left in the run folder. */
   readonly nodeFiles?: readonly NodeFiles[];
   /** A user's spec may describe operations in its own way. */

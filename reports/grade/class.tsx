@@ -8,6 +8,7 @@ import {
   type ItemGrade,
   type SubmissionGrade,
 } from '../../harness/contract/grading.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import { headline, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { Panel } from '../page/panel.tsx';
@@ -24,7 +25,7 @@ interface Part {
 
 /** Links to each submission's report at `submissions/NAME/report.html`. */
 export function renderClass(book: Gradebook, language: string): string {
-  const { submissions } = book;
+  const submissions = localized(book.submissions, language);
   const words = gradeWords(language);
   const part = { submissions, words, language };
   // One table per rubric, since different models have different items.
@@ -157,8 +158,7 @@ function ManualReview({ submissions, words, language }: Part): JSX.Element | nul
         {withheld.map(({ grade, item }) => (
           <li key={`${grade.name} ${item.id}`}>
             <a href={`${pageOf(grade)}#${item.id}`}>{visible(grade.student ?? grade.name, 80)}</a>,{' '}
-            {visible(textIn(item.title, language))}:{' '}
-            {visible(words.translate(textIn(item.why ?? '', language)), 300)}
+            {visible(textIn(item.title, language))}: {visible(textIn(item.why ?? '', language), 300)}
           </li>
         ))}
       </ul>
@@ -170,7 +170,7 @@ function ManualReview({ submissions, words, language }: Part): JSX.Element | nul
 function NotRunning({ submissions, words }: Part): JSX.Element | null {
   const broken = submissions.flatMap((grade) => {
     const why = grade.problem?.explanation ?? fatalProblem(grade);
-    return why === undefined ? [] : [{ grade, why: words.translate(why) }];
+    return why === undefined ? [] : [{ grade, why }];
   });
   if (broken.length === 0) return null;
   return (
@@ -290,7 +290,7 @@ function Points({
   const share = max === 0 ? 1 : points / max;
   const className = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
   const symbol = { open: '?', full: '✓', lost: '✗', part: '~' }[className];
-  const reason = why === undefined ? words.statuses[status] : words.translate(textIn(why, language));
+  const reason = why === undefined ? words.statuses[status] : textIn(why, language);
   return (
     <td class={className} data-value={points} title={visible(reason, 300)}>
       {symbol} {status !== 'withheld' && points}

@@ -1,5 +1,6 @@
 /** What a student is told about a broken Raft invariant: the rule, and what Figure 2 of the Raft paper requires for it. */
 import type { GradedTrial } from '../../harness/contract/grading.ts';
+import { inEveryLanguage, phraseOf } from '../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
 
 type Advice = readonly [rule: string, check: string];
@@ -80,15 +81,16 @@ export function invariantAdvice(
 ): Partial<Pick<GradedTrial, 'why' | 'advice'>> {
   const [en, es] = [english[failure?.kind ?? ''], spanish[failure?.kind ?? '']];
   if (failure === undefined || en === undefined || es === undefined) return {};
-  const { kind, explanation } = failure;
+  const { kind } = failure;
+  const explanation = inEveryLanguage(phraseOf(failure, failure.explanation));
   const rows = (labels: Advice, texts: Advice): { label: string; text: string }[] => [
     { label: labels[0], text: texts[0] },
     { label: labels[1], text: texts[1] },
   ];
   return {
     why: {
-      en: `The nodes' state breaks the invariant ${kind}: ${explanation}.`,
-      es: `El estado de los nodos incumple el invariante ${kind} (${explanation}).`,
+      en: `The nodes' state breaks the invariant ${kind}: ${explanation.en}.`,
+      es: `El estado de los nodos incumple el invariante ${kind} (${explanation.es}).`,
     },
     advice: { en: rows(['Rule', 'Check'], en), es: rows(['Regla', 'Revisa'], es) },
   };

@@ -14,6 +14,7 @@ import {
   type GradedTrial,
 } from '../../harness/contract/grading.ts';
 import { isLanguage, type Language } from '../../harness/contract/language.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
@@ -45,7 +46,8 @@ interface ItemView {
 }
 
 export function renderSubmission(page: SubmissionPage): string {
-  const { grade, book, evidence } = page;
+  const { book, evidence } = page;
+  const grade = localized(page.grade, page.language);
   const language = isLanguage(page.language) ? page.language : 'en';
   const words = gradeWords(language);
   const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
@@ -68,7 +70,7 @@ export function renderSubmission(page: SubmissionPage): string {
         {grade.problem !== undefined && (
           <section>
             <h2>{words.notTested}</h2>
-            <pre>{visibleLines(words.translate(grade.problem.explanation))}</pre>
+            <pre>{visibleLines(grade.problem.explanation)}</pre>
           </section>
         )}
         {grade.problem === undefined && (
@@ -253,7 +255,7 @@ function Deduction({
   readonly shown: ItemView;
   readonly faults: ReadonlyMap<string, FaultPlot>;
 }): JSX.Element {
-  const why = item.why === undefined ? '' : words.translate(textIn(item.why, language));
+  const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof && printedError(proof);
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
@@ -322,8 +324,8 @@ function Method({
   const rows = [
     [facts.rubric, textIn(rubric.title, language)],
     [facts.seeds, rubric.seeds.join(', ')],
-    [facts.sandbox, words.translate(book.sandbox)],
-    ...whyNotSimulated(disclosed).map((why) => [evidence.notSimulated, words.translate(why)] as const),
+    [facts.sandbox, words.sandboxes.get(book.sandbox) ?? book.sandbox],
+    ...whyNotSimulated(disclosed).map((why) => [evidence.notSimulated, why] as const),
     [facts.release, book.release],
     [facts.files, hash],
   ] as const;

@@ -6,17 +6,22 @@ import {
   type Text,
   type WithheldGroup,
 } from '../../harness/contract/grading.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import { headline, truncated } from '../data/text.ts';
-import { gradeWords } from './words.ts';
 
 /** In the order in which they first occur. Items without a known cause are grouped by their reason. */
 export function withheldGroups(submissions: readonly SubmissionGrade[]): readonly WithheldGroup[] {
   const groups = new Map<string, WithheldGroup>();
   for (const { name, items } of submissions)
-    for (const { status, cause, why = '' } of items) {
+    for (const { status, cause, coded, why = '' } of items) {
       if (status !== 'withheld') continue;
       const key = JSON.stringify(cause ?? headline(textIn(why, 'en')));
-      const group = groups.get(key) ?? { ...(cause && { cause }), why, submissions: [] };
+      const group = groups.get(key) ?? {
+        ...(cause && { cause }),
+        why,
+        ...(coded && { coded }),
+        submissions: [],
+      };
       groups.set(key, { ...group, submissions: [...new Set([...group.submissions, name])] });
     }
   return [...groups.values()];
@@ -117,11 +122,12 @@ const reasonLengthMax = 300;
 
 /** The label is sanitised, since it may quote a program. */
 export function withheldWords(
-  { cause, why }: WithheldGroup,
+  group: WithheldGroup,
   language: string,
 ): { readonly label: string; readonly remedy: string } {
+  const { cause, why } = localized(group, language);
   const { because, remedy = otherRemedy } = (cause && causes[cause.kind]) ?? {};
-  const reason = gradeWords(language).translate(textIn(because?.(cause?.name ?? '') ?? why, language));
+  const reason = textIn(because?.(cause?.name ?? '') ?? why, language);
   const shown = truncated(headline(reason).replace(/\.$/, ''), reasonLengthMax);
   const hasCause = because !== undefined;
   const label = {

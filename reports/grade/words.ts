@@ -1,7 +1,5 @@
 /** The text of grade reports, by language. Explanations of violations come from reports/story. */
 import type { ItemStatus, Runtime } from '../../harness/contract/grading.ts';
-import { translator } from '../story/catalog.ts';
-import { es } from '../story/es.ts';
 
 export interface GradeWords {
   readonly of: (points: number, max: number) => string;
@@ -25,8 +23,8 @@ export interface GradeWords {
   /** Introduce the items with the same likely cause as the one above, and those that it kept from being tested. */
   readonly sameCause: string;
   readonly blocks: string;
-  /** Translates a message that the harness stored in English. */
-  readonly translate: (english: string) => string;
+  /** How the programs were isolated, by the name that a gradebook stores. */
+  readonly sandboxes: ReadonlyMap<string, string>;
   readonly lost: string;
   readonly earned: string;
   readonly notTested: string;
@@ -90,7 +88,7 @@ const english: GradeWords = {
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
   sameCause: 'These items probably have the same cause. Fix it first, then test again.',
   blocks: 'Until this is fixed, these items cannot be tested and earn nothing.',
-  translate: translator([['process {1}', 'client {1}']]),
+  sandboxes: new Map(),
   lost: 'What to fix',
   earned: 'Points earned',
   notTested: 'The submission could not be tested',
@@ -166,7 +164,10 @@ const spanish: GradeWords = {
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
   sameCause: 'Estos criterios probablemente tienen la misma causa. Corrígela primero y vuelve a probar.',
   blocks: 'Mientras no lo corrijas, estos criterios no se pueden probar y no dan puntos.',
-  translate: es.translate,
+  sandboxes: new Map([
+    ['none', 'ninguno'],
+    ['bubblewrap, network namespaces', 'bubblewrap, con una red propia para cada nodo'],
+  ]),
   lost: 'Qué corregir',
   earned: 'Puntos obtenidos',
   notTested: 'No se pudo probar la entrega',

@@ -1,6 +1,8 @@
 /** The result of every check, and the status of every guarantee. */
 import type { JSX } from 'preact';
 import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { fieldName } from '../data/fieldNames.ts';
@@ -10,6 +12,7 @@ import { visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { Panel } from '../page/panel.tsx';
+import { languages } from '../story/languages.ts';
 import { VerdictBadge } from './validity.tsx';
 import type { Verdict } from '../../harness/contract/verdict.ts';
 import { checkWords } from './checkWords.ts';
@@ -48,6 +51,13 @@ function isRequired({ claimed, judged }: Results['guarantee'], name: string): bo
   return [...claimed, ...judged].some((level) => level === name);
 }
 
+/** The checkers of guarantees describe themselves only in English. */
+function meaningIn(name: string, meaning: Phrase, language: Language = 'en'): string {
+  const level = guarantees.find((each) => each === name);
+  if (level === undefined || language === 'en') return phraseIn(meaning, language);
+  return languages[language].guarantees[level];
+}
+
 function CheckTable({
   view: { meanings = {}, ...view },
   anomalies,
@@ -83,7 +93,7 @@ function CheckTable({
                 )}
               </td>
               <td>
-                {visible(meanings[name] ?? '', 400)}
+                {visible(meaningIn(name, meanings[name] ?? '', view.language), 400)}
                 <HeldUntil view={view} verdict={verdict} />
                 {verdict.reason !== undefined && <p class="reason">{visible(verdict.reason, 600)}</p>}
                 <Evidence name={name} verdict={verdict} anomalies={anomalies} />

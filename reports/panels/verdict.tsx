@@ -131,7 +131,7 @@ export function VerdictHeader({
 /** A pass is never called "correct": a history can reveal a violation, but cannot prove that there is none. */
 export function headline({ view: { results, language = 'en' }, explanation }: VerdictProps): string {
   const words = texts[language];
-  const headlines = languages[language]!.headline;
+  const headlines = languages[language].headline;
   const { ok, fail, info } = results.operations;
   if (explanation) return visible(explanation.headline);
   const failure = results.internalFailure;

@@ -94,7 +94,7 @@ function legendOf({ anomaly }: FoundAnomaly, words: typeof english): string {
 /** The page header already describes the first violation. The checker's own text adds processes and event numbers. */
 function Description({ view, found }: Omit<ViolationProps, 'faults'>): JSX.Element {
   const language = useLanguage();
-  const sentences = languages[language]!;
+  const sentences = languages[language];
   const isDescribed = found.diagnosis.witness.kind !== 'other';
   const { explanation } = found.anomaly;
   const faults = found.number > 1 ? describeOverlap(sentences, found.diagnosis) : undefined;

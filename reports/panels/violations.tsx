@@ -85,7 +85,7 @@ function Heading({ view, found }: { readonly view: HistoryView; readonly found: 
   const { anomaly, timeNs } = found;
   return (
     <>
-      <b>{visible(capitalised(anomalyName(found)), 60)}</b>
+      <b>{visible(capitalised(anomalyName(found, view.language)), 60)}</b>
       {anomaly.key !== undefined && (
         <>
           {' '}

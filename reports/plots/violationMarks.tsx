@@ -52,7 +52,7 @@ export function ViolationMarks({
                 {number}
               </text>
             </g>
-            <title>{`${number}: ${visible(anomalyName(found), 60)} ${words.at} ${atSeconds(timeNs ?? 0, language)}`}</title>
+            <title>{`${number}: ${visible(anomalyName(found, language), 60)} ${words.at} ${atSeconds(timeNs ?? 0, language)}`}</title>
           </a>
         ))}
       </g>

@@ -177,7 +177,8 @@ const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]
 const killed = ['was down', 'was killed', 'was killed and restarted'] as const;
 
 export const en: Sentences = {
-  translate: (english) => english,
+  language: 'en',
+  anomalyName: (name) => name,
   other: (_, explanation) => explanation,
   headline: {
     clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,

@@ -2,34 +2,32 @@
 import type { Json } from '../../harness/base/json.ts';
 import type { Band } from '../data/bands.ts';
 import { describeRequest, labelOf, valueInWords } from '../data/describe.ts';
+import { faultName } from '../data/faultNames.ts';
+import { capitalised } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
-import { translator } from './catalog.ts';
-import { catalogEs } from './catalogEs.ts';
 import { causesEs } from './causesEs.ts';
 import type { Clause } from './clauses.ts';
-import { mistakesEs } from './mistakesEs.ts';
 import { isLongList, isRead, observationOf } from './observations.ts';
-import type { Described, FaultSentence, Sentences } from './sentences.ts';
+import type { Described, FaultSentence, Sentences, WitnessName } from './sentences.ts';
 import type { TestStep } from './steps.ts';
 import type { Divergence, Observation, OtherWitness, StaleRead, WrongSum } from './witness.ts';
 
-const anomalyNames = new Map([
-  ['stale read', 'lectura obsoleta'],
-  ['lost write', 'escritura perdida'],
-  ['counter too low', 'contador demasiado bajo'],
-  ['counter too high', 'contador demasiado alto'],
-  ['replicas diverged', 'réplicas divergentes'],
-  ['garbage read', 'lectura de un valor nunca escrito'],
-  ['read of siblings', 'lectura de varias versiones'],
-  ['aborted read', 'lectura de una escritura fallida'],
-  ['request too slow', 'solicitud demasiado lenta'],
-  ['request failed', 'solicitud fallida'],
-  ['replica not repaired', 'réplica no reparada'],
-  ['request not rejected', 'solicitud no rechazada'],
-]);
+const anomalyNames: Readonly<Record<WitnessName, string>> = {
+  'stale read': 'lectura obsoleta',
+  'lost write': 'escritura perdida',
+  'counter too low': 'contador demasiado bajo',
+  'counter too high': 'contador demasiado alto',
+  'replicas diverged': 'réplicas divergentes',
+  'garbage read': 'lectura de un valor nunca escrito',
+  'read of siblings': 'lectura de varias versiones',
+  'aborted read': 'lectura de una escritura fallida',
+  'request too slow': 'solicitud demasiado lenta',
+  'request failed': 'solicitud fallida',
+  'replica not repaired': 'réplica no reparada',
+  'request not rejected': 'solicitud no rechazada',
+};
 
-const translate = translator(catalogEs);
 const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
 const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
 
@@ -120,12 +118,12 @@ function witness(described: Described): string {
   }
 }
 
-/** Refers to operations by their diagram labels. Checkers' proofs are free-form text, so they stay in English. */
+/** Refers to operations by their diagram labels. */
 function otherAnomaly({ observations }: OtherWitness, explanation: string): string {
   const [wrong, ...rest] = observations
     .slice(0, 4)
-    .map((each) => `«${translate(labelOf(each.operation.operation, 60))}» en ${nodeOf(each)}`);
-  const proof = `Detalle de la comprobación (en inglés): ${explanation}`;
+    .map((each) => `«${labelOf(each.operation.operation, 60, 'es')}» en ${nodeOf(each)}`);
+  const proof = capitalised(explanation);
   if (wrong === undefined) return proof;
   const others = `${rest.join(', ')}${observations.length > 4 ? ' y otras operaciones' : ''}`;
   return `El resultado de ${wrong} ${rest.length > 0 ? `es incompatible con ${others}` : 'es incorrecto'}. ${proof}`;
@@ -193,7 +191,7 @@ function step(each: TestStep): string {
   if (each.kind === 'omitted') return `${each.count} pasos más`;
   if (each.kind === 'operation') {
     const { operation, outcome } = each.observation.operation;
-    const text = translate(outcome === 'ok' ? labelOf(operation, 60) : describeRequest(operation));
+    const text = outcome === 'ok' ? labelOf(operation, 60, 'es') : describeRequest(operation, 'es');
     return `«${text}» en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
   }
   const { fault: name, cutOff, nodes } = each.band;
@@ -208,7 +206,7 @@ function timedFault({ fault: name, cutOff, nodes, peers, fromNs, toNs }: Band): 
   const targets = listed(cutOff.length > 0 ? cutOff : nodes);
   const [from, to] = [fromNs, toNs].map((timeNs) => (timeNs / 1e9).toFixed(3).replace('.', ','));
   const towards = peers === undefined ? '' : ` hacia ${listed(peers)}`;
-  return `${translate(name)}${targets && ` en ${targets}`}${towards}, de ${from} a ${to} s`;
+  return `${faultName(name, 'es')}${targets && ` en ${targets}`}${towards}, de ${from} a ${to} s`;
 }
 
 const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]>> = {
@@ -223,7 +221,8 @@ const faultSteps: Readonly<Record<string, readonly [start: string, stop: string]
 const killed = ['estaba caído', 'cayó', 'cayó y se reinició'] as const;
 
 export const es: Sentences = {
-  translate,
+  language: 'es',
+  anomalyName: (name) => anomalyNames[name],
   other: otherAnomaly,
   headline: {
     clean: (operations) => `ninguna violación en ${operations} operaciones`,
@@ -231,7 +230,7 @@ export const es: Sentences = {
     unchecked: () => 'no se pudo probar',
     violated: () => 'se encontró una violación',
     violation: (guarantee, anomaly, key) =>
-      `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomalyNames.get(anomaly) ?? anomaly}`}${key === undefined ? '' : ` en ${key}`}`,
+      `No cumple ${guarantee}${anomaly === undefined ? '' : `: ${anomaly}`}${key === undefined ? '' : ` en ${key}`}`,
     afterPowerLoss: (headline, nodes) => `${headline}, cuando ${listed(nodes)} ${lostPower(nodes)}`,
   },
   witness,
@@ -241,7 +240,7 @@ export const es: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake !== undefined && mistakesEs.has(name) ? ` busca un programa que ${mistakesEs.get(name)}` : ''}${steps.length === 0 ? '' : `. Sus pasos: ${steps.map(step).join('; ')}`}`,
+    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. Sus pasos: ${steps.map(step).join('; ')}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `La prueba cuenta los mensajes que ${node} ${direction === 'sent' ? 'envía a' : 'recibe de'} otros nodos durante la operación, y provoca el fallo tras uno de ellos. La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {

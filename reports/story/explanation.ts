@@ -4,6 +4,8 @@ import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { localized, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
@@ -12,9 +14,10 @@ import { historyDataOf, type HistoryData } from '../data/view.ts';
 import { clausesOf, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
-import type { ByArchitecture, DescribedFault, Sentences } from './sentences.ts';
+import type { ByArchitecture, Described, DescribedFault, Sentences, WitnessName } from './sentences.ts';
 import { stepsTo } from './steps.ts';
 import { observationsOf } from './witness.ts';
 
@@ -22,7 +25,7 @@ import { observationsOf } from './witness.ts';
 export interface Setting {
   readonly config?: RunConfig | undefined;
   /** The mistake that the run's directed test looks for. */
-  readonly mistake?: string | undefined;
+  readonly mistake?: Phrase | undefined;
 }
 
 /** Explains the most informative violation of a run; undefined if the run has none. */
@@ -48,7 +51,7 @@ export function explainFirst(
 ): Explanation | undefined {
   if (violation === undefined) return undefined;
   const { anomaly, checkers, diagnosis } = violation;
-  const { labels, headline } = sentences;
+  const { labels, headline, language } = sentences;
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
   const forArchitecture = (text: ByArchitecture): string =>
@@ -58,15 +61,22 @@ export function explainFirst(
   if (test !== undefined)
     rows.push({
       label: labels.test,
-      text: sentences.test(test, stepsTo(diagnosis.witness, run), run.mistake),
+      text: sentences.test(
+        test,
+        stepsTo(diagnosis.witness, run),
+        run.mistake && phraseIn(run.mistake, language),
+      ),
     });
   if (advice) rows.push({ label: labels.cause, text: forArchitecture(advice.cause) });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
-    rows.push({ label: labels.promised, text: sentences.promised(isPromised, system.promise) });
+    rows.push({
+      label: labels.promised,
+      text: sentences.promised(isPromised, localized(system, language).promise),
+    });
   } else if (advice) rows.push({ label: labels.fix, text: forArchitecture(advice.fix) });
-  const name = anomalyName(violation);
+  const name = anomalyName(violation, language);
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
     diagnosis.witness.kind === 'other' && [check, `non-${check}`, 'non-linearizable'].includes(anomaly.kind);
@@ -106,8 +116,19 @@ function powerLossIn({ fault, finding }: Diagnosis): readonly string[] {
   return holders.length > 0 ? holders : damaged.filter((node) => node === fault?.node);
 }
 
-/** The standard English name of the anomaly that the witness shows. */
-export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation, 'checkers'>): string {
+/** The standard name of the anomaly that the witness shows. */
+export function anomalyName(
+  { anomaly, diagnosis: { witness } }: Omit<Violation, 'checkers'>,
+  language: Language = 'en',
+): string {
+  if (witness.kind !== 'other') return languages[language].anomalyName(witnessName(witness));
+  // Names from the literature, such as G-single, keep their hyphen.
+  return nameOfAnomaly(anomaly.kind, language).replace(/^(?!non-)[a-z-]+$/, (name) =>
+    name.replaceAll('-', ' '),
+  );
+}
+
+function witnessName(witness: Described): WitnessName {
   switch (witness.kind) {
     case 'stale':
       return witness.order === 'final' ? 'lost write' : 'stale read';
@@ -122,9 +143,6 @@ export function anomalyName({ anomaly, diagnosis: { witness } }: Omit<Violation,
     case 'garbage':
       if (witness.siblings) return 'read of siblings';
       return witness.rejected ? 'aborted read' : 'garbage read';
-    case 'other':
-      // Names from the literature, such as G-single, keep their hyphen.
-      return nameOfAnomaly(anomaly.kind).replace(/^(?!non-)[a-z-]+$/, (name) => name.replaceAll('-', ' '));
   }
 }
 
@@ -136,7 +154,9 @@ export function describeViolation(
   const { witness, breakpoint } = diagnosis;
   const what =
     witness.kind === 'other'
-      ? capitalised(sentences.other(witness, anomaly.explanation.replace(/\.$/, '')))
+      ? capitalised(
+          sentences.other(witness, localized(anomaly, sentences.language).explanation.replace(/\.$/, '')),
+        )
       : sentences.witness(witness);
   const boundary = breakpoint === undefined ? [] : [sentences.breakpoint(breakpoint)];
   return [what, ...describeFault(sentences, diagnosis), ...boundary, ...describeFinding(sentences, diagnosis)]

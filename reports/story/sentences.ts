@@ -5,6 +5,7 @@
  */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { Band } from '../data/bands.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import type { Cause } from './causeNames.ts';
@@ -60,9 +61,24 @@ export type ByArchitecture =
 
 export type Described = Exclude<Witness, { kind: 'other' }>;
 
+/** The standard English names of the anomalies that a witness describes. */
+export type WitnessName =
+  | 'stale read'
+  | 'lost write'
+  | 'counter too low'
+  | 'counter too high'
+  | 'replicas diverged'
+  | 'garbage read'
+  | 'read of siblings'
+  | 'aborted read'
+  | 'request too slow'
+  | 'request failed'
+  | 'replica not repaired'
+  | 'request not rejected';
+
 export interface Sentences {
-  /** Translates messages that the rest of the harness writes in English, line by line. Unknown lines are kept. */
-  readonly translate: (english: string) => string;
+  readonly language: Language;
+  readonly anomalyName: (name: WitnessName) => string;
   readonly headline: {
     readonly clean: (operations: number) => string;
     readonly unknown: (why?: string) => string;
@@ -70,14 +86,14 @@ export interface Sentences {
     readonly unchecked: () => string;
     readonly violated: () => string;
     /**
-     * E.g. `Not linearizable: stale read on k8`. `anomaly` is the English name, or undefined if it adds nothing to
+     * E.g. `Not linearizable: stale read on k8`. `anomaly` is undefined if it adds nothing to
      * the guarantee.
      */
     readonly violation: (guarantee: string, anomaly: string | undefined, key: string | undefined) => string;
     readonly afterPowerLoss: (headline: string, nodes: readonly string[]) => string;
   };
   readonly witness: (witness: Described) => string;
-  /** Describes any other anomaly, given the checker's own explanation in English. */
+  /** Describes any other anomaly, given the checker's own explanation. */
   readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;
   readonly fault: (fault: FaultSentence) => string;
@@ -87,7 +103,7 @@ export interface Sentences {
   /** One clause for each fact about a value's way through the messages. */
   readonly clause: (clause: Clause) => string;
   readonly lostUpdate: (update: LostUpdate) => string;
-  /** What a directed test did, and the mistake that it looks for, which is given in English. */
+  /** What a directed test did, and the mistake that it looks for. */
   readonly test: (name: string, steps: readonly TestStep[], mistake: string | undefined) => string;
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
   /** States whether a database promises the violated guarantee, with the reason from its definition. */

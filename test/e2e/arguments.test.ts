@@ -6,6 +6,7 @@ import { jepsenCommand } from '../../harness/cli/jepsen/jepsen.ts';
 import { settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { openTarget } from '../../harness/targets/index.ts';
 import { runCommand, type CommandResult } from '../command.ts';
+import { english } from '../english.ts';
 import { temporaryFolder } from './folder.ts';
 
 const program = 'test/submissions/eventual-node';
@@ -90,7 +91,12 @@ describe("a command's arguments", () => {
       submission: 'test/submissions/quorum-node-forgets',
       set,
     });
-    assert.deepEqual(assumptions.join().match(/--set \S+/g), ['--set handoff=on']);
+    assert.deepEqual(
+      english(assumptions)
+        .join()
+        .match(/--set \S+/g),
+      ['--set handoff=on'],
+    );
   });
 
   it('cannot change a replay, which adds nothing to what is stored', async () => {

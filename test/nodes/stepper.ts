@@ -8,6 +8,7 @@ import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { OptionValues } from '../../harness/contract/system.ts';
 import { createPrng } from '../../harness/base/prng.ts';
 import type { NodeEvent, Protocol, ProtocolCore } from '../../nodes/kernel/protocol.ts';
+import { english } from '../english.ts';
 
 export interface Envelope<P extends Protocol> {
   readonly from: NodeId;
@@ -61,7 +62,7 @@ export class ModelStepper<P extends Protocol> {
       const observe = invariant.observer();
       return (released) => {
         const violation = observe(released);
-        return violation === null ? null : `${name}: ${violation}`;
+        return violation === null ? null : `${name}: ${english(violation)}`;
       };
     });
     const joining = Array.from({ length: setup.joining ?? 0 }, (_, at) => nodeId(size + at + 1));

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { serviceOf } from '../../client/profile.ts';
 import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
+import { inEnglish } from '../../contract/messages/index.ts';
 import { execute } from '../../engine/execute.ts';
 import { failureWarnings } from '../../results/failureWarnings.ts';
 import { RunFolder } from '../../store/runFolder.ts';
@@ -27,6 +28,6 @@ export async function preflight(system: BenchSystem, { folder, signal }: Workspa
   if (ended.aborted) return rmSync(run.paths.folder, { recursive: true, force: true });
   const service = serviceOf(profile);
   const failures = failureWarnings(execution.history, profile, (op) => workload.action(op, service));
-  const explanation = [`${subject.name} cannot be measured`, ...failures].join('\n  ');
+  const explanation = [`${subject.name} cannot be measured`, ...failures.map(inEnglish)].join('\n  ');
   throw new ProgramError({ kind: 'no-answer', explanation });
 }

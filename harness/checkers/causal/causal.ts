@@ -5,6 +5,7 @@
  * step.
  */
 import type { Json } from '../../base/json.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { groupBy } from '../graph/groups.ts';
@@ -67,7 +68,7 @@ function causalAnomalies(
   level: Exclude<CausalLevel, 'pram'>,
   readsFrom: ReadsFrom,
   budget: Budget,
-): Anomaly[] | string {
+): Anomaly[] | Phrase {
   // Causal memory needs the clocks of all sessions at once.
   const findings =
     level === 'cm'
@@ -84,7 +85,7 @@ function convergenceAnomalies(findings: Findings): Anomaly[] {
   return findings.isConvergent ? [] : explainCyclicConflicts(findings);
 }
 
-function memoryAnomalies(findings: Findings, budget: Budget): Anomaly[] | string {
+function memoryAnomalies(findings: Findings, budget: Budget): Anomaly[] | Phrase {
   const { readsFrom, keyWrites, clocks } = findings;
   if (readsFrom.length === 0 || !clocks) {
     return readsFrom.length === 0 || !readsFrom.writes.includes(1)
@@ -95,7 +96,7 @@ function memoryAnomalies(findings: Findings, budget: Budget): Anomaly[] | string
   return viewAnomalies({ ...noColumns(readsFrom), keyWrites, dependencies }, true, budget);
 }
 
-function pramAnomalies(readsFrom: ReadsFrom, budget: Budget): Anomaly[] | string {
+function pramAnomalies(readsFrom: ReadsFrom, budget: Budget): Anomaly[] | Phrase {
   const dependencies = pramDependencies(readsFrom);
   const keyWrites = new KeyWrites(readsFrom);
   return viewAnomalies({ ...noColumns(readsFrom), keyWrites, dependencies }, false, budget);
@@ -105,11 +106,11 @@ function noColumns(readsFrom: ReadsFrom): Pick<ViewInput, 'readsFrom' | 'columnO
   return { readsFrom, columnOf: new Int32Array(readsFrom.sessionCount).fill(-1) };
 }
 
-function viewAnomalies(input: ViewInput, countsOthersReads: boolean, budget: Budget): Anomaly[] | string {
+function viewAnomalies(input: ViewInput, countsOthersReads: boolean, budget: Budget): Anomaly[] | Phrase {
   const { readsFrom } = input;
   const readers = groupBy(readsFrom.from, readsFrom.length);
   const anomalies: Anomaly[] = [];
-  let reason: string | undefined;
+  let reason: Phrase | undefined;
   for (let session = 0; session < readsFrom.sessionCount && anomalies.length < explainedMax; session++) {
     const view = viewOf(input, session, budget);
     if (view === undefined) {

@@ -1,5 +1,6 @@
 /** Describes sequences of operations: "process 1 wrote 5 to x (ops 0–1); process 2 read that (ops 2–3), then …". */
 import type { Operation } from '../../contract/event.ts';
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { casPairOf, valueSeenBy, describeAction, processName } from '../describe.ts';
 import { anomalyOfRows } from '../explain.ts';
@@ -72,7 +73,7 @@ export class Explainer {
   }
 
   /** Creates an anomaly from the operations mentioned so far. */
-  anomaly(kind: string, explanation: string, subject: number = none): Anomaly {
+  anomaly(kind: AnomalyKind, explanation: string, subject: number = none): Anomaly {
     const { history, row } = this.readsFrom;
     return anomalyOfRows(history, kind, [...this.rows], explanation, row[subject] ?? none);
   }

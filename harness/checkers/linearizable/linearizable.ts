@@ -5,13 +5,13 @@
  * Each key is decided by a polynomial special case if one applies to its data, and otherwise by a search.
  */
 import type { Json } from '../../base/json.ts';
+import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { openOutcome } from '../../history/columns/operations.ts';
 import { partitioned } from '../../history/partitioned.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
-import { counted } from '../describe.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { specialCases } from './fast/index.ts';
 import { registers } from './fast/registers.ts';
@@ -124,7 +124,7 @@ class Check {
     if (anomalies.length > 0) validities.push(false);
     if (undecided.length > 0) validities.push('unknown');
     const reason = this.reason();
-    return {
+    return withCoded({
       valid: worst(validities),
       anomalies,
       ...(reason === undefined ? {} : { reason }),
@@ -137,7 +137,7 @@ class Check {
         undecidedKeys: undecided.length,
         ...this.decisions(),
       },
-    };
+    });
   }
 
   /** Number of keys decided by each method, for `stats`. */
@@ -161,18 +161,23 @@ class Check {
   }
 
   /** Explains why keys are unknown, giving the first few keys for each of the first reasons. */
-  private reason(): string | undefined {
+  private reason(): Phrase | undefined {
     const { undecided } = this.tasks;
     const reasons = [...new Set(undecided.map(({ reason }) => reason))].slice(0, reasonsMax);
-    return reasons.map((reason) => this.withKeys(reason)).join('; ') || undefined;
+    return (
+      joined(
+        reasons.map((reason) => this.withKeys(reason)),
+        '; ',
+      ) || undefined
+    );
   }
 
-  private withKeys(reason: string): string {
+  private withKeys(reason: Phrase): Phrase {
     const undecided = this.tasks.undecided.filter((one) => one.reason === reason);
     const keys = undecided.slice(0, listedMax + 1).flatMap(({ part }) => this.keyOf(part) ?? []);
     if (keys.length === 0) return reason;
     const some = keys.slice(0, listedMax).join(', ') + (keys.length > listedMax ? ' …' : '');
-    return `${reason}; no result for ${counted(undecided.length, 'key')}: ${some}`;
+    return message('undecided-keys', { reason, count: undecided.length, keys: some });
   }
 }
 

@@ -3,6 +3,7 @@
  * a violation in any key is reported even if another stays unknown. When memory runs low, a search is discarded and
  * restarts on its next turn. Slices grow so fast that little work is lost.
  */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { Budget } from '../checker.ts';
 import { budgetUsedUp, memoryUsedUp } from '../conclude.ts';
 import type { MemoryAllowance } from './automaton.ts';
@@ -37,7 +38,7 @@ interface Running extends Task {
 
 export class Tasks {
   nodes = 0;
-  readonly undecided: { part: number; reason: string }[] = [];
+  readonly undecided: { part: number; reason: Phrase }[] = [];
   /** Whether the budget is used up. */
   isOver = false;
   private readonly budget: Budget;
@@ -129,7 +130,7 @@ export class Tasks {
     else this.unfinished.push(task);
   }
 
-  private giveUp(task: Running, reason: string): void {
+  private giveUp(task: Running, reason: Phrase): void {
     this.close(task);
     this.undecided.push({ part: task.part, reason });
   }

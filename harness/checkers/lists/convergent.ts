@@ -7,6 +7,7 @@
  * is in its causal past by definition, so only the converse needs checking. The order then exists if the union of
  * causality and the list orders is acyclic.
  */
+import type { Phrase } from '../../contract/messages/index.ts';
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
 import { Digraph } from '../graph/cycles.ts';
@@ -24,7 +25,7 @@ const clockEntriesMax = 1 << 26;
  * A violation of causal convergence, undefined if there is none, or the reason the result is unknown. O(elements read
  * + nodes * sessions).
  */
-export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefined | string {
+export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefined | Phrase {
   const orders = ordersOf(lists);
   const corrupt = corruptReadOf(lists, orders);
   if (corrupt) return corrupt;

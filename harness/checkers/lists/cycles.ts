@@ -1,4 +1,5 @@
 /** Explains a cycle of operations in which each must precede the next. */
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import type { Digraph } from '../graph/cycles.ts';
 import { act, action, element, type Finding } from './finding.ts';
 import type { Lists } from './lists.ts';
@@ -19,7 +20,7 @@ export const reasons = {
  * Builds a finding from a short cycle in the graph. Auxiliary nodes, numbered after those of the history, are
  * omitted.
  */
-export function findingOfCycle(lists: Lists, graph: Digraph, kind: string): Finding {
+export function findingOfCycle(lists: Lists, graph: Digraph, kind: AnomalyKind): Finding {
   const { before, because } = graph.edges;
   const steps = graph
     .firstCycle()

@@ -1,5 +1,6 @@
 /** Violations of list consistency levels, and helpers that describe list operations. */
 import type { Json } from '../../base/json.ts';
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { garbageRead, anomalyOfRows } from '../explain.ts';
 import { describeAction, processName } from '../describe.ts';
@@ -9,7 +10,7 @@ import type { Anomaly } from '../../contract/verdict.ts';
 
 /** The nodes that violate a level, with an explanation. */
 export interface Finding {
-  readonly kind: string;
+  readonly kind: AnomalyKind;
   readonly nodes: readonly number[];
   readonly sentence: string;
 }

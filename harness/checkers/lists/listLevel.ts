@@ -1,5 +1,6 @@
 /** Checkers for the consistency levels of append-only lists that are read in full. */
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { isPhrase, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget, Checker } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
@@ -36,14 +37,14 @@ export function listLevel(level: ListLevel): Checker {
 
 function check(level: ListLevel, history: History, budget: Budget): Verdict {
   const lists = listsOf(history, budget);
-  if (typeof lists === 'string') return unknownVerdict(lists);
+  if (isPhrase(lists)) return unknownVerdict(lists);
   const stats = { operations: lists.length, keys: lists.keyCount, sessions: lists.sessionCount };
   const found = refute(level, lists, budget);
-  if (typeof found === 'string') return unknownVerdict(found);
+  if (isPhrase(found)) return unknownVerdict(found);
   return { valid: found === undefined, anomalies: found ? [anomalyOf(lists, found)] : [], stats };
 }
 
-function refute(level: ListLevel, lists: Lists, budget: Budget): Finding | undefined | string {
+function refute(level: ListLevel, lists: Lists, budget: Budget): Finding | undefined | Phrase {
   if (level === 'sequential') return refuteSequential(lists);
   return level === 'ccv' ? refuteConvergent(lists, budget) : refuteSession(level, lists, budget);
 }

@@ -6,6 +6,7 @@
  * response whose element was never read.
  */
 import type { Json } from '../../base/json.ts';
+import { isPhrase, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -36,11 +37,11 @@ export interface Lists {
  * The nodes of a history, or the reason it cannot be checked: it has operations other than unique appends and list
  * reads, or the budget ran out. O(elements read).
  */
-export function listsOf(history: History, budget: Budget): Lists | string {
+export function listsOf(history: History, budget: Budget): Lists | Phrase {
   const { length, outcome } = history.operations;
   const ids = new ElementIds(history);
   const appends = appendsOf(history, ids);
-  if (typeof appends === 'string') return appends;
+  if (isPhrase(appends)) return appends;
   const shown: (Int32Array | undefined)[] = [];
   const wasRead = new Uint8Array(length);
   const resolver = new ReadResolver(history, ids, appends);
@@ -59,7 +60,7 @@ export function listsOf(history: History, budget: Budget): Lists | string {
 }
 
 /** Maps each (key, element) name to the row that appended it. Returns a reason if the history is unsuitable. */
-function appendsOf(history: History, ids: ElementIds): Map<number, number> | string {
+function appendsOf(history: History, ids: ElementIds): Map<number, number> | Phrase {
   const { length, key, input } = history.operations;
   const appends = new Map<number, number>();
   for (let row = 0; row < length; row++) {

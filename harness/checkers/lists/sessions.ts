@@ -9,6 +9,7 @@
  * Each session's appends and observed elements are recorded per key, in order, so its past at any operation is a
  * prefix of those records.
  */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { Budget } from '../checker.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
 import { budgetUsedUp } from '../conclude.ts';
@@ -21,7 +22,7 @@ export function refuteSession(
   level: SessionLevel,
   lists: Lists,
   budget: Budget,
-): Finding | undefined | string {
+): Finding | undefined | Phrase {
   const past = pastOf(lists);
   return level === 'read-your-writes' || level === 'monotonic-reads'
     ? refuteOwn(level, lists, past, budget)
@@ -68,7 +69,7 @@ function refuteOwn(
   lists: Lists,
   past: Past,
   budget: Budget,
-): Finding | undefined | string {
+): Finding | undefined | Phrase {
   const isAboutWrites = level === 'read-your-writes';
   const [required, count] = isAboutWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
   for (const [node, shown] of lists.elements.entries()) {
@@ -108,7 +109,7 @@ function refuteOrder(
   lists: Lists,
   past: Past,
   budget: Budget,
-): Finding | undefined | string {
+): Finding | undefined | Phrase {
   const isAboutWrites = level === 'monotonic-writes';
   const [required, count] = isAboutWrites ? [past.appended, past.appendedCount] : [past.seen, past.seenCount];
   /** The position of each element in the current read, or -1. */

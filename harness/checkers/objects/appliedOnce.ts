@@ -2,6 +2,7 @@
  * No element may appear in a list more often than it was appended, which is usually once. An extra copy means that an
  * operation was applied twice.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
 import { failOutcome } from '../../history/columns/operations.ts';
@@ -19,7 +20,7 @@ import { rowsByKey } from './rows.ts';
 /** Checks append-only lists. O(elements read). */
 export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: Json } = {}): Checker {
   return objectChecker(
-    { name: 'applied-once', meaning: 'no operation was applied twice', requires: spec },
+    { name: 'applied-once', meaning: message('checks-applied-once'), requires: spec },
     (history, findings, budget) => {
       for (const rows of rowsByKey(history, spec))
         if (!checkList(history, rows, budget, options.initial ?? null, findings))

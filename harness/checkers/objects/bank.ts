@@ -3,6 +3,7 @@
  * from the initial balances, or else from the balances that accounts are opened with, or else from the first read.
  * Accounts are opened before any other operation, possibly several times with the same balances.
  */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
@@ -27,7 +28,7 @@ export interface BankOptions {
 /** Checks the balances that reads return. O(balances read). */
 export function bank(options: BankOptions = {}): Checker {
   return objectChecker(
-    { name: 'bank', meaning: 'transfers conserve the total balance', requires: bankSpec },
+    { name: 'bank', meaning: message('checks-bank'), requires: bankSpec },
     (history, findings, budget) => check(history, findings, budget, options),
   );
 }
@@ -41,7 +42,7 @@ interface Invariants {
   readonly accounts?: ReadonlySet<string>;
 }
 
-function check(history: History, findings: Findings, budget: Budget, options: BankOptions): Stats | string {
+function check(history: History, findings: Findings, budget: Budget, options: BankOptions): Stats | Phrase {
   const { values } = history.events;
   const [rows = new Int32Array()] = rowsByKey(history, bankSpec);
 
@@ -70,7 +71,7 @@ function check(history: History, findings: Findings, budget: Budget, options: Ba
       report(findings, invariants, reported, balances, total, options);
     }
   }
-  if (groups.length === 0) findings.markUnknown('nothing to check: no balances were read');
+  if (groups.length === 0) findings.markUnknown(message('no-balances'));
   return {
     answers: groups.length,
     wrongTotal: findings.count('wrong-total'),

@@ -13,6 +13,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
 import { replicasEvent, type NemesisEvent } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { ResponseNames } from './responseNames.ts';
@@ -26,7 +27,7 @@ export interface Alternating {
 
 type Outcome =
   | { readonly kind: 'agreed' }
-  | { readonly kind: 'undecided'; readonly reason: string }
+  | { readonly kind: 'undecided'; readonly reason: Phrase }
   | Alternating;
 
 const eventName = 'proxies';
@@ -96,7 +97,6 @@ export function compareBehindProxy(
     return { kind: 'alternating', reads: last.reads, changes: late };
   return {
     kind: 'undecided',
-    reason:
-      'the value read through the proxy changed so close to the end of the run that it may not have settled',
+    reason: message('proxy-unsettled'),
   };
 }

@@ -11,6 +11,7 @@
  * A single proxy hides which node responded, so its successive responses are compared instead (behindProxy.ts).
  * Reads that the history marks as final were made after a wait, so one round of them is enough.
  */
+import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
@@ -48,7 +49,7 @@ function check(
   budget: Budget,
   spec: SequentialSpec,
   rounds: number,
-): Stats | string {
+): Stats | Phrase {
   const gone = downNodes(history);
   if (gone.length > 0) findings.markUnknown(silenceReason(gone));
   const names = new ResponseNames(history, spec);
@@ -79,10 +80,7 @@ function check(
       } else report(history, findings, outcome);
     }
   }
-  if (stats.compared === 0)
-    findings.markUnknown(
-      'nothing to compare: no key was read at two nodes after its last update and the last fault',
-    );
+  if (stats.compared === 0) findings.markUnknown(message('nothing-to-compare'));
   return { ...stats, diverged: findings.count('diverged') };
 }
 
@@ -96,7 +94,7 @@ function byRequest(history: History, reads: readonly number[]): number[][] {
 
 type Outcome =
   | { readonly kind: 'agreed' }
-  | { readonly kind: 'undecided'; readonly reason: string }
+  | { readonly kind: 'undecided'; readonly reason: Phrase }
   /** The last reads of two nodes that still disagree after `rounds` unchanged rounds. */
   | { readonly kind: 'diverged'; readonly reads: readonly [number, number]; readonly rounds: number }
   | Alternating;
@@ -154,7 +152,7 @@ function compareMarked(names: ResponseNames, reads: readonly number[], openUpdat
   if (openUpdates === 0) return { kind: 'diverged', reads: [first, differing], rounds: 1 };
   return {
     kind: 'undecided',
-    reason: 'the final reads disagree, but updates with unknown outcomes could explain that',
+    reason: message('finals-disagree'),
   };
 }
 
@@ -201,14 +199,11 @@ function unknownReason(
   reads: readonly [number, number],
   rounds: number,
   { openUpdates }: Thresholds,
-): string {
+): Phrase {
   const [one, other] = describeDifference(names.response(reads[0]), names.response(reads[1]));
-  const what = `${describeLocation(history, reads)}: the final reads returned ${one} and ${other}`;
-  if (rounds >= roundsDefault && rounds <= openUpdates)
-    return `${what}, but ${openUpdates} updates with unknown outcomes could explain the difference`;
-  return rounds === 0
-    ? `${what}, but the replicas may still be converging: not every node was read again after a value last changed`
-    : `${what}, but the replicas may still be converging: there were too few rounds of final reads to tell`;
+  const what = message('finals-returned', { location: describeLocation(history, reads), one, other });
+  if (rounds >= roundsDefault && rounds <= openUpdates) return message('open-updates', { what, openUpdates });
+  return rounds === 0 ? message('not-read-again', { what }) : message('too-few-rounds', { what });
 }
 
 function report(
@@ -219,7 +214,7 @@ function report(
   const { reads } = outcome;
   findings.add('diverged', reads, (one, other) => {
     const [first = null, second = null] = reads.map((row) => history.operation(row).completion?.value);
-    const [a, b] = describeDifference(first, second);
+    const [a, b] = describeDifference(first, second).map(inEnglish);
     const proof =
       outcome.kind === 'alternating'
         ? `the proxy's response changed ${outcome.changes} times after the replicas should have converged`

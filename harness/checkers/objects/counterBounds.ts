@@ -7,6 +7,7 @@
  * For a replicated counter, only acknowledgements from the replica being read count, since other updates may still be
  * in flight. These weaker bounds hold at every consistency level, so they are the default.
  */
+import { isPhrase, message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -29,16 +30,16 @@ export interface CounterOptions {
 export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}): Checker {
   const { scope = 'replica' } = options;
   const name = scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds';
-  const meaning = 'every read is within the bounds set by acknowledged and attempted updates';
+  const meaning = message('checks-counter-bounds');
   return objectChecker({ name, meaning }, (history, findings) => {
     const stocks = stocksOf(history, spec, options.initial);
-    if (typeof stocks === 'string') return stocks;
+    if (isPhrase(stocks)) return stocks;
     let reads = 0;
     for (const stock of stocks) {
       reads += stock.reads.length;
       checkStock(history, stock, scope, findings);
     }
-    if (reads === 0) findings.markUnknown('nothing to check: nothing was read');
+    if (reads === 0) findings.markUnknown(message('nothing-read'));
     return { reads, outOfBounds: findings.count('out-of-bounds') };
   });
 }

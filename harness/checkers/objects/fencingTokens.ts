@@ -2,6 +2,7 @@
  * Fencing tokens: every acquisition must get a larger token than all acquisitions acknowledged before it started, and
  * no token may be issued twice. This check is exact: if both hold, token order is a valid order of the acquisitions.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { fencedLock, tokenOf } from '../../specs/fencedLock.ts';
@@ -16,7 +17,7 @@ export function checkTokens(history: History, least = -Infinity): Verdict {
   const findings = new Findings(history);
   let tokens = 0;
   for (const rows of rowsByKey(history, fencedLock)) tokens += checkLock(history, rows, findings, least);
-  if (tokens === 0) findings.markUnknown('nothing to check: no acquire returned a fencing token');
+  if (tokens === 0) findings.markUnknown(message('no-tokens'));
   return findings.verdict({
     tokens,
     regressions: findings.count('token-regression'),

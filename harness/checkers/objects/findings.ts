@@ -2,6 +2,8 @@
  * Collects the anomalies of an object checker. All are counted, but only the first few of each kind are explained: a
  * history may have a million lost elements.
  */
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { describeOperation } from '../describe.ts';
 import type { Anomaly, Verdict } from '../../contract/verdict.ts';
@@ -19,7 +21,7 @@ export class Findings {
   private readonly history: History;
   private readonly anomalies: Anomaly[] = [];
   private readonly counts = new Map<string, number>();
-  private unknownReason: string | undefined;
+  private unknownReason: Phrase | undefined;
 
   constructor(history: History) {
     this.history = history;
@@ -43,7 +45,7 @@ export class Findings {
    * a description of each row, such as `read of x at n1 (process 0, ops 1–2)`.
    */
   add<const Rows extends readonly number[]>(
-    kind: string,
+    kind: AnomalyKind,
     rows: Rows,
     explain: (...operations: Descriptions<Rows>) => string,
     cycle?: Pick<Anomaly, 'transactions' | 'dependencies'>,
@@ -60,7 +62,7 @@ export class Findings {
   }
 
   /** Marks the result as unknown. Only the first reason is reported. */
-  markUnknown(reason: string): void {
+  markUnknown(reason: Phrase): void {
     this.unknownReason ??= reason;
   }
 
@@ -71,4 +73,4 @@ export class Findings {
 }
 
 /** The number of keys checked against final reads, or the reason the history cannot be checked. */
-export type KeysChecked = number | string;
+export type KeysChecked = number | Phrase;

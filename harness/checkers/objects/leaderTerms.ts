@@ -1,4 +1,5 @@
 /** Checks that clients observe at most one leader per term (election safety, Raft §5.2). */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -11,12 +12,15 @@ import { rowsByKey } from './rows.ts';
 
 /** Checks `leader` operations, which return `{leader, term}`. A null leader is ignored. O(operations). */
 export function leaderTerms(): Checker {
-  return objectChecker({ name: 'leader-terms', meaning: 'no term has two leaders' }, (history, findings) => {
-    let terms = 0;
-    for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
-    if (terms === 0) findings.markUnknown('nothing to check: no response named a leader');
-    return { terms, violated: findings.count('two-leaders') };
-  });
+  return objectChecker(
+    { name: 'leader-terms', meaning: message('checks-leader-terms') },
+    (history, findings) => {
+      let terms = 0;
+      for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);
+      if (terms === 0) findings.markUnknown(message('no-leader-named'));
+      return { terms, violated: findings.count('two-leaders') };
+    },
+  );
 }
 
 /** The number of terms in which a leader was seen. */

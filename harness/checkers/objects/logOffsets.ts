@@ -5,6 +5,7 @@
  * The message at an offset is known from acknowledged sends and from all polls. If a poll passes a message's offset
  * without returning it, that consumer will never see it. The message was skipped, or lost if no poll ever returns it.
  */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
@@ -21,11 +22,11 @@ import { rowsByKey } from './rows.ts';
 
 /** Checks logs. Messages need not be unique. O(n log n) in operations and polled messages. */
 export function logOffsets(): Checker {
-  const meaning = 'every message has a unique offset, and polls return messages in order without gaps';
+  const meaning = message('checks-log-offsets');
   return objectChecker({ name: 'log-offsets', meaning, requires: logSpec }, check);
 }
 
-function check(history: History, findings: Findings, budget: Budget): Stats | string {
+function check(history: History, findings: Findings, budget: Budget): Stats | Phrase {
   let [messages, shown] = [0, 0];
   const transactional: Log[] = [];
   for (const rows of rowsByKey(history, logSpec)) {
@@ -43,7 +44,7 @@ function check(history: History, findings: Findings, budget: Budget): Stats | st
     if (history.events.logParts) transactional.push(log);
   }
   if (transactional.length > 0) reportTransactions(history, transactional, findings);
-  if (shown === 0) findings.markUnknown('nothing to check: no poll returned a message');
+  if (shown === 0) findings.markUnknown(message('nothing-polled'));
   return { messages, shown };
 }
 

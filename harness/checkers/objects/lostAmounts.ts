@@ -1,4 +1,5 @@
 /** Lost updates to a counter or inventory: the final value is not a sum of all acknowledged and some open updates. */
+import { isPhrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
@@ -18,7 +19,7 @@ export function findLostAmounts(
   findings: Findings,
 ): KeysChecked {
   const stocks = stocksOf(history, spec, initial);
-  if (typeof stocks === 'string') return stocks;
+  if (isPhrase(stocks)) return stocks;
   const silence = new Silence(history, spec);
   let checked = 0;
   for (const stock of stocks) if (checkStock(history, stock, findings, silence)) checked++;

@@ -1,4 +1,5 @@
 /** Lost queue elements: enqueued, never dequeued, and absent when the queue was later found empty. */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never, okOutcome } from '../../history/columns/operations.ts';
@@ -44,8 +45,7 @@ interface Proof extends Lost {
   readonly open: number;
 }
 
-const unknownReason = (count: number): string =>
-  `${counted(count, 'enqueued element')} may still be in the queue: drain it at the end, until a dequeue finds it empty`;
+const unknownReason = (count: number): Phrase => message('still-queued', { count });
 
 /** An element that was never dequeued: its enqueue (undefined for an initial element), and when that completed. */
 interface Missing {

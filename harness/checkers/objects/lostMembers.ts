@@ -1,4 +1,5 @@
 /** Lost list or set elements: acknowledged, never removed, and absent from every final read. */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -40,12 +41,12 @@ function checkKey(
   budget: Budget,
   spec: SequentialSpec,
   findings: Findings,
-): boolean | string {
+): boolean | Phrase {
   const read = history.events.fNames.find('read');
   const marked = markedFinal(history, quiescenceOf(history, rows, spec).finalReads).filter(
     (row) => history.operations.f[row] === read,
   );
-  const check = (reads: readonly number[], silent: () => readonly string[]): boolean | string =>
+  const check = (reads: readonly number[], silent: () => readonly string[]): boolean | Phrase =>
     reportMissing(history, rows, budget, spec, findings, reads, silent);
   if (marked.length === 0)
     return check(lastWholeReads(history, rows, spec), () => silentNodes(history, rows, spec));
@@ -61,7 +62,7 @@ function reportMissing(
   findings: Findings,
   last: readonly number[],
   findSilent: () => readonly string[],
-): boolean | string {
+): boolean | Phrase {
   const { operations, events } = history;
   const [first, ...rest] = last;
   if (first === undefined) return false;

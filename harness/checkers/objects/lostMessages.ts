@@ -3,6 +3,7 @@
  * start to the last one it returns, and an empty poll covers all offsets from its start. If no final poll covers a
  * message, the result is unknown, unless an earlier poll returned it.
  */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -33,7 +34,7 @@ function checkLog(
   budget: Budget,
   spec: SequentialSpec,
   findings: Findings,
-): boolean | string {
+): boolean | Phrase {
   const log = logOf(history, rows);
   if (typeof log === 'string') return log;
   if (!budget.spend(log.polls.reduce((sum, { page }) => sum + page.length, 0))) return budgetUsedUp;

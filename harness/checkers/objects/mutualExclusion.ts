@@ -7,6 +7,7 @@
  * (`fencingTokens`).
  */
 import type { Json } from '../../base/json.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId } from '../../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../history/columns/operations.ts';
@@ -80,7 +81,7 @@ function checkHolders(history: History, spec: SequentialSpec, initial: Json): Ve
     stats.held += holds.length;
     reportOverlaps(history, holds, findings);
   }
-  if (stats.acquired === 0) findings.markUnknown('nothing to check: no lock was acquired');
+  if (stats.acquired === 0) findings.markUnknown(message('no-locks'));
   return findings.verdict({ ...stats, overlapping: findings.count('two-holders') });
 }
 

@@ -3,6 +3,7 @@
  * so far. This check is exact: if it holds, a valid order applies each addition at its invocation and each sale at
  * its acknowledgement. A read of a negative stock is also a violation.
  */
+import { isPhrase, message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
@@ -26,12 +27,12 @@ export function neverOversold(spec: SequentialSpec, options: StockOptions = {}):
   return objectChecker(
     { name: 'never-oversold', meaning: 'sales never exceed the stock' },
     (history, findings) => {
-      if (!hasStocks(spec) || spec.name === 'counter') return `${spec.name} histories have no sales`;
+      if (!hasStocks(spec) || spec.name === 'counter') return message('no-sales', { name: spec.name });
       const stocks = stocksOf(history, spec, options.initial);
-      if (typeof stocks === 'string') return stocks;
+      if (isPhrase(stocks)) return stocks;
       const stats = { stocks: stocks.length, sold: 0 };
       for (const stock of stocks) stats.sold += checkStock(history, stock, findings);
-      if (stocks.length === 0) findings.markUnknown('nothing to check: nothing was sold');
+      if (stocks.length === 0) findings.markUnknown(message('nothing-sold'));
       return { ...stats, oversold: findings.count('oversold'), negative: findings.count('negative-stock') };
     },
   );

@@ -9,6 +9,7 @@
  * for logs, `lostAmounts` for counters and inventories, and `lostElements` for queues. Each is implied by regularity,
  * and hence by linearizability: a single final read that misses an acknowledged write violates both.
  */
+import { isPhrase, message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
 import type { WriteOrder } from '../../contract/claim.ts';
@@ -57,13 +58,9 @@ export function forSingleCopy(checker: Checker): Checker {
       const verdict = checker.check(history, budget);
       const { lost, stillServed, reordered, neverWritten } = verdict.stats;
       if (verdict.valid === true && reordered !== undefined)
-        return unknownVerdict(
-          'an acknowledged write was overwritten by an older one, which may be reordering rather than data loss',
-        );
+        return unknownVerdict(message('maybe-reordered'));
       if (verdict.valid === false && stillServed === lost && neverWritten === 0)
-        return unknownVerdict(
-          'a final read missed an acknowledged write, but another node may still have that write',
-        );
+        return unknownVerdict(message('maybe-elsewhere'));
       return verdict;
     },
   };
@@ -76,9 +73,8 @@ function check(history: History, budget: Budget, spec: SequentialSpec, options: 
   const caveats: Caveats = {};
   const checked = find(history, budget, spec, options, findings, caveats);
   const unread = reportUnread(history, spec, findings);
-  if (typeof checked === 'string') findings.markUnknown(checked);
-  else if (checked === 0)
-    findings.markUnknown('nothing to check: no key was read after both its last update and the last fault');
+  if (isPhrase(checked)) findings.markUnknown(checked);
+  else if (checked === 0) findings.markUnknown(message('no-final-read'));
   return findings.verdict({
     judged: typeof checked === 'number' ? checked : 0,
     lost: lostIn(findings),

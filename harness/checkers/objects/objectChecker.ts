@@ -1,4 +1,5 @@
 /** Setup and verdict handling shared by the object checkers. */
+import { isPhrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -9,7 +10,8 @@ import { unsupportedOperation } from './rows.ts';
 
 export type Stats = Verdict['stats'];
 
-interface Definition extends Pick<Checker, 'name' | 'meaning'> {
+interface Definition extends Pick<Checker, 'name'> {
+  readonly meaning: Phrase;
   /** If given, a history with an operation that this spec lacks is `unknown`. */
   readonly requires?: SequentialSpec;
 }
@@ -20,18 +22,18 @@ interface Definition extends Pick<Checker, 'name' | 'meaning'> {
  */
 export function objectChecker(
   { name, meaning, requires }: Definition,
-  find: (history: History, findings: Findings, budget: Budget) => Stats | string,
+  find: (history: History, findings: Findings, budget: Budget) => Stats | Phrase,
 ): Checker {
   return {
     name,
-    meaning,
+    ...withCoded({ meaning }),
     check(history, budget) {
       const unsupported = requires && unsupportedOperation(history, requires);
       if (unsupported !== undefined) return unknownVerdict(unsupported);
       if (!budget.spend(history.operations.length)) return unknownVerdict(budgetUsedUp);
       const findings = new Findings(history);
       const stats = find(history, findings, budget);
-      return typeof stats === 'string' ? unknownVerdict(stats) : findings.verdict(stats);
+      return isPhrase(stats) ? unknownVerdict(stats) : findings.verdict(stats);
     },
   };
 }

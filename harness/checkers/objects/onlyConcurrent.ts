@@ -7,6 +7,7 @@
  * sound only if clients send the context of their latest response for the key with each write, which a `siblings`
  * claim asserts. It covers only values with a single writer, since other values cannot be traced to one write.
  */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { never } from '../../history/columns/operations.ts';
 import { describeValue } from '../../specs/describe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -25,7 +26,7 @@ export function onlyConcurrent(spec: SequentialSpec): Checker {
   return objectChecker(
     {
       name: 'only-concurrent',
-      meaning: 'a read returns several values (siblings) only if their writes were concurrent',
+      meaning: message('checks-only-concurrent'),
     },
     (history, findings, budget) => check(accessesOf(history, spec), findings, budget),
   );
@@ -33,7 +34,7 @@ export function onlyConcurrent(spec: SequentialSpec): Checker {
 
 /** No access. */
 const none = -1;
-function check(accesses: Accesses | undefined, findings: Findings, budget: Budget): Stats | string {
+function check(accesses: Accesses | undefined, findings: Findings, budget: Budget): Stats | Phrase {
   if (!accesses) return notAccesses;
   const { history, length, row, kind, key, keyCount, seen } = accesses;
   const writers = new Writers(accesses);

@@ -3,6 +3,7 @@
  * operation that was invoked before the read completed and that did not definitely fail (Adya's G1a, aborted read).
  * The check covers each element of a list, and the value or each sibling (`{values}`) of a register.
  */
+import { message } from '../../contract/messages/index.ts';
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
@@ -33,7 +34,7 @@ export function onlyWritten(spec: SequentialSpec, options: OnlyWrittenOptions = 
   return objectChecker(
     {
       name: 'only-written',
-      meaning: 'every value that is read was written',
+      meaning: message('checks-only-written'),
       ...(isList && { requires: spec }),
     },
     (history, findings, budget) => {

@@ -1,10 +1,11 @@
 /** Groups reads of collections by response, so that each distinct list is examined only once. */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { canonicalText } from '../../history/columns/canonical.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
 import { describeValue, elideMiddle } from '../../specs/describe.ts';
-import { describeOperation } from '../describe.ts';
+import { operationPhrase } from '../describe.ts';
 import { firstDifference, readableLengthMax } from './difference.ts';
 import { nodeOf } from './rows.ts';
 
@@ -48,9 +49,12 @@ export function asList(response: Json): readonly Json[] | undefined {
 }
 
 /** The message for an operation whose response is not a list. */
-export function notAList(history: History, row: number): string {
+export function notAList(history: History, row: number): Phrase {
   const operation = history.operation(row);
-  return `${describeOperation(operation)} returned ${describeBriefly(operation.completion?.value ?? null)}, which is not a list`;
+  return message('not-a-list', {
+    operation: operationPhrase(operation),
+    value: describeBriefly(operation.completion?.value ?? null),
+  });
 }
 
 const lengthMax = 80;
@@ -62,7 +66,7 @@ export function describeBriefly(value: Json): string {
 }
 
 /** Formats two different values. Truncating long ones could hide the difference, so those are described by it. */
-export function describeDifference(one: Json, other: Json): readonly [string, string] {
+export function describeDifference(one: Json, other: Json): readonly [Phrase, Phrase] {
   const whole = [describeBriefly(one), describeBriefly(other)] as const;
   const [left, right] = [asList(one), asList(other)];
   if (whole.every((text) => text.length <= readableLengthMax)) return whole;
@@ -74,16 +78,22 @@ export function describeDifference(one: Json, other: Json): readonly [string, st
   const [extra, missing] = [onlyIn(left, right), onlyIn(right, left)];
   const element = extra === undefined ? missing : extra;
   if (element === undefined) return describeParts(one, other) ?? whole;
-  const summary = (list: readonly Json[], hasIt: boolean): string =>
-    `${list.length} element${list.length === 1 ? '' : 's'} ${hasIt ? 'including' : 'without'} ${describeBriefly(element)}`;
+  const summary = (list: readonly Json[], hasIt: boolean): Phrase =>
+    message(hasIt ? 'list-including' : 'list-without', {
+      count: list.length,
+      element: describeBriefly(element),
+    });
   return [summary(left, extra !== undefined), summary(right, extra === undefined)];
 }
 
-function describeParts(one: Json, other: Json): readonly [string, string] | undefined {
+function describeParts(one: Json, other: Json): readonly [Phrase, Phrase] | undefined {
   const difference = firstDifference(one, other);
   if (difference === undefined) return undefined;
   const { path, parts } = difference;
-  const describe = (part: Json | undefined): string =>
-    `a value with ${part === undefined ? 'nothing' : describeBriefly(part)} at ${elideMiddle(path)}`;
+  const describe = (part: Json | undefined): Phrase =>
+    message('value-with', {
+      part: part === undefined ? message('nothing') : describeBriefly(part),
+      path: elideMiddle(path),
+    });
   return [describe(parts[0]), describe(parts[1])];
 }

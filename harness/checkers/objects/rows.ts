@@ -1,4 +1,5 @@
 /** Helpers for rows of `history.operations`: grouping by key or operation, and finding the node that responded. */
+import { isPhrase, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
@@ -77,14 +78,14 @@ export interface QueueRows {
 export function checkEachKey(
   history: History,
   spec: SequentialSpec,
-  checkKey: (rows: Int32Array) => boolean | string,
+  checkKey: (rows: Int32Array) => boolean | Phrase,
 ): KeysChecked {
   const unsupported = unsupportedOperation(history, spec);
   if (unsupported !== undefined) return unsupported;
   let checked = 0;
   for (const rows of rowsByKey(history, spec)) {
     const outcome = checkKey(rows);
-    if (typeof outcome === 'string') return outcome;
+    if (isPhrase(outcome)) return outcome;
     if (outcome) checked++;
   }
   return checked;

@@ -10,6 +10,7 @@
  * lost or stale. But if an element was added only once and a remove certainly found it, the removal is permanent, and
  * the element is resurrected if it reappears at the end.
  */
+import { isPhrase, message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -31,7 +32,7 @@ export interface SetOptions extends SetRules {
 /** Checks sets with add, remove and read operations. Roughly O(elements read). */
 export function setFull(spec: SequentialSpec, options: SetOptions = {}): Checker {
   return objectChecker(
-    { name: 'set-full', meaning: 'a set contains every added element and no others', requires: spec },
+    { name: 'set-full', meaning: message('checks-set-full'), requires: spec },
     (history, findings, budget) => check(history, findings, budget, spec, options),
   );
 }
@@ -54,13 +55,12 @@ function check(
     lostLatencies: new Latencies(),
   };
   for (const rows of rowsByKey(history, spec)) {
-    const facts: ElementFacts | string = traceElements(history, rows, spec, budget, options.initial ?? null);
-    if (typeof facts === 'string') findings.markUnknown(facts);
+    const facts: ElementFacts | Phrase = traceElements(history, rows, spec, budget, options.initial ?? null);
+    if (isPhrase(facts)) findings.markUnknown(facts);
     else reportElements(history, facts, findings, tally, options);
   }
   if (tally.missing > 0) findings.markUnknown(missingReason(tally.missing));
-  if (tally.stable + tally.removed === 0)
-    findings.markUnknown('nothing to check: no read returned an added element');
+  if (tally.stable + tally.removed === 0) findings.markUnknown(message('no-elements'));
   return {
     attempts: tally.attempts,
     stable: tally.stable,

@@ -2,12 +2,12 @@
  * Nodes that were unresponsive at the end of a history: their final reads failed, or a nemesis event records that
  * they never recovered. The data on such a node is unknown, not lost.
  */
+import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nemesisProcess, okType } from '../../history/columns/events.ts';
 import { noName } from '../../history/columns/interner.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
-import { listed } from '../describe.ts';
 import { quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
 
@@ -71,6 +71,6 @@ function respondsAfter({ events }: History, event: number, name: string): boolea
 }
 
 /** The reason for an unknown result. All checkers share this text so that it is displayed only once. */
-export function silenceReason(nodes: readonly string[]): string {
-  return `${listed(nodes, 'and')} did not respond to the final reads, so data stored there could not be checked`;
+export function silenceReason(nodes: readonly string[]): Phrase {
+  return message('silent-at-end', { nodes: listOf(nodes, 'and') });
 }

@@ -4,13 +4,14 @@
  *
  * Only integers are checked, because a floating-point sum depends on the unknown order of the additions.
  */
+import { isPhrase, message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { Json } from '../../base/json.ts';
 import { lotOf, unitsRead } from '../../specs/inventory.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import { describeOperation } from '../describe.ts';
+import { operationPhrase } from '../describe.ts';
 import { describeBriefly } from './responses.ts';
 import { rowsByKey, unsupportedOperation } from './rows.ts';
 
@@ -45,7 +46,7 @@ export function hasStocks({ name }: SequentialSpec): boolean {
 }
 
 /** The stocks of a history, or the reason it cannot be checked. O(operations). */
-export function stocksOf(history: History, spec: SequentialSpec, initial?: Json): Stock[] | string {
+export function stocksOf(history: History, spec: SequentialSpec, initial?: Json): Stock[] | Phrase {
   const unsupported = unsupportedOperation(history, spec);
   if (unsupported !== undefined) return unsupported;
   const { operations, events } = history;
@@ -57,9 +58,10 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
       if (operations.outcome[row] === failOutcome) continue;
       const f = events.fNames.get(operations.f[row] ?? 0);
       const access = accessOf(spec, f, events.values.get(operations.input[row] ?? 0));
-      if (!access) return `the amount of ${describeOperation(history.operation(row))} is not an integer`;
+      if (!access)
+        return message('amount-not-integer', { operation: operationPhrase(history.operation(row)) });
       const stock = ofProduct.get(access.product) ?? emptyStock(spec, access.product, initial);
-      if (typeof stock === 'string') return stock;
+      if (isPhrase(stock)) return stock;
       ofProduct.set(access.product, stock);
       if (!access.isRead) {
         if (isRejected(spec, history, row)) continue;
@@ -70,14 +72,17 @@ export function stocksOf(history: History, spec: SequentialSpec, initial?: Json)
         const response = events.values.get(operations.output[row] ?? 0);
         const seen = seenBy(spec, response);
         if (seen === undefined)
-          return `${describeOperation(history.operation(row))} returned ${describeBriefly(response)}, which is not a number`;
+          return message('not-a-number', {
+            operation: operationPhrase(history.operation(row)),
+            response: describeBriefly(response),
+          });
         stock.reads.push(row);
         stock.seen.push(seen);
       }
     }
     stocks.push(...ofProduct.values());
   }
-  return Number.isSafeInteger(moved) ? stocks : 'the amounts are too large to sum exactly';
+  return Number.isSafeInteger(moved) ? stocks : message('amounts-too-large');
 }
 
 function accessOf({ name }: SequentialSpec, f: string, value: Json): StockAccess | undefined {
@@ -104,10 +109,10 @@ function isRejected({ name }: SequentialSpec, { operations, events }: History, r
   return name === 'bounded-counter' || operations.f[row] === events.fNames.find('sell');
 }
 
-function emptyStock(spec: SequentialSpec, product: string, initial?: Json): Mutable<Stock> | string {
+function emptyStock(spec: SequentialSpec, product: string, initial?: Json): Mutable<Stock> | Phrase {
   const state = spec.init(initial);
   const units = state instanceof Map ? ((state as ReadonlyMap<string, number>).get(product) ?? 0) : state;
   return Number.isSafeInteger(units)
     ? { product, initial: units as number, moves: [], amounts: [], reads: [], seen: [] }
-    : 'the initial amount is not an integer';
+    : message('initial-not-integer');
 }

@@ -10,6 +10,7 @@
  * - Overtaking: elements must be dequeued in the order they were enqueued. This check can only add violations, and
  *   applies only to queues that guarantee an order.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -51,7 +52,7 @@ export function queueChecker(
   options: QueueOptions,
   checkMore?: (history: History, queue: QueueRows, findings: Findings) => void,
 ): Checker {
-  const meaning = 'every enqueued element is dequeued, and nothing else is';
+  const meaning = message('checks-total-queue');
   return objectChecker({ name: 'total-queue', meaning, requires: spec }, (history, findings) => {
     const { values } = history.events;
     const initial = (asList(options.initial ?? null) ?? []).map((element) => values.idOf(element));
@@ -75,7 +76,7 @@ export function queueChecker(
       stats.missing += missing;
       stats.lost += lost;
     }
-    if (stats.enqueued + stats.dequeued === 0) findings.markUnknown('nothing to check: nothing was enqueued');
+    if (stats.enqueued + stats.dequeued === 0) findings.markUnknown(message('nothing-enqueued'));
     return {
       ...stats,
       unexpected: findings.count('unexpected'),

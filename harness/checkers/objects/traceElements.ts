@@ -6,6 +6,7 @@
  * then its last sighting, and the first read to lack it is its last miss. The set of elements that no read has missed
  * yet only shrinks, so finding the misses costs no more than listing the reads' elements.
  */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, nullId, trueId } from '../../history/columns/interner.ts';
 import { failOutcome, never, okOutcome } from '../../history/columns/operations.ts';
@@ -30,7 +31,7 @@ export function traceElements(
   spec: SequentialSpec,
   budget: Budget,
   initial: Json,
-): ElementFacts | string {
+): ElementFacts | Phrase {
   const elements = new Elements();
   const numbering = elementIdsOf(history, rows, elements, initial);
 
@@ -133,7 +134,7 @@ function recordReads(
   budget: Budget,
   facts: ElementFacts,
   firstSeen: FirstSeen,
-): string | undefined {
+): Phrase | undefined {
   const { elements, length, lastSeenRow, lastMissedRow, strangers, listedTwiceRow } = facts;
   /** The elements that all reads scanned so far contain. */
   const shownByAll = Int32Array.from({ length }, (_, id) => id);
@@ -167,7 +168,7 @@ function recordReads(
 }
 
 /** Counts how many of the last final reads contain each element. */
-function recordFinalReads(history: History, budget: Budget, facts: ElementFacts): string | undefined {
+function recordFinalReads(history: History, budget: Budget, facts: ElementFacts): Phrase | undefined {
   const { elements, length, lastFinalRows, finalReadCount } = facts;
   for (const row of lastFinalRows) {
     const list = asList(history.events.values.get(history.operations.output[row] ?? 0)) ?? [];
@@ -185,7 +186,7 @@ function recordLookups(
   ids: Int32Array,
   { lastSeenRow, lastMissedRow }: ElementFacts,
   firstSeen: FirstSeen,
-): string | undefined {
+): Phrase | undefined {
   const contains = events.fNames.find('contains');
   for (let at = 0; at < rows.length; at++) {
     const row = rows[at] ?? 0;

@@ -1,4 +1,5 @@
 /** Unique ids (Jepsen's `unique-ids`): no id is generated twice. */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { nullId } from '../../history/columns/interner.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -9,7 +10,7 @@ import { objectChecker, type Stats } from './objectChecker.ts';
 
 /** Checks that all generated ids are distinct. O(operations). */
 export function uniqueIds(): Checker {
-  return objectChecker({ name: 'unique-ids', meaning: 'no id is generated twice' }, check);
+  return objectChecker({ name: 'unique-ids', meaning: message('checks-unique-ids') }, check);
 }
 
 function check(history: History, findings: Findings): Stats {
@@ -32,6 +33,6 @@ function check(history: History, findings: Findings): Stats {
         return `${one} and ${other} both returned the id ${value}`;
       });
   }
-  if (acknowledged === 0) findings.markUnknown('nothing to check: no id was generated');
+  if (acknowledged === 0) findings.markUnknown(message('no-ids'));
   return { acknowledged, duplicated: findings.count('duplicate-id') };
 }

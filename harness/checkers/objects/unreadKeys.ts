@@ -4,6 +4,7 @@
  * so is every level that implies it (results/evidence/finals.ts). The data is lost if all nodes return 404 and are known to
  * serve reads.
  */
+import { listOf, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { hasStatus } from '../../contract/operationError.ts';
 import { falseId } from '../../history/columns/interner.ts';
@@ -24,7 +25,7 @@ interface UnreadKey {
   /** The last of those reads at each node. */
   readonly last: readonly number[];
   /** `k1 (20 attempts)`. */
-  readonly name: string;
+  readonly name: Phrase;
 }
 
 export interface Unread {
@@ -50,8 +51,8 @@ export function unreadKeys(history: History, spec: SequentialSpec): Unread {
     const write = survivingWrite(history, rows, observers);
     if (write === undefined) continue;
     const id = key[rows[0] ?? 0] ?? -1;
-    const tries = failedReads.length === 1 ? '1 attempt' : `${failedReads.length} attempts`;
-    const name = `${id < 0 ? 'the object' : events.keyNames.get(id)} (${tries})`;
+    const tries = message('attempts', { count: failedReads.length });
+    const name = phrase`${id < 0 ? message('the-object') : events.keyNames.get(id)} (${tries})`;
     keys.push({
       write,
       tries: failedReads,
@@ -63,14 +64,12 @@ export function unreadKeys(history: History, spec: SequentialSpec): Unread {
 }
 
 /** The reason that durability could not be confirmed. */
-export function unreadReason({ keys, isAnyRead }: Unread): string {
-  const which = listed(
+export function unreadReason({ keys, isAnyRead }: Unread): Phrase {
+  const which = listOf(
     keys.map(({ name }) => name),
     'and',
   );
-  return isAnyRead
-    ? `acknowledged writes cannot be read back: all final reads of ${which} failed, although other keys could be read`
-    : `all final reads of ${which} failed, so it is unknown whether acknowledged writes survived`;
+  return isAnyRead ? message('unreadable-keys', { keys: which }) : message('unread-keys', { keys: which });
 }
 
 /**

@@ -5,6 +5,7 @@
  * twice. Other stores number the writes of all keys together, so a key's versions may have gaps. A skipped version is
  * therefore not a proven violation, but it makes the result unknown.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { falseId, noName } from '../../history/columns/interner.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -17,18 +18,15 @@ import { rowsByKey } from './rows.ts';
 
 /** Checks `versioned-register`. O(operations). */
 export function versions(spec: SequentialSpec): Checker {
-  return objectChecker(
-    { name: 'versions', meaning: 'no two writes of a key get the same version' },
-    (history, findings) => {
-      const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
-      const given = keys.flatMap((key) => [...key.given]);
-      const isGlobal = keys.length > 1 && new Set(given).size === given.length;
-      const skipping = isGlobal ? [] : keys.filter((key) => skippedOf(key) > 0);
-      const [first] = skipping;
-      if (first) findings.markUnknown(reasonOf(history, first));
-      return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
-    },
-  );
+  return objectChecker({ name: 'versions', meaning: message('checks-versions') }, (history, findings) => {
+    const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
+    const given = keys.flatMap((key) => [...key.given]);
+    const isGlobal = keys.length > 1 && new Set(given).size === given.length;
+    const skipping = isGlobal ? [] : keys.filter((key) => skippedOf(key) > 0);
+    const [first] = skipping;
+    if (first) findings.markUnknown(reasonOf(history, first));
+    return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
+  });
 }
 
 interface Versions {

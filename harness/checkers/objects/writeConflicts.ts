@@ -1,5 +1,6 @@
 /** Reports the acknowledged writes that `no-lost-writes` let an older write win against (lostValues.ts). */
 import type { WriteOrder } from '../../contract/claim.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Verdict } from '../../contract/verdict.ts';
 
 /** The number of writes that lost a conflict, according to a verdict of `no-lost-writes`. */
@@ -11,10 +12,7 @@ export function lostConflictsIn(verdict: Verdict | undefined): number {
 export function conflictWarnings(
   verdict: Verdict | undefined,
   writeOrder: WriteOrder | undefined,
-): readonly string[] {
+): readonly Phrase[] {
   if (writeOrder !== undefined || verdict?.valid !== true || lostConflictsIn(verdict) === 0) return [];
-  return [
-    'no-lost-writes assumes a leaderless system here: an acknowledged write lost to one that had ended before it started. ' +
-      'If the system has a leader or a single log, that write was lost',
-  ];
+  return [message('assumes-leaderless')];
 }

@@ -3,6 +3,7 @@
  * before that write started. Values are never removed, so each read is checked on its own: its latest value
  * determines which others it must contain.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -19,7 +20,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
   return objectChecker(
     {
       name: 'write-order',
-      meaning: 'a read that includes a write also includes all earlier writes',
+      meaning: message('checks-write-order'),
       requires: spec,
     },
     (history, findings, budget) => {
@@ -37,7 +38,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
           }
         }
       }
-      if (results === 0) findings.markUnknown('nothing to check: nothing was read');
+      if (results === 0) findings.markUnknown(message('nothing-read'));
       return { answers: results, missing: findings.count('missing-write') };
     },
   );

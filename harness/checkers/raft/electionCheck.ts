@@ -6,6 +6,7 @@
  * their own way. A node's name is learnt from its vote for itself.
  */
 import type { NodeId } from '../../base/ids.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Fact } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 
@@ -59,8 +60,8 @@ export class ElectionCheck implements Check {
     const hasActed = stored !== undefined && (stored.role === 'leader' || isVote(stored.vote));
     const bound = isSameLife ? before.term : hasActed ? stored.term : undefined;
     if (bound === undefined || term >= bound) return;
-    const when = isSameLife ? '' : ' across a restart';
-    this.found.add('one-vote-per-term', [fact], `${node} went back from term ${bound} to ${term}${when}`);
+    const when = isSameLife ? '' : message('across-restart');
+    this.found.add('one-vote-per-term', [fact], message('term-decreased', { node, bound, term, when }));
   }
 
   private checkLeader(fact: Fact, election: Election): void {
@@ -71,7 +72,7 @@ export class ElectionCheck implements Check {
       this.found.add(
         'election-safety',
         [fact],
-        `${node} and ${fact.node} are both leaders in term ${fact.term}`,
+        message('two-raft-leaders', { node, otherNode: fact.node, term: fact.term! }),
       );
   }
 
@@ -86,11 +87,7 @@ export class ElectionCheck implements Check {
       const wasStored = (one: Fact): boolean => stored?.term === term && stored?.vote === one.vote;
       election.votes.set(node, (election.votes.get(node) ?? []).filter(wasStored));
       if (stored?.role === 'leader' && stored.term === term && isVote(stored.vote) && vote === null)
-        this.forgotten.add(
-          'one-vote-per-term',
-          [fact],
-          `${node} voted for itself in term ${term}, and forgot it across a restart`,
-        );
+        this.forgotten.add('one-vote-per-term', [fact], message('own-vote-forgotten', { node, term: term! }));
     }
     if (vote === null) return;
     const votes = election.votes.get(node) ?? [];
@@ -120,7 +117,12 @@ export class ElectionCheck implements Check {
     found.add(
       'one-vote-per-term',
       [second.fact],
-      `${node} voted for ${first.candidate} in term ${term}, and then voted for ${second.candidate}`,
+      message('voted-twice', {
+        node,
+        candidate: first.candidate,
+        term: term!,
+        otherCandidate: second.candidate,
+      }),
     );
   }
 

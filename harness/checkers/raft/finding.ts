@@ -1,4 +1,5 @@
 /** What the checks of sampled Raft states have in common. */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { Fact } from './facts.ts';
 
 /** As in nodes/raft/invariants.ts. */
@@ -18,7 +19,7 @@ export interface Finding {
   readonly kind: InvariantName;
   /** The last one completes the violation. */
   readonly facts: readonly Fact[];
-  readonly explanation: string;
+  readonly explanation: Phrase;
 }
 
 export interface Check {
@@ -34,7 +35,7 @@ export interface Check {
 export class Findings {
   readonly all: Finding[] = [];
 
-  add(kind: InvariantName, facts: readonly Fact[], explanation: string): void {
+  add(kind: InvariantName, facts: readonly Fact[], explanation: Phrase): void {
     if (this.all.length < 100) this.all.push({ kind, facts, explanation });
   }
 }

@@ -6,6 +6,7 @@
  * if the logs in it have matched their commit indexes since, and no log is short at the end.
  */
 import type { NodeId } from '../../base/ids.ts';
+import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
 import type { Fact, LogFact } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 import type { Terms } from './terms.ts';
@@ -77,14 +78,14 @@ export class LogCheck implements Check {
       this.found.add(
         'monotonic-commit',
         [fact],
-        `${node} has committed entry ${log.committed}, but its log ends at index ${log.end}`,
+        message('committed-past-log', { node, committed: log.committed, end: log.end }),
       );
     if (before?.life === life) {
       this.checkAppendOnly(before, fact);
       this.checkOwnTerm(before, fact, '');
     } else if (stored?.log !== undefined) {
       this.checkDurable(stored as Logged, fact);
-      this.checkOwnTerm(stored as Logged, fact, ' across a restart');
+      this.checkOwnTerm(stored as Logged, fact, message('across-restart'));
     }
     this.checkMatching(fact);
     this.checkCommitted(fact);
@@ -111,7 +112,7 @@ export class LogCheck implements Check {
     this.found.add(
       'leader-append-only',
       [before, fact],
-      `${fact.node}, leader of term ${fact.term}, overwrote or deleted its log entry at index ${index}`,
+      message('raft-leader-overwrote', { node: fact.node, term: fact.term!, index }),
     );
   }
 
@@ -123,12 +124,12 @@ export class LogCheck implements Check {
     this.found.add(
       'durable-log',
       [stored, fact],
-      `${fact.node} had committed entry ${index} before a restart, and lacked it afterwards`,
+      message('committed-entry-lost', { node: fact.node, index }),
     );
   }
 
   /** A follower has acknowledged what its leader sent, and only a later leader can overwrite that. */
-  private checkOwnTerm(before: Logged, fact: Logged, when: string): void {
+  private checkOwnTerm(before: Logged, fact: Logged, when: Phrase): void {
     const { role, term, log } = before;
     if (role !== 'follower' || fact.term !== term || log.terms.runs.at(-1)?.term !== term) return;
     this.seen.add('durable-log');
@@ -137,7 +138,7 @@ export class LogCheck implements Check {
     this.found.add(
       'durable-log',
       [before, fact],
-      `${fact.node} lost entry ${index}${when} while in term ${term}, so no later leader had overwritten it`,
+      message('entry-lost', { node: fact.node, index, when, term: term! }),
     );
   }
 
@@ -156,11 +157,13 @@ export class LogCheck implements Check {
       const other = others.find((start) => start.first <= last && first <= start.last);
       if (other === undefined) continue;
       const who =
-        other.fact.node === fact.node ? `two logs of ${fact.node}` : `${other.fact.node} and ${fact.node}`;
+        other.fact.node === fact.node
+          ? message('two-logs', { node: fact.node })
+          : listOf([other.fact.node, fact.node], 'and');
       this.found.add(
         'log-matching',
         [other.fact, fact],
-        `${who} both have an entry of term ${term} at index ${Math.max(first, other.first)}, but differ before it`,
+        message('logs-differ-before', { who, term, index: Math.max(first, other.first) }),
       );
     }
   }
@@ -174,7 +177,13 @@ export class LogCheck implements Check {
       this.found.add(
         'state-machine-safety',
         [other.fact, fact],
-        `${other.fact.node} committed an entry of term ${other.terms.at(index)} at index ${index}, but ${fact.node} then committed one of term ${terms.at(index)} there`,
+        message('commits-differ', {
+          node: other.fact.node,
+          term: other.terms.at(index)!,
+          index,
+          otherNode: fact.node,
+          otherTerm: terms.at(index)!,
+        }),
       );
     }
     if (terms.last > (this.prefixes.get(fact.node)?.terms.last ?? 0))
@@ -201,7 +210,14 @@ export class LogCheck implements Check {
         found.add(
           'leader-completeness',
           fact.timeNs < leader.timeNs ? [fact, leader] : [leader, fact],
-          `${leader.node} is the leader in term ${ledIn} but lacks entry ${index} (from term ${term}), which ${fact.node} considered committed in term ${since}`,
+          message('raft-leader-incomplete', {
+            node: leader.node,
+            ledIn,
+            index,
+            term,
+            otherNode: fact.node,
+            since,
+          }),
         );
       }
     return found.all;

@@ -3,6 +3,7 @@
  * reading that fits them. Which readings fit is known only at the end, so the samples are kept until then.
  */
 import type { NodeId } from '../../base/ids.ts';
+import { withCoded } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { RaftReading } from '../../contract/state.ts';
 import { ElectionCheck } from './electionCheck.ts';
@@ -95,7 +96,7 @@ export class RaftCheck {
     const failures = checks
       .flatMap((check) => check.findings())
       .flatMap(({ kind, facts, explanation }) =>
-        facts.slice(-1).map(({ node, timeNs }) => ({ kind, node, timeNs, explanation })),
+        facts.slice(-1).map(({ node, timeNs }) => withCoded({ kind, node, timeNs, explanation })),
       );
     return {
       failures: failures.sort((one, other) => one.timeNs - other.timeNs),

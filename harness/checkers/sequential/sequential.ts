@@ -7,6 +7,7 @@
  * search runs over the spec's states, first for each key alone and then for all keys.
  */
 import type { Json } from '../../base/json.ts';
+import { withCoded } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { shareOf } from '../budget.ts';
@@ -46,7 +47,7 @@ function check(history: History, spec: SequentialSpec, options: SequentialOption
   if (convergence.valid === false) return convergence;
   const { stats } = convergence;
   const findings = sharedFindingsOf(readsFrom, budget);
-  if (!findings) return { valid: 'unknown', anomalies: [], reason: budgetUsedUp, stats };
+  if (!findings) return withCoded({ valid: 'unknown', anomalies: [], reason: budgetUsedUp, stats });
   const anomalies = coherenceViolations(readsFrom);
   if (anomalies.length > 0) return { valid: false, anomalies, stats };
   // The checks so far have ignored reads that cannot be matched to a write.

@@ -8,6 +8,7 @@
  * separate a read from the write that it returned.
  */
 import type { Json } from '../../base/json.ts';
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import type { History } from '../../history/columns/history.ts';
 import { never } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -64,12 +65,12 @@ function check(
 }
 
 /** Copies an anomaly with a different kind. Copying property descriptors keeps its explanation lazy. */
-function withKind(found: Anomaly, kind: string): Anomaly {
+function withKind(found: Anomaly, kind: AnomalyKind): Anomaly {
   const properties = Object.getOwnPropertyDescriptors(found);
   return Object.defineProperties({}, { ...properties, kind: { value: kind, enumerable: true } }) as Anomaly;
 }
 
-const kindOf = (k: number): string => `not-${k}-atomic`;
+const kindOf = (k: number): AnomalyKind => `not-${k}-atomic`;
 
 /** The rows of keys that are not known to be linearizable. */
 function undeterminedRows(history: History, spec: SequentialSpec, initial: Json | undefined): number[] {

@@ -1,4 +1,5 @@
 /** Explains why a regular register cannot have returned a value. */
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import type { Accesses } from '../accesses.ts';
 import { explainWrittenLater, explainUnwritten, anomalyOfRows } from '../explain.ts';
 import { describeOutcome } from '../describe.ts';
@@ -34,7 +35,7 @@ export function anomalyOf(accesses: Accesses, { read, source, replaced }: Irregu
 }
 
 export function anomaly(
-  kind: string,
+  kind: AnomalyKind,
   [read, ...others]: readonly [Fact, ...Fact[]],
   why: string,
   moreRows: readonly number[] = [],

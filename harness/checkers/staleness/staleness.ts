@@ -1,11 +1,12 @@
 /** Staleness measurement as a checker that never fails, and a one-line summary of its result. */
+import type { Language } from '../../contract/language.ts';
+import { joined, listOf, message, phraseIn, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId } from '../accesses.ts';
 import { shareOf } from '../budget.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { notAccesses } from '../conclude.ts';
-import { counted } from '../describe.ts';
 import { kAtomic } from './kAtomic.ts';
 import { mostOverwrites } from './overwritten.ts';
 import { stalenessOf, type StalenessOptions, type StalenessReport } from './stalenessOf.ts';
@@ -15,7 +16,7 @@ import { type Verdict, unknownVerdict } from '../../contract/verdict.ts';
 export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 'budget'> = {}): Checker {
   return {
     name: 'staleness',
-    meaning: `measures how stale reads were; never fails (${spec.name})`,
+    ...withCoded({ meaning: message('checks-staleness', { spec: spec.name }) }),
     check: (history, budget) => check(history, budget, spec, options, true),
     checkForSummary: (history, budget) => check(history, budget, spec, options, false),
   };
@@ -102,30 +103,46 @@ export function withoutTimes(verdict: Verdict): Verdict {
 const fraction = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
 /** Summarises a `staleness` verdict in one line: `2 of 31 reads were stale, by at most 1 version and 12.3 ms; …`. */
-export function summarizeStaleness({ stats }: Verdict): string {
+export function summarizeStaleness(verdict: Verdict, language: Language = 'en'): string {
+  return phraseIn(summaryPhrase(verdict), language);
+}
+
+function summaryPhrase({ stats }: Verdict): Phrase {
   const { reads = 0, staleReads = 0, ageMaxMs, versionsBehindMax = 0, leastK: k, deltaMs } = stats;
   const { unjudgedReads = 0 } = stats;
-  const unjudged = `could not be judged, because no single write explains ${unjudgedReads === 1 ? 'its value' : 'their values'}`;
+  const unjudged = message('unjudged', {
+    values: unjudgedReads === 1 ? message('its-value') : message('their-values'),
+  });
   if (reads === 0)
     return unjudgedReads === 0
-      ? 'the history has no read whose staleness can be measured'
-      : `the staleness of ${counted(unjudgedReads, 'read')} ${unjudged}`;
-  const behind = [
-    `${versionsBehindMax} ${versionsBehindMax === 1 ? 'version' : 'versions'}`,
-    ...(ageMaxMs === undefined ? [] : [milliseconds(ageMaxMs)]),
-  ].join(' and ');
-  const stale = `were stale${staleReads === 0 ? '' : `, by at most ${behind}`}`;
+      ? message('staleness-unmeasured')
+      : message('staleness-of', { count: unjudgedReads, unjudged });
+  const behind = listOf(
+    [
+      message('versions', { count: versionsBehindMax }),
+      ...(ageMaxMs === undefined ? [] : [milliseconds(ageMaxMs)]),
+    ],
+    'and',
+  );
+  const stale = message('were-stale', { detail: staleReads === 0 ? '' : message('stale-by', { behind }) });
   if (unjudgedReads > 0)
-    return `${staleReads} of ${reads} judged reads ${stale}; ${unjudgedReads} more ${unjudged}`;
-  return [
-    `${staleReads} of ${reads} reads ${stale}`,
-    ...(k === undefined
-      ? []
-      : [`every read returned ${k === 1 ? 'the latest value' : `one of the last ${k} values`}`]),
-    ...(deltaMs === undefined || deltaMs === 0
-      ? []
-      : [`linearizable if reads had started ${milliseconds(deltaMs)} earlier`]),
-  ].join('; ');
+    return message('stale-of-judged', { staleReads, reads, stale, unjudgedReads, unjudged });
+  return joined(
+    [
+      message('stale-of-all', { staleReads, reads, stale }),
+      ...(k === undefined
+        ? []
+        : [
+            message('every-read-returned', {
+              what: k === 1 ? message('latest-value') : message('last-values', { k }),
+            }),
+          ]),
+      ...(deltaMs === undefined || deltaMs === 0
+        ? []
+        : [message('linearizable-if-earlier', { time: milliseconds(deltaMs) })]),
+    ],
+    '; ',
+  );
 }
 
 const milliseconds = (ms: number): string => `${Number(ms.toPrecision(3))} ms`;

@@ -1,4 +1,5 @@
 /** Converts findings and cycles to the anomalies of a verdict. */
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { eventsOfRows } from '../explain.ts';
 import type { Cycle } from './cycles.ts';
@@ -12,7 +13,7 @@ import { dependency, keyField } from './dependencies.ts';
 export function findingAnomaly(analysis: Analysis, { kind, txns, key, explain }: Finding): Anomaly {
   const [one = 0, other = 0] = txns;
   return {
-    kind,
+    kind: kind satisfies AnomalyKind,
     ...witnessOf(analysis, txns),
     explanation: explain(),
     ...keyField(analysis, key),

@@ -5,6 +5,8 @@
  * previous one saw.
  */
 import type { Json } from '../../base/json.ts';
+import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { eventsOfRows } from '../explain.ts';
@@ -24,7 +26,7 @@ export function longFork(
 ): Checker {
   return {
     name: 'long-fork',
-    meaning: 'no two transactions see two writes in opposite orders',
+    ...withCoded({ meaning: message('checks-long-fork') }),
     check: (history, budget) =>
       spec.name === 'long-fork' || spec.name === 'rw-register'
         ? checkTransactions(history, { dialect: 'registers', initial }, budget, verdictOf)
@@ -39,7 +41,7 @@ function verdictOf(analysis: Analysis): Verdict {
       `${twice} was written twice: a long fork can only be found if every key is written once`,
     );
   const groups = groupsOf(analysis.txns);
-  if (groups.size === 0) return unknownVerdict('no transaction read two keys');
+  if (groups.size === 0) return unknownVerdict(message('no-two-keys'));
   const anomalies: Anomaly[] = [];
   let forks = 0;
   let reads = 0;
@@ -97,7 +99,7 @@ function forkOf(analysis: Analysis, a: GroupRead, b: GroupRead): Anomaly {
   const saw = (reader: GroupRead, at: number, missed: number): string =>
     `${describer.who(reader.txn)} read ${read(reader, at)}, but ${read(reader, missed)}`;
   return {
-    kind: 'long-fork',
+    kind: 'long-fork' satisfies AnomalyKind,
     ops: eventsOfRows(analysis.txns.history, [a.txn, b.txn]),
     explanation: `${saw(a, onlyA, onlyB)}; ${saw(b, onlyB, onlyA)}: they saw the two writes in opposite orders.`,
   };

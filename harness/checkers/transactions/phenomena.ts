@@ -1,5 +1,6 @@
 /** Builds a verdict from the forbidden anomalies that inference alone can find. */
 import type { Json } from '../../base/json.ts';
+import { phraseOfError } from '../../contract/messages/index.ts';
 import { unknownVerdict, type Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget } from '../checker.ts';
@@ -57,7 +58,7 @@ export function orUnknown(verdict: () => Verdict): Verdict {
   try {
     return verdict();
   } catch (error) {
-    if (error instanceof NotApplicable) return unknownVerdict(error.message);
+    if (error instanceof NotApplicable) return unknownVerdict(phraseOfError(error));
     throw error;
   }
 }

@@ -3,6 +3,7 @@
  * numbers. Lists that were read stay in the canonical text of the response and are compared as bytes.
  */
 import type { Json } from '../../base/json.ts';
+import { CodedError } from '../../contract/exit.ts';
 import { canonicalText } from '../../history/columns/canonical.ts';
 import { GrowableArray } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -59,7 +60,7 @@ export interface Transactions extends Links {
 }
 
 /** Thrown if a history cannot be checked. The message gives the reason. */
-export class NotApplicable extends Error {
+export class NotApplicable extends CodedError {
   override name = 'NotApplicable';
 }
 

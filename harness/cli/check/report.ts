@@ -5,9 +5,10 @@ import { legible } from '../../../reports/data/text.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import { isKeyless, reference } from '../../checkers/describe.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { stats } from '../../results/evidence/successes.ts';
 import { summarizeStaleness, withoutTimes } from '../../checkers/staleness/staleness.ts';
+import { withCodedAnomalies } from '../../verdict/codedAnomalies.ts';
 import type { CheckOutcome } from '../../verdict/runChecks.ts';
 import type { LevelsFound } from '../../verdict/strongest.ts';
 import { nameOfAnomaly } from '../../contract/anomalyNames.ts';
@@ -107,10 +108,13 @@ function reasonsOf(
   const gaps = row.valid === 'unknown' ? (row.gaps ?? []).map(({ text }) => text) : [];
   // The first gap is in the headline.
   const lines = gaps.slice(1).map((text) => `  ${text}`);
-  if (row.valid === 'unknown' && input.plan.nothing !== undefined) lines.push(`  ${input.plan.nothing}`);
+  if (row.valid === 'unknown' && input.plan.nothing !== undefined)
+    lines.push(`  ${phraseIn(input.plan.nothing, language)}`);
   const context = { input, language, columns, printed: new Set<string>() };
+  // English needs no messages, and making them explains every anomaly.
+  const described = language === 'en' ? checkers : withCodedAnomalies(outcome);
   const verdicts = deciding.flatMap((name) => {
-    const verdict = localized(checkers.get(name), language);
+    const verdict = localized(described.get(name), language);
     // The stats checker is only worth mentioning when it fails.
     return verdict === undefined || (name === stats.name && verdict.valid === true)
       ? []
@@ -138,7 +142,7 @@ function reasonsOf(
   const staleness = checkers.get('staleness');
   if (staleness?.valid === true)
     lines.push(
-      `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness)}`,
+      `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness, language)}`,
     );
   return row.table ? [...lines, ...describeTable(row.table, language)] : lines;
 }
@@ -160,7 +164,7 @@ function runExplanationLines(
     model,
   };
   const explanation = explainStored(
-    languages[language]!,
+    languages[language],
     dirname(recording.source.file),
     [...history.ops()],
     results,
@@ -225,7 +229,7 @@ function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Cont
   const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${elideMiddle(state)}`);
   const earlier = prefix.length > shown.length ? '… ' : '';
   return [
-    `    ${nameOfAnomaly(kind)}: ${explanation.replaceAll('\n', '\n    ')}`,
+    `    ${nameOfAnomaly(kind, language)}: ${explanation.replaceAll('\n', '\n    ')}`,
     ...(shown.length === 0
       ? []
       : [

@@ -3,7 +3,6 @@ import { plural } from '../../../reports/data/format.ts';
 import { headline, truncated } from '../../../reports/data/text.ts';
 import { accountOf } from '../../../reports/grade/reconciliation.ts';
 import { scaleText } from '../../../reports/grade/rosterWords.ts';
-import { gradeWords } from '../../../reports/grade/words.ts';
 import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
 import { formatSeconds } from '../workProgress.ts';
 import { widthOf } from '../wrap.ts';
@@ -87,7 +86,7 @@ function problemLines({ name, problems, programs }: SubmissionPreview, language:
   const words = wordsIn(language);
   return problems.flatMap(({ isWithheld, why, items }) => {
     const subject = programs.length === 0 && problems.length === 1 ? name : `${name} (${items.join(', ')})`;
-    const reason = truncated(headline(gradeWords(language).translate(why)), reasonLengthMax);
+    const reason = truncated(headline(why), reasonLengthMax);
     return wrapped(`${subject} ${isWithheld ? words.withheld : words.zero}: ${reason}`);
   });
 }

@@ -13,6 +13,7 @@ import {
   type ItemGrade,
   type SubmissionGrade,
 } from '../../contract/grading.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
@@ -64,7 +65,7 @@ export function gradesSummary(
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
   const account = [...totals, ...lists.flatMap(listLines)];
-  return `${legible(gradeTable(book.submissions, language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
+  return `${legible(gradeTable(localized(book.submissions, language), language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
 }
 
 function listLines({ label, names, remedy }: AccountList): readonly string[] {
@@ -76,7 +77,7 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
   const words = gradeWords(language);
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));
   const lossLine = ({ id, status, points, max, why }: ItemGrade): string => {
-    const reason = why === undefined ? '' : `: ${headline(words.translate(textIn(why, language)))}`;
+    const reason = why === undefined ? '' : `: ${headline(textIn(why, language))}`;
     const result =
       status === 'withheld' ? words.withheld(max) : `${words.of(points, max)}, ${words.statuses[status]}`;
     return `${id}: ${result}${reason}`;
@@ -91,10 +92,10 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
       heading,
       ...(problem === undefined
         ? items.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
-        : [`  ${headline(words.translate(problem.explanation))}`]),
+        : [`  ${headline(problem.explanation)}`]),
       ...whyNotSimulated(items)
         .slice(0, 1)
-        .map((why) => `  ${words.evidence.notSimulated}: ${headline(words.translate(why))}`),
+        .map((why) => `  ${words.evidence.notSimulated}: ${headline(why)}`),
       ...omitted.flatMap(({ id, points, tests: [first] }) =>
         points === undefined || first === undefined
           ? []

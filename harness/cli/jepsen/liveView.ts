@@ -202,7 +202,7 @@ function paintIn(stream: LiveStream): Paint {
 function describeNemesisEvent({ f, value }: Op, language: Language): string {
   const fields = fieldsOf(value);
   if (f === breakpointEvent)
-    return visible(languages[language]!.breakpoint(fields as unknown as BreakpointHit), 200);
+    return visible(languages[language].breakpoint(fields as unknown as BreakpointHit), 200);
   const { node, error, why = error } = fields;
   const reason = typeof why === 'string' ? `: ${why}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';

@@ -2,7 +2,7 @@
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../engine/sim/simulate.ts';
@@ -49,7 +49,10 @@ function testLines(result: TestResult, language: Language): readonly string[] {
   const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
   return [
     ...(diagnosis === undefined
-      ? [`${first.kind}: ${first.explanation}`, words.catches(directedTestNamed(test)!.mistake)]
+      ? [
+          `${first.kind}: ${first.explanation}`,
+          words.catches(phraseIn(directedTestNamed(test)!.mistake, language)),
+        ]
       : diagnosisLines(diagnosis)),
     ...sourceLines(lines, language),
     ...(seeds > 1 ? [words.failed(failures.length, seeds)] : []),

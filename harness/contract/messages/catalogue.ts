@@ -1,5 +1,44 @@
 /** Every message, by its code. */
-import { commandLineMessages } from './commandLine.ts';
-import { generalMessages } from './general.ts';
+import { anomalyMessages } from './areas/anomaly.ts';
+import { circumstanceMessages } from './areas/circumstance.ts';
+import { commandLineMessages } from './areas/commandLine.ts';
+import { gapMessages } from './areas/gap.ts';
+import { generalMessages } from './areas/general.ts';
+import { gradingMessages } from './areas/grading.ts';
+import { historyMessages } from './areas/history.ts';
+import { invariantMessages } from './areas/invariant.ts';
+import { jsonMessages } from './areas/json.ts';
+import { manifestMessages } from './areas/manifest.ts';
+import { measureMessages } from './areas/measure.ts';
+import { mistakeMessages } from './areas/mistake.ts';
+import { planMessages } from './areas/plan.ts';
+import { preflightMessages } from './areas/preflight.ts';
+import { simulatorMessages } from './areas/simulator.ts';
+import { startupMessages } from './areas/startup.ts';
+import { stateMessages } from './areas/state.ts';
+import { systemMessages } from './areas/system.ts';
+import { verdictMessages } from './areas/verdict.ts';
+import { warningMessages } from './areas/warning.ts';
 
-export const catalogue = { ...generalMessages, ...commandLineMessages };
+export const catalogue = {
+  ...anomalyMessages,
+  ...circumstanceMessages,
+  ...commandLineMessages,
+  ...gapMessages,
+  ...generalMessages,
+  ...gradingMessages,
+  ...historyMessages,
+  ...invariantMessages,
+  ...jsonMessages,
+  ...manifestMessages,
+  ...measureMessages,
+  ...mistakeMessages,
+  ...planMessages,
+  ...preflightMessages,
+  ...simulatorMessages,
+  ...startupMessages,
+  ...stateMessages,
+  ...systemMessages,
+  ...verdictMessages,
+  ...warningMessages,
+};

@@ -3,6 +3,7 @@
  * commands that read no file pay nothing.
  */
 import { Ajv, type ValidateFunction } from 'ajv';
+import { inEnglish, type Phrase } from '../messages/index.ts';
 import benchSchema from './bench.schema.json' with { type: 'json' };
 import benchCheckersSchema from './benchCheckers.schema.json' with { type: 'json' };
 import benchFirstFailureSchema from './benchFirstFailure.schema.json' with { type: 'json' };
@@ -58,7 +59,7 @@ export type SchemaName = keyof typeof schemas;
 const compiled = new Map<SchemaName, ValidateFunction>();
 
 /** One message per problem, or an empty list if the value matches the schema. */
-export function schemaProblems(name: SchemaName, value: unknown): string[] {
+export function schemaMessages(name: SchemaName, value: unknown): Phrase[] {
   let validate = compiled.get(name);
   if (validate === undefined) {
     validate = new Ajv({ allErrors: true, strict: true, allowUnionTypes: true, verbose: true }).compile(
@@ -67,4 +68,9 @@ export function schemaProblems(name: SchemaName, value: unknown): string[] {
     compiled.set(name, validate);
   }
   return validate(value) ? [] : describeErrors(validate.errors ?? []);
+}
+
+/** The same, in English. */
+export function schemaProblems(name: SchemaName, value: unknown): string[] {
+  return schemaMessages(name, value).map(inEnglish);
 }

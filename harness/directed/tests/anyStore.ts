@@ -1,4 +1,5 @@
 /** Tests that apply to every read/write store. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest } from '../directedTest.ts';
 
 const stores = ['quorum', 'raft', 'leader-follower', 'eventual', 'causal'] as const;
@@ -6,7 +7,7 @@ const stores = ['quorum', 'raft', 'leader-follower', 'eventual', 'causal'] as co
 export const anyStoreTests: readonly DirectedTest[] = [
   {
     name: 'write-and-read',
-    mistake: 'does not start, or does not respond to a write and a read',
+    mistake: message('mistake-write-and-read'),
     models: stores,
     nodesMin: 1,
     workload: 'register',
@@ -14,14 +15,14 @@ export const anyStoreTests: readonly DirectedTest[] = [
     level: 'none',
     // 17 is unlikely to be returned by a program that has not stored anything.
     steps: [
-      { ask: 'write', value: 17, at: 1, expect: 'answer', since: 'all nodes were up' },
+      { ask: 'write', value: 17, at: 1, expect: 'answer', since: message('all-up') },
       // Other tests cover writes that become visible late.
-      { ask: 'read', at: 1, until: 17, expect: 'answer', since: 'all nodes were up' },
+      { ask: 'read', at: 1, until: 17, expect: 'answer', since: message('all-up') },
     ],
   },
   {
     name: 'forgets-after-kill',
-    mistake: 'keeps its data in memory only, or acknowledges a write before it has stored it',
+    mistake: message('mistake-forgets-after-kill'),
     models: stores,
     nodesMin: 1,
     workload: 'register',
@@ -34,13 +35,13 @@ export const anyStoreTests: readonly DirectedTest[] = [
       { ask: 'read', at: 1 },
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },
-      { ask: 'read', at: 'any', expect: 'answer', since: 'all nodes were up again' },
+      { ask: 'read', at: 'any', expect: 'answer', since: message('all-up-again') },
       { ask: 'read', key: 'another', at: 'any' },
     ],
   },
   {
     name: 'written-after-restart',
-    mistake: 'treats a write made after a restart as older than earlier writes',
+    mistake: message('mistake-written-after-restart'),
     models: ['quorum', 'eventual', 'causal'],
     nodesMin: 2,
     workload: 'register',
@@ -58,7 +59,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-after-restart',
-    mistake: 'returns an older value after a restart',
+    mistake: message('mistake-older-after-restart'),
     models: stores,
     workload: 'register',
     level: 'monotonic-reads',

@@ -1,4 +1,5 @@
 /** Tests that a system goes on without one of its nodes, and that it repairs what a node has missed. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Start, Step, Turns } from '../directedTest.ts';
 import { failover, majority, majorityAvailable } from './singleCopy.ts';
 
@@ -28,14 +29,14 @@ const missedTwice = (update: (round: number) => OperationStep): readonly Step[] 
       at: 2,
       until: round,
       expect: 'repair',
-      since: 'it had been reconnected for long enough to get the write that it missed',
+      since: message('reconnected'),
     },
   ]);
 
 export const availabilityTests: readonly DirectedTest[] = [
   {
     name: 'one-node-away',
-    mistake: 'needs all nodes, or one particular node, although a majority is enough',
+    mistake: message('mistake-one-node-away'),
     models: singleCopy,
     options: majority,
     workload: 'register',
@@ -44,7 +45,7 @@ export const availabilityTests: readonly DirectedTest[] = [
   },
   {
     name: 'one-node-silent',
-    mistake: 'waits forever for an unresponsive node',
+    mistake: message('mistake-one-node-silent'),
     models: singleCopy,
     options: majority,
     workload: 'register',
@@ -53,7 +54,7 @@ export const availabilityTests: readonly DirectedTest[] = [
   },
   {
     name: 'leader-away',
-    mistake: 'never replaces a leader that is cut off',
+    mistake: message('mistake-leader-away'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -62,7 +63,7 @@ export const availabilityTests: readonly DirectedTest[] = [
   },
   {
     name: 'one-node-down',
-    mistake: 'stops serving when one node is killed',
+    mistake: message('mistake-one-node-down'),
     models: singleCopy,
     options: failover,
     workload: 'register',
@@ -78,7 +79,7 @@ export const availabilityTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-twice',
-    mistake: 'does not repair a replica each time that it reconnects',
+    mistake: message('mistake-missed-twice'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'none',
@@ -88,7 +89,7 @@ export const availabilityTests: readonly DirectedTest[] = [
   },
   {
     name: 'additions-missed-twice',
-    mistake: 'does not repair a counter each time that its node reconnects',
+    mistake: message('mistake-additions-missed-twice'),
     models: ['crdt'],
     workload: 'counter',
     level: 'none',

@@ -1,9 +1,10 @@
 /** Tests for counters, sets and inventories that every node updates independently. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 
 /** Some programs have only a single, unnamed counter. */
 const key = 'counter';
-const respondsAlone = 'a replica should respond on its own';
+const respondsAlone = message('responds-alone');
 
 /** A quantity of one product. */
 const lot = (cantidad: number) => ({ producto_id: 'p', cantidad, region: 'EU-WEST' });
@@ -24,7 +25,7 @@ const rounds = 30;
 export const dataTypeTests: readonly DirectedTest[] = [
   {
     name: 'count-and-read',
-    mistake: 'does not start, or does not respond to an increment and a read',
+    mistake: message('mistake-count-and-read'),
     models: ['crdt'],
     nodesMin: 1,
     workload: 'counter',
@@ -37,7 +38,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'sum-overwritten',
-    mistake: 'overwrites its total when merging, or counts increments twice',
+    mistake: message('mistake-sum-overwritten'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -54,7 +55,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'additions-at-once',
-    mistake: 'loses concurrent increments',
+    mistake: message('mistake-additions-at-once'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -68,7 +69,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'counted-twice',
-    mistake: 'counts an increment again when it is retransmitted',
+    mistake: message('mistake-counted-twice'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -85,7 +86,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-additions',
-    mistake: 'never retransmits a lost increment',
+    mistake: message('mistake-missed-additions'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -99,7 +100,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'counter-forgotten',
-    mistake: 'keeps its counter in memory only',
+    mistake: message('mistake-counter-forgotten'),
     models: ['crdt'],
     nodesMin: 1,
     workload: 'counter',
@@ -117,7 +118,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'subtraction-undone',
-    mistake: 'merges totals by maximum, which loses decrements',
+    mistake: message('mistake-subtraction-undone'),
     models: ['crdt'],
     options: { type: 'pn-counter' },
     workload: 'counter',
@@ -131,7 +132,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'removed-comes-back',
-    mistake: 'lets other replicas resurrect a removed element',
+    mistake: message('mistake-removed-comes-back'),
     models: ['crdt'],
     options: { type: 'or-set' },
     workload: 'set',
@@ -146,7 +147,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'added-after-restart',
-    mistake: 'loses an element added after a restart',
+    mistake: message('mistake-added-after-restart'),
     models: ['crdt'],
     options: { type: 'or-set' },
     workload: 'set',
@@ -166,7 +167,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   },
   {
     name: 'sold-twice',
-    mistake: 'sells the same unit on both sides of a partition',
+    mistake: message('mistake-sold-twice'),
     models: ['crdt'],
     options: { type: 'bounded-counter' },
     workload: 'inventory',

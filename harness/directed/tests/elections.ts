@@ -1,4 +1,5 @@
 /** Tests for leader changes while the old leader's messages are still in flight. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { failover, readByMajority, writtenByOthers } from './singleCopy.ts';
 
@@ -16,7 +17,7 @@ export const unreplicatedWrites = (...values: readonly number[]): readonly Step[
 export const electionTests: readonly DirectedTest[] = [
   {
     name: 'term-used-again',
-    mistake: 'does not persist its term, so one term can have two leaders',
+    mistake: message('mistake-term-used-again'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'leader',
@@ -36,7 +37,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-entries',
-    mistake: 'accepts entries from a deposed leader',
+    mistake: message('mistake-late-entries'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -56,7 +57,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'confirmed-unsent',
-    mistake: 'treats an acknowledgement of earlier entries as covering the whole log',
+    mistake: message('mistake-confirmed-unsent'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -79,7 +80,7 @@ export const electionTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-confirmations',
-    mistake: 'uses old heartbeat acknowledgements to confirm its leadership for a new read',
+    mistake: message('mistake-late-confirmations'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -1,4 +1,5 @@
 /** Tests for leader-based logs: election restrictions, the fate of entries, and exactly-once requests. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { unreplicatedWrites } from './elections.ts';
 import { failover, readByMajority, writtenByOthers } from './singleCopy.ts';
@@ -38,7 +39,7 @@ const onlyOneCanLead = (
 export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'paused-leader-reads',
-    mistake: 'serves stale reads from a leader that was paused',
+    mistake: message('mistake-paused-leader-reads'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -59,7 +60,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-node-leads',
-    mistake: 'elects a node that is missing acknowledged writes',
+    mistake: message('mistake-late-node-leads'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -75,7 +76,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'longer-log-leads',
-    mistake: 'elects the node with the longest log, even if it lacks committed entries',
+    mistake: message('mistake-longer-log-leads'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -92,7 +93,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-leader-returns',
-    mistake: 'keeps uncommitted entries from a partitioned leader',
+    mistake: message('mistake-old-leader-returns'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -116,7 +117,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'unconfirmed-shown',
-    mistake: 'exposes an uncommitted write that is lost with its leader',
+    mistake: message('mistake-unconfirmed-shown'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -136,7 +137,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'missed-then-leads',
-    mistake: 'lets a node that never caught up become leader',
+    mistake: message('mistake-missed-then-leads'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -155,7 +156,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'leader-lost',
-    mistake: 'loses acknowledged writes when the leader is killed',
+    mistake: message('mistake-leader-lost'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -173,7 +174,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'cas-without-comparison',
-    mistake: 'applies a cas although the current value does not match',
+    mistake: message('mistake-cas-without-comparison'),
     models: ['raft', 'leader-follower'],
     workload: 'register',
     level: 'linearizable',
@@ -187,7 +188,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'sent-twice',
-    mistake: 'applies a retried request twice',
+    mistake: message('mistake-sent-twice'),
     models: ['raft', 'leader-follower'],
     workload: 'append',
     level: 'linearizable',
@@ -199,7 +200,7 @@ export const leaderTests: readonly DirectedTest[] = [
   },
   {
     name: 'sent-again-after-restart',
-    mistake: 'does not persist request ids, so a retry after a restart is applied twice',
+    mistake: message('mistake-sent-again-after-restart'),
     models: ['raft', 'leader-follower'],
     workload: 'append',
     level: 'linearizable',

@@ -1,4 +1,5 @@
 /** Tests of mistakes that need many updates: versions that outgrow a digit or a byte, snapshots, and bounded queues. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
 import { failover, majority, majorityAvailable, readByMajority } from './singleCopy.ts';
 import { isolate } from './sweeps.ts';
@@ -47,12 +48,12 @@ const addition: OperationStep = { ask: 'add', key: 'counter', value: 1, at: 1, i
 
 const manyAdditions: readonly Step[] = numbersUpTo(entries).map(() => addition);
 
-const reconnected = 'it had been reconnected for long enough to get the write that it missed';
+const reconnected = message('reconnected');
 
 export const longLifeTests: readonly DirectedTest[] = [
   {
     name: 'many-updates',
-    mistake: 'orders versions wrongly once they are large, such as by comparing them as text',
+    mistake: message('mistake-many-updates'),
     models: singleCopy,
     options: majority,
     workload: 'register',
@@ -69,7 +70,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   },
   {
     name: 'many-overwrites',
-    mistake: 'keeps an old value on a replica once versions are large, such as by comparing them as text',
+    mistake: message('mistake-many-overwrites'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -80,7 +81,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   },
   {
     name: 'restart-after-many',
-    mistake: 'loses writes when it compacts or reloads a long log',
+    mistake: message('mistake-restart-after-many'),
     models: [...singleCopy, 'eventual', 'causal'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -91,12 +92,12 @@ export const longLifeTests: readonly DirectedTest[] = [
       ...manyEntries('any'),
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },
-      { ask: 'read', at: 'any', expect: 'answer', since: 'all nodes were up again' },
+      { ask: 'read', at: 'any', expect: 'answer', since: message('all-up-again') },
     ],
   },
   {
     name: 'far-behind-then-leads',
-    mistake: 'does not bring a follower up to date that has missed many entries',
+    mistake: message('mistake-far-behind-then-leads'),
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -118,7 +119,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   },
   {
     name: 'far-behind',
-    mistake: 'sends a replica only the latest of the many writes that it missed',
+    mistake: message('mistake-far-behind'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -135,7 +136,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   },
   {
     name: 'many-additions',
-    mistake: 'loses increments once their number is large',
+    mistake: message('mistake-many-additions'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',
@@ -151,7 +152,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   },
   {
     name: 'restart-after-many-additions',
-    mistake: 'loses increments when it compacts or reloads a long log',
+    mistake: message('mistake-restart-after-many-additions'),
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',

@@ -1,4 +1,5 @@
 /** Tests in which two updates of one key overlap. Slow links keep the first open until the second has begun. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
 import { majority, slow } from './singleCopy.ts';
 import { isolate } from './sweeps.ts';
@@ -79,7 +80,7 @@ const swapsAt = (key: string, nodes: readonly number[], delayMs: number): readon
 export const overlapTests: readonly DirectedTest[] = [
   {
     name: 'writes-at-one-node',
-    mistake: 'gives two overlapping writes at one node the same version or position',
+    mistake: message('mistake-writes-at-one-node'),
     models: stores,
     options: majority,
     workload: 'register',
@@ -94,7 +95,7 @@ export const overlapTests: readonly DirectedTest[] = [
   },
   {
     name: 'writes-at-two-nodes',
-    mistake: 'lets nodes disagree on the order of two overlapping writes at different nodes',
+    mistake: message('mistake-writes-at-two-nodes'),
     models: stores,
     options: majority,
     workload: 'register',
@@ -109,7 +110,7 @@ export const overlapTests: readonly DirectedTest[] = [
   },
   {
     name: 'cas-at-once',
-    mistake: 'compares and sets in two steps, so two overlapping cas operations both succeed',
+    mistake: message('mistake-cas-at-once'),
     models: ['raft', 'leader-follower'],
     workload: 'register',
     level: 'linearizable',

@@ -1,4 +1,5 @@
 /** Tests specific to quorum systems: consistency levels, hinted handoff and read repair. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { writesAtTwoNodes } from './overlaps.ts';
 import { majority } from './singleCopy.ts';
@@ -25,14 +26,14 @@ const caughtUpAfter = (...repairs: readonly Step[]): readonly Step[] => [
   { stop: 'kill' },
   {
     ...{ ask: 'read', at: 2, until: 1, expect: 'repair' },
-    since: 'its peer had been reconnected for long enough to get the write that it missed',
+    since: message('peer-reconnected'),
   },
 ];
 
 export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'read-goes-back',
-    mistake: 'does not write back the value that it reads, so the next read may return an older one',
+    mistake: message('mistake-read-goes-back'),
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -55,7 +56,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'late-writer',
-    mistake: 'gives a new write an outdated version after a node rejoins',
+    mistake: message('mistake-late-writer'),
     models: ['quorum'],
     workload: 'register',
     level: 'regular',
@@ -77,7 +78,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'replicas-differ',
-    mistake: 'does not return the newest version when the replicas that it reads differ',
+    mistake: message('mistake-replicas-differ'),
     models: ['quorum'],
     options: majority,
     workload: 'register',
@@ -101,7 +102,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'read-one-write-all',
-    mistake: 'reads from only one node, and so exposes a partially replicated write',
+    mistake: message('mistake-read-one-write-all'),
     models: ['quorum'],
     options: { r: 1, w: 3 },
     workload: 'register',
@@ -114,7 +115,7 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'writes need all three nodes (w=3), and one was partitioned',
+        since: message('needs-three'),
       },
       { ask: 'read', at: 1, expect: 'anything' },
       { ask: 'read', at: 3, expect: 'anything' },
@@ -122,20 +123,20 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'level-one',
-    mistake: 'waits for a majority at consistency level ONE',
+    mistake: message('mistake-level-one'),
     models: ['quorum'],
     options: { level: 'ONE' },
     workload: 'register',
     level: 'none',
     steps: [
       { start: 'partition', nodes: [1], mode: 'reset' },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'consistency level ONE needs only one node' },
-      { ask: 'read', at: 1, expect: 'answer', since: 'consistency level ONE needs only one node' },
+      { ask: 'write', value: 1, at: 1, expect: 'answer', since: message('level-one') },
+      { ask: 'read', at: 1, expect: 'answer', since: message('level-one') },
     ],
   },
   {
     name: 'level-all',
-    mistake: 'acknowledges a write at consistency level ALL although a node missed it',
+    mistake: message('mistake-level-all'),
     models: ['quorum'],
     options: { level: 'ALL' },
     workload: 'register',
@@ -148,16 +149,16 @@ export const quorumTests: readonly DirectedTest[] = [
         value: 2,
         at: 1,
         expect: 'refusal',
-        since: 'consistency level ALL needs every node, and one was partitioned',
+        since: message('level-all'),
       },
       { stop: 'partition' },
-      { ask: 'write', value: 3, at: 1, expect: 'answer', since: 'all nodes were connected again' },
+      { ask: 'write', value: 3, at: 1, expect: 'answer', since: message('all-connected') },
       { ask: 'read', at: 1 },
     ],
   },
   {
     name: 'missed-write',
-    mistake: 'never repairs a replica that missed writes: no hinted handoff or anti-entropy',
+    mistake: message('mistake-missed-write'),
     models: ['quorum'],
     options: { level: 'ONE', readRepair: 'off' },
     workload: 'register',
@@ -173,7 +174,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'never-repaired',
-    mistake: 'never repairs a replica that missed writes: no read repair, hinted handoff or anti-entropy',
+    mistake: message('mistake-never-repaired'),
     models: ['quorum'],
     options: { ...majority, n: 0 },
     workload: 'register',
@@ -184,7 +185,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'never-handed-off',
-    mistake: 'does not deliver a missed write to a replica until a client reads it',
+    mistake: message('mistake-never-handed-off'),
     models: ['quorum'],
     options: { ...majority, n: 0, handoff: 'on' },
     workload: 'register',
@@ -194,7 +195,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-copy-wins',
-    mistake: 'lets an outdated replica overwrite newer values when it synchronizes',
+    mistake: message('mistake-old-copy-wins'),
     models: ['quorum'],
     options: majority,
     workload: 'register',
@@ -214,7 +215,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'hint-forgotten',
-    mistake: 'keeps hints in memory only',
+    mistake: message('mistake-hint-forgotten'),
     models: ['quorum'],
     options: { level: 'ONE', readRepair: 'off', handoff: 'on', antiEntropyInterval: 0 },
     workload: 'register',
@@ -230,7 +231,7 @@ export const quorumTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-hint-wins',
-    mistake: 'lets a late hint overwrite a newer value',
+    mistake: message('mistake-old-hint-wins'),
     models: ['quorum'],
     options: { handoff: 'on' },
     workload: 'register',

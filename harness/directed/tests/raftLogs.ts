@@ -1,4 +1,5 @@
 /** Tests of Raft's rules for replicating and committing entries (Ongaro, §3.5 and §3.6.2). */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { depose, heal, isolate, raftTest, read, rejoin, settle, stranded, write } from './raftSteps.ts';
 import { slow } from './singleCopy.ts';
@@ -13,7 +14,7 @@ export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'old-leader-meets-follower',
-    mistake: 'accepts entries from an earlier term, or keeps leading after it has seen a later one',
+    mistake: message('mistake-old-leader-meets-follower'),
     invariants: [
       'election-safety',
       'log-matching',
@@ -34,7 +35,7 @@ export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'overtaken-entries',
-    mistake: 'truncates its log when a delayed message repeats entries that it already has',
+    mistake: message('mistake-overtaken-entries'),
     invariants: ['durable-log', 'monotonic-commit', 'leader-completeness'],
     steps: [
       // The leader needs node 2 for a majority.
@@ -57,7 +58,7 @@ export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'old-term-committed',
-    mistake: 'commits an entry of an earlier term by counting its replicas (Figure 8 of the Raft paper)',
+    mistake: message('mistake-old-term-committed'),
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -85,7 +86,7 @@ export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'replaced-but-acknowledged',
-    mistake: 'acknowledges a write although an entry of the next leader has taken its place',
+    mistake: message('mistake-replaced-but-acknowledged'),
     invariants: ['log-matching', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -107,7 +108,7 @@ export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'replaced-entries-return',
-    mistake: 'does not persist the truncation of its log, so discarded entries return after a restart',
+    mistake: message('mistake-replaced-entries-return'),
     invariants: ['durable-log', 'log-matching', 'state-machine-safety', 'leader-completeness'],
     steps: [
       ...depose(stranded(1, 'lost', 3)),

@@ -2,6 +2,7 @@
  * Tests of Raft's rules for elections (Ongaro, §3.4 and §3.6.1). A node that is paused for longer than its election timeout
  * campaigns as soon as it resumes, which lets a test choose the candidates and their term.
  */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import {
   depose,
@@ -207,14 +208,14 @@ export const raftVoteTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'two-candidates',
-    mistake: 'votes for two candidates in one term',
+    mistake: message('mistake-two-candidates'),
     invariants: ['election-safety', 'one-vote-per-term'],
     steps: [...depose(), ...campaignAtOnce('a', separate(2, 3)), ...campaignAtOnce('b', []), heal, read('x')],
   },
   {
     ...raftTest,
     name: 'vote-forgotten',
-    mistake: 'does not persist its vote, and votes again in the same term after a restart',
+    mistake: message('mistake-vote-forgotten'),
     invariants: ['election-safety', 'one-vote-per-term'],
     // A pre-vote, or a second voter, takes one more message.
     steps: [
@@ -229,7 +230,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'two-candidates-no-leader',
-    mistake: 'votes for two candidates in one term while it knows no leader',
+    mistake: message('mistake-two-candidates-no-leader'),
     invariants: ['election-safety', 'one-vote-per-term'],
     steps: [
       ...depose(),
@@ -241,14 +242,14 @@ export const raftVoteTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'late-votes',
-    mistake: 'counts votes from an earlier term',
+    mistake: message('mistake-late-votes'),
     invariants: ['election-safety', 'leader-completeness'],
     steps: [...depose(), ...deliverVotesInPause('a'), ...deliverVotesLate('b'), read('x')],
   },
   {
     ...raftTest,
     name: 'late-votes-no-leader',
-    mistake: 'counts votes from an earlier term after a new pre-vote',
+    mistake: message('mistake-late-votes-no-leader'),
     invariants: ['election-safety', 'leader-completeness'],
     // Twice, because the order in which the candidate's threads run is left to chance.
     steps: [...depose(), ...deliverVotesAfterPreVote('a'), ...deliverVotesAfterPreVote('b'), read('x')],
@@ -256,7 +257,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'shorter-log-campaigns',
-    mistake: 'votes for a candidate whose log ends in the same term as its own, but is shorter',
+    mistake: message('mistake-shorter-log-campaigns'),
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -269,7 +270,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
   {
     ...raftTest,
     name: 'older-log-campaigns',
-    mistake: 'votes for a candidate whose log is longer than its own, but ends in an earlier term',
+    mistake: message('mistake-older-log-campaigns'),
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [...depose(stranded(1, 'lost', 3)), ...campaignBehindLeader(2, 'deposed')],
   },

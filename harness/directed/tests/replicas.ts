@@ -1,22 +1,23 @@
 /** Tests for replicas that respond independently and converge eventually. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 
 export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'answers-alone',
-    mistake: 'waits for other nodes, although each replica should respond on its own',
+    mistake: message('mistake-answers-alone'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'none',
     steps: [
       { start: 'partition', nodes: [1], mode: 'reset' },
-      { ask: 'write', value: 1, at: 1, expect: 'answer', since: 'a replica should respond on its own' },
-      { ask: 'read', at: 1, expect: 'answer', since: 'a replica should respond on its own' },
+      { ask: 'write', value: 1, at: 1, expect: 'answer', since: message('responds-alone') },
+      { ask: 'read', at: 1, expect: 'answer', since: message('responds-alone') },
     ],
   },
   {
     name: 'missed-while-away',
-    mistake: 'never retransmits writes that a replica missed',
+    mistake: message('mistake-missed-while-away'),
     models: ['eventual', 'causal', 'crdt', 'leader-follower'],
     options: { reads: 'any' },
     workload: 'register',
@@ -35,7 +36,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'conflict',
-    mistake: 'resolves concurrent writes differently on different nodes',
+    mistake: message('mistake-conflict'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -58,7 +59,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'conflict-of-three',
-    mistake: 'resolves conflicts with a rule that fails for three concurrent writes',
+    mistake: message('mistake-conflict-of-three'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'convergence',
@@ -74,7 +75,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-wins',
-    mistake: 'merges a value without its version, so an overwritten value comes back',
+    mistake: message('mistake-older-wins'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -90,7 +91,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'older-arrives',
-    mistake: 'keeps the last write to arrive, even if it is older',
+    mistake: message('mistake-older-arrives'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -105,7 +106,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'copy-wins',
-    mistake: 'treats a replicated old value as a new write',
+    mistake: message('mistake-copy-wins'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -121,7 +122,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'seen-elsewhere',
-    mistake: 'serves stale data to a client that has seen newer data on another node',
+    mistake: message('mistake-seen-elsewhere'),
     models: ['causal'],
     options: { sessions: 'roaming' },
     workload: 'session',
@@ -136,7 +137,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'clock-decides',
-    mistake: 'orders writes by wall clocks, which differ between machines',
+    mistake: message('mistake-clock-decides'),
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -149,7 +150,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'deleted-comes-back',
-    mistake: 'keeps no tombstones, so other replicas resurrect a deleted key',
+    mistake: message('mistake-deleted-comes-back'),
     models: ['eventual'],
     workload: 'deletion',
     level: 'no-lost-writes',
@@ -163,7 +164,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'effect-before-cause',
-    mistake: 'exposes a write before its causal dependencies',
+    mistake: message('mistake-effect-before-cause'),
     models: ['causal'],
     workload: 'session',
     level: 'cc',
@@ -179,7 +180,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'numbered-again',
-    mistake: 'resets its sequence numbers on restart, so other replicas ignore its new writes',
+    mistake: message('mistake-numbered-again'),
     models: ['eventual', 'causal'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -197,7 +198,7 @@ export const replicaTests: readonly DirectedTest[] = [
   },
   {
     name: 'state-replaced',
-    mistake: 'replaces its state with that of a peer instead of merging, which loses local writes',
+    mistake: message('mistake-state-replaced'),
     models: ['causal'],
     workload: 'session',
     level: 'read-your-writes',

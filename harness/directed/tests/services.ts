@@ -1,4 +1,5 @@
 /** Guarantees that locks and queues must keep across a crash. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest } from '../directedTest.ts';
 
 const leaderModels = ['raft', 'leader-follower'] as const;
@@ -6,7 +7,7 @@ const leaderModels = ['raft', 'leader-follower'] as const;
 export const serviceTests: readonly DirectedTest[] = [
   {
     name: 'lock-forgotten',
-    mistake: 'forgets the lock holder on restart and grants the lock again',
+    mistake: message('mistake-lock-forgotten'),
     models: leaderModels,
     nodesMin: 1,
     workload: 'lock',
@@ -24,7 +25,7 @@ export const serviceTests: readonly DirectedTest[] = [
   },
   {
     name: 'queue-forgotten',
-    mistake: 'loses queued elements on restart',
+    mistake: message('mistake-queue-forgotten'),
     models: leaderModels,
     nodesMin: 1,
     workload: 'queue',
@@ -35,7 +36,7 @@ export const serviceTests: readonly DirectedTest[] = [
       { ask: 'dequeue', at: 1 },
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },
-      { ask: 'dequeue', at: 'any', expect: 'answer', since: 'all nodes were up again' },
+      { ask: 'dequeue', at: 'any', expect: 'answer', since: message('all-up-again') },
       { ask: 'dequeue', at: 'any' },
     ],
   },

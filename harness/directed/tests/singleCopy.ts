@@ -1,8 +1,9 @@
 /** Tests for registers that must behave as a single copy: quorum and leader-based systems. */
+import { message } from '../../contract/messages/index.ts';
 import type { AnyOf, OperationStep, DirectedTest, Step } from '../directedTest.ts';
 
-export const majorityAvailable = 'a majority of nodes was up and connected';
-const inMinority = 'the node that received the request was partitioned from the majority';
+export const majorityAvailable = message('majority-up');
+const inMinority = message('in-minority');
 
 /** Majority reads and writes, expressed in each model's own options. */
 export const majority = { r: 0, w: 0, level: 'QUORUM', ack: 'majority' } as const;
@@ -28,7 +29,7 @@ export const slow = (delayMs: number): Step => ({
 export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'stale-read',
-    mistake: 'serves reads from local state without contacting other nodes',
+    mistake: message('mistake-stale-read'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',
@@ -44,7 +45,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'old-leader-reads',
-    mistake: 'lets a deposed leader keep serving reads',
+    mistake: message('mistake-old-leader-reads'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -60,7 +61,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'no-majority',
-    mistake: 'acknowledges writes on the minority side of a partition',
+    mistake: message('mistake-no-majority'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -78,7 +79,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'confirmed-too-early',
-    mistake: 'acknowledges a write before a majority of nodes has stored it',
+    mistake: message('mistake-confirmed-too-early'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -95,7 +96,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'minority-of-two',
-    mistake: 'treats two of five nodes as a majority, or counts the same node twice',
+    mistake: message('mistake-minority-of-two'),
     models: ['quorum', 'raft', 'leader-follower'],
     nodesMin: 5,
     options: failover,
@@ -114,7 +115,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'failed-but-stored',
-    mistake: 'reports a write as failed although it can still take effect',
+    mistake: message('mistake-failed-but-stored'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -130,7 +131,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   },
   {
     name: 'followers-forget',
-    mistake: 'lets followers acknowledge entries before persisting them',
+    mistake: message('mistake-followers-forget'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -1,4 +1,5 @@
 /** Fault sweeps: bugs between the phases of one operation, which faults between operations cannot reach. */
+import { message } from '../../contract/messages/index.ts';
 import type { OperationStep, DirectedTest, Start, Step, Stop, Sweep, Wait } from '../directedTest.ts';
 import { failover, majority } from './singleCopy.ts';
 
@@ -60,7 +61,7 @@ const interruptedRead = (...writeSteps: Sweep['sweep']): Sweep => ({
 export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'partition-during-write',
-    mistake: 'acknowledges a write that a partition kept from reaching enough nodes',
+    mistake: message('mistake-partition-during-write'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -79,7 +80,7 @@ export const sweepTests: readonly DirectedTest[] = [
   },
   {
     name: 'partition-during-read',
-    mistake: 'returns a value although its write-back has not reached a majority',
+    mistake: message('mistake-partition-during-read'),
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -87,7 +88,7 @@ export const sweepTests: readonly DirectedTest[] = [
   },
   {
     name: 'crash-during-write',
-    mistake: 'loses data or reuses a version when nodes crash in the middle of a write',
+    mistake: message('mistake-crash-during-write'),
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',

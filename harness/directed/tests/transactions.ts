@@ -1,4 +1,5 @@
 /** Tests for transaction atomicity. */
+import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest } from '../directedTest.ts';
 
 /** The initial balances of the bank workload. */
@@ -10,7 +11,7 @@ const key = null;
 export const transactionTests: readonly DirectedTest[] = [
   {
     name: 'half-a-transfer',
-    mistake: 'applies one half of a transfer whose other half fails',
+    mistake: message('mistake-half-a-transfer'),
     models: ['raft', 'leader-follower'],
     nodesMin: 1,
     workload: 'bank',

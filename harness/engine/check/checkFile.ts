@@ -91,7 +91,8 @@ function withStoredFailure(checked: CheckedFile): CheckedFile {
 /** Checkers do not know how their budget is measured, or how to raise it. */
 function withBudgetAdvice(checked: CheckedFile, seconds: number): CheckedFile {
   const { row, input, outcome } = checked;
-  if (row.valid !== 'unknown' || !row.reasons.some((reason) => reason.includes(budgetUsedUp))) return checked;
+  if (row.valid !== 'unknown' || !row.reasons.some((reason) => reason.includes(budgetUsedUp.text)))
+    return checked;
   const advice = `${row.file}: the time limit of ${seconds} s was not enough; raise --budget`;
   return checkedFileOf({ ...input, warnings: [...input.warnings, advice] }, outcome, row.milliseconds);
 }

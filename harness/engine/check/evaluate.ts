@@ -3,6 +3,7 @@ import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
+import { inEnglish, message, phraseOf, withCoded, type Coded } from '../../contract/messages/index.ts';
 import type { Gap, InternalFailure, Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
@@ -21,7 +22,7 @@ import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
 import { zeroStartOf } from './zeroStart.ts';
 
 /** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
-export interface CheckRow {
+export interface CheckRow extends Coded {
   readonly file: string;
   readonly valid: Validity;
   readonly operations: number;
@@ -98,12 +99,12 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
     ...(simulatorNote ? [simulatorNote] : []),
     ...assumptions,
     ...hintsFor(input, outcome.valid, effort),
-  ].map((hint) => `${input.recording.source.path}: ${hint}`);
+  ].map((hint) => `${input.recording.source.path}: ${inEnglish(hint)}`);
   const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
   if (problem === undefined) return result;
-  const reasons = problem.explanation.split('\n', 1);
+  const reasons = [message('first-line', { text: phraseOf(problem, problem.explanation) })];
   const operations = given.history.operations.length;
-  return { ...result, row: { ...result.row, valid: 'unknown', operations, reasons, problem } };
+  return { ...result, row: withCoded({ ...result.row, valid: 'unknown', operations, reasons, problem }) };
 }
 
 /** What the checkers find, without explanations. It ignores missing evidence, which must not hide an ambiguity. */
@@ -244,7 +245,7 @@ export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, millisec
     get anomalies() {
       return anomaliesOf(outcome);
     },
-    reasons: unknownReasons(outcome),
+    ...withCoded({ reasons: unknownReasons(outcome) }),
     ...(gaps.length > 0 && { gaps }),
     format: recording.source.format.name,
     spec: spec.name,

@@ -1,6 +1,7 @@
 /** A history as read from a file, with details of its origin. No spec has been applied to it yet. */
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
+import type { Phrase } from '../../contract/messages/index.ts';
 import { choose } from '../../text/choice.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -40,7 +41,7 @@ export interface Source {
   readonly problem?: Problem | undefined;
   readonly internalFailure?: InternalFailure;
   /** Why the simulator gave the run up. */
-  readonly abandoned?: string;
+  readonly abandoned?: Phrase;
   readonly onBytes?: OnBytes | undefined;
 }
 

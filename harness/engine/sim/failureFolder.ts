@@ -2,6 +2,7 @@
 import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Language } from '../../contract/language.ts';
+import { withCoded } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
@@ -65,11 +66,11 @@ export async function writeRunFolder(
   if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);
 
   const judged = resultsOf(plan, run);
-  const results = {
+  const results = withCoded({
     ...judged,
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),
     repro: spell(replayLine(paths.folder)),
-  };
+  });
   await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, {
     trace: run,
     language,

@@ -4,9 +4,17 @@ import { rm } from 'node:fs/promises';
 import { roundSentences } from '../../../reports/data/rounds.ts';
 import { keyLinesOf } from '../../../reports/source/keyLines.ts';
 import { languages } from '../../../reports/story/languages.ts';
-import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { HarnessError } from '../../contract/exit.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Language } from '../../contract/language.ts';
+import {
+  message,
+  phrase,
+  phraseOf,
+  phraseOfError,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { explainStored } from '../explainStored.ts';
@@ -24,7 +32,7 @@ export interface FindingOptions extends Storage {
   readonly signal?: AbortSignal;
   readonly onShrink?: (seed: number) => void;
   /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
-  readonly onWarning?: (warning: string) => void;
+  readonly onWarning?: (warning: Phrase) => void;
 }
 
 /** Failures that cannot be run a second time. */
@@ -43,15 +51,15 @@ export async function storeFirstFinding(
   const stored = shrink
     ? await storeAndShrink(first, workers, options)
     : await storeSeed(first, 'unshrunk', workers, options).catch(
-        warn(`seed ${first.seed} was not stored`, options),
+        warn(message('seed-not-stored', { seed: first.seed }), options),
       );
   return { ...result, failures: [stored ?? first, ...others] };
 }
 
 /** Handles an error in storing. Whatever went wrong, the failures that were found stand. */
-export function warn(what: string, { onWarning }: FindingOptions): (error: unknown) => undefined {
+export function warn(what: Phrase, { onWarning }: FindingOptions): (error: unknown) => undefined {
   return (error) => {
-    onWarning?.(`${what}: ${messageOf(error)}`);
+    onWarning?.(phrase`${what}: ${phraseOfError(error)}`);
   };
 }
 
@@ -62,7 +70,7 @@ async function storeAndShrink(
 ): Promise<SimFailure | undefined> {
   const shrink = (): Promise<SimFailure | undefined> =>
     storeSeed(failure, 'shrunk', workers, options).catch(
-      warn(`seed ${failure.seed} was not shrunk`, options),
+      warn(message('seed-not-shrunk', { seed: failure.seed }), options),
     );
   // A directed test has nothing to remove.
   if (workers.campaign.test !== undefined) return shrink();
@@ -73,9 +81,7 @@ async function storeAndShrink(
   const shrunk = await shrink();
   if (shrunk === undefined) return whole;
   if (whole?.folder !== undefined)
-    await rm(whole.folder, { recursive: true, force: true }).catch(
-      warn('the unshrunk run was not removed', options),
-    );
+    await rm(whole.folder, { recursive: true, force: true }).catch(warn(message('unshrunk-kept'), options));
   return shrunk;
 }
 
@@ -90,7 +96,7 @@ async function storeSeed(
   storage: Storage,
 ): Promise<SimFailure | undefined> {
   const run = await workers.record({ kind: form === 'shrunk' ? 'shrink' : 'record', seed: failure.seed });
-  if (run?.trial.kind === null) throw new HarnessError('its scenario does not repeat the failure');
+  if (run?.trial.kind === null) throw new HarnessError(message('failure-not-repeated'));
   return run && { ...failure, ...(await storeRun(run, form, workers, storage)) };
 }
 
@@ -104,7 +110,7 @@ async function storeAbandoned(
   const folder = await workers
     .record({ kind: 'record', seed: firstUnknown.seed })
     .then((run) => run && writeRunFolder(workers.campaign, workers.options, run, options))
-    .catch(warn(`seed ${firstUnknown.seed} was not stored`, options));
+    .catch(warn(message('seed-not-stored', { seed: firstUnknown.seed }), options));
   return folder === undefined ? result : { ...result, firstUnknown: { ...firstUnknown, folder } };
 }
 
@@ -118,16 +124,16 @@ export async function storeRun(
   const results = resultsIn(folder);
   const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
   const lines = keyLinesOf(run, results, storage.describeIn);
-  const stored: ShrunkFailure = {
+  const stored: ShrunkFailure = withCoded({
     ...sizeOf(run),
     ...(run.scenario.rounds && {
       roundSteps: roundSentences(run.history, run.failure?.timeNs, storage.describeIn),
     }),
-    explanation: run.trial.explanation,
+    explanation: phraseOf(run.trial, run.trial.explanation),
     ...(diagnosis && { diagnosis }),
     ...(lines.length > 0 && { lines }),
     repro: replayLine(folder),
-  };
+  });
   return { folder, [form]: stored };
 }
 
@@ -161,7 +167,7 @@ export function diagnosisOf(
 ): ShrunkFailure['diagnosis'] {
   const explained =
     results.internalFailure === undefined
-      ? explainStored(languages[language]!, folder, run.history, results, run)
+      ? explainStored(languages[language], folder, run.history, results, run)
       : undefined;
   if (explained === undefined) return undefined;
   const { headline, what, rows, faults } = explained;

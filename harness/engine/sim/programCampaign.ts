@@ -1,6 +1,7 @@
 /** Turns options that select a user's program into a campaign. The program is not loaded here. */
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
 import { parseCommand } from '../../runtime/guest/javascript/command.ts';
@@ -18,7 +19,7 @@ export interface ProgramCampaign {
 export async function openProgram(options: CampaignOptions): Promise<ProgramCampaign> {
   const target = await openTarget(options);
   const program = await target.virtual?.(options.isolation);
-  if (program === undefined) throw new UsageError(`${target.model.name} cannot be simulated`);
+  if (program === undefined) throw new UsageError(message('not-simulatable', { name: target.model.name }));
   if (program.isolation !== options.isolation)
     throw new UsageError('--sandbox applies only to a submission that serves HTTP or gRPC');
   return { campaign: campaignFor(target, options, program.isResizable), program };

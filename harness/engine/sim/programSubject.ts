@@ -1,4 +1,6 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
+import { joined, message, phraseOf, phraseOfError, withCoded } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
@@ -44,7 +46,10 @@ export async function programSubject(
       .catch((error: unknown) => {
         if (!(error instanceof Unsupported)) throw error;
         throw new UsageError(
-          `sim does not support ${error.message}. Test the program as real processes:\n  ${realRunCommand(options)}`,
+          message('not-simulated', {
+            feature: storedPhrase(phraseOfError(error)),
+            command: realRunCommand(options),
+          }),
         );
       });
 
@@ -75,7 +80,12 @@ async function requireWorking(
     warnings = [],
   } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
   if (failure !== null && history.length === 0)
-    throw new ProgramError({ kind: 'start', explanation: [failure.explanation, ...warnings].join('\n  ') });
+    throw new ProgramError(
+      withCoded({
+        kind: 'start',
+        explanation: joined([phraseOf(failure, failure.explanation), ...warnings], '\n  '),
+      }),
+    );
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
 }

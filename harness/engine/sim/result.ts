@@ -1,5 +1,6 @@
 /** The result of a campaign, and its verdict. */
 import type { Explanation } from '../../contract/explanation.ts';
+import { withCoded, type Coded } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
 import type { KeyLine } from '../../contract/source.ts';
 import type { Validity } from '../../contract/verdict.ts';
@@ -12,7 +13,7 @@ export interface SeedRange {
   readonly count: number;
 }
 
-export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
+export interface SimFailure extends Coded, Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
   /** The command that reproduces it. */
   readonly repro: string;
   /** Only for the first failure: its run folder. */
@@ -22,7 +23,7 @@ export interface SimFailure extends Pick<Trial, 'seed' | 'profile' | 'kind' | 'e
   readonly unshrunk?: ShrunkFailure;
 }
 
-export interface ShrunkFailure {
+export interface ShrunkFailure extends Coded {
   readonly nodes: number;
   readonly faults: number;
   /** In the profile `rounds`, the faults come from these. */
@@ -43,7 +44,9 @@ export interface ShrunkFailure {
 
 /** The replay of a scenario from the playground. It is stored whatever its verdict. */
 export interface PlaygroundReplay
-  extends Pick<Results, 'valid' | 'reasons' | 'warnings'>, Pick<ShrunkFailure, 'diagnosis' | 'repro'> {
+  extends
+    Pick<Results, 'valid' | 'reasons' | 'warnings' | 'coded'>,
+    Pick<ShrunkFailure, 'diagnosis' | 'repro'> {
   readonly folder: string;
   readonly moves: number;
 }
@@ -90,13 +93,16 @@ export interface SimResult extends Omit<Summary, 'failures'> {
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
-  const failures = summary.failures.map(({ seed, profile, kind, explanation }) => ({
-    seed,
-    profile,
-    kind,
-    explanation,
-    repro: simReproLine(options, { seed, profile }),
-  }));
+  const failures = summary.failures.map(({ seed, profile, kind, explanation, coded }) =>
+    withCoded({
+      seed,
+      profile,
+      kind,
+      explanation,
+      coded,
+      repro: simReproLine(options, { seed, profile }),
+    }),
+  );
   const unknownRepro = summary.firstUnknown
     ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
     : undefined;

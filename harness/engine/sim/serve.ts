@@ -1,4 +1,5 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
+import { message, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -107,8 +108,11 @@ async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
   // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
   if (trial.kind === null || campaign.target.isSimulatable) return trial;
   if ((await subject.simulate(plan)).hash === trial.hash) return trial;
-  const explanation = `two runs of this seed differed, so it cannot be replayed: the program depends on something that is not simulated\nThe first run failed (${trial.kind}): ${trial.explanation}`;
-  return { ...trial, kind: 'nondeterminism', explanation };
+  const explanation = message('nondeterminism', {
+    kind: trial.kind,
+    explanation: phraseOf(trial, trial.explanation),
+  });
+  return withCoded({ ...trial, kind: 'nondeterminism', explanation });
 }
 
 function rethrowWithRepro(

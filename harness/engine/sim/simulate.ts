@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { codeIdentity } from '../../build/identity.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simDefaults, type CampaignOptions } from './campaign.ts';
@@ -98,9 +99,9 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
   const onTrial = stopsEarly ? inSeedOrder(range.first, add) : add;
   await workers.runSeeds(range, jobs ?? availableParallelism(), onTrial, enough.signal);
   const summary = tally.summary();
-  const stopped = `stopped after ${enoughFailures} failures; --seeds ${seeds} runs every seed`;
+  const stopped = message('enough-failures', { failures: enoughFailures, seeds });
   const caveats = enough.signal.aborted ? [...summary.caveats, stopped] : summary.caveats;
-  const result = simResultOf({ ...summary, caveats }, perMinute(tally.seeds, startedMs), flags);
+  const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);
 }

@@ -1,4 +1,5 @@
 /** Manages the worker processes of a campaign from the parent process. */
+import { phraseOf } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
@@ -37,7 +38,7 @@ export class RunawayProgram extends HarnessError {
   readonly trial: Trial;
 
   constructor(trial: Trial) {
-    super(trial.explanation);
+    super(phraseOf(trial, trial.explanation));
     this.trial = trial;
   }
 }

@@ -3,6 +3,7 @@
  * the machine works, it has what the program needs, and every complaint about it is refuted. In doubt the grade is
  * withheld, because a withheld item gets a second look and a zero does not.
  */
+import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { Problem } from '../../contract/results.ts';
 import {
   absentMember,
@@ -40,8 +41,9 @@ export function outsideCauseOf(
 ): Withholding | undefined {
   const { program, machineFault, sharesPorts = false } = circumstances;
   if (machineFault !== undefined) return machineFault;
-  const [takenPort] = /(?<=^ {2}hint: )port \d+ is taken by another program/m.exec(explanation) ?? [];
-  if (sharesPorts && takenPort !== undefined) return machineFailed(takenPort);
+  const [, takenPort] = /(?<=^ {2}hint: )port (\d+) is taken by another program/m.exec(explanation) ?? [];
+  if (sharesPorts && takenPort !== undefined)
+    return machineFailed(message('port-in-use', { port: takenPort }));
 
   // These lines are Ordeal's own, or repeat the manifest.
   const account = explanation.replace(/^ {2}(command|in|hint): .*\n?/gm, '');
@@ -73,9 +75,9 @@ export function outsideCauseOf(
 }
 
 /** For an error of Ordeal's own, whose words can be trusted. */
-export function causeOfError(message: string): Withholding {
-  const complaint = complaintsIn(message).find(({ kind }) => kind === 'disk' || kind === 'limit');
-  return machineFailed(message, complaint === undefined ? 'machine' : withholdingFor(complaint).cause.kind);
+export function causeOfError(error: Phrase): Withholding {
+  const complaint = complaintsIn(inEnglish(error)).find(({ kind }) => kind === 'disk' || kind === 'limit');
+  return machineFailed(error, complaint === undefined ? 'machine' : withholdingFor(complaint).cause.kind);
 }
 
 function stands(

@@ -1,5 +1,6 @@
 /** The reasons for withholding a grade that lie outside the submission, in words. */
 import type { Cause, Text } from '../../contract/grading.ts';
+import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
 
 export interface Withholding {
   /** What happened to this submission. */
@@ -9,11 +10,8 @@ export interface Withholding {
 }
 
 /** `error` quotes what the system or the program said. */
-export function machineFailed(error: string, kind: Cause['kind'] = 'machine'): Withholding {
-  const why = {
-    en: `the grading machine may be at fault (${error})`,
-    es: `el fallo puede deberse a la máquina de evaluación (${error})`,
-  };
+export function machineFailed(error: Phrase, kind: Cause['kind'] = 'machine'): Withholding {
+  const why = inEveryLanguage(message('machine-at-fault', { error }));
   return { why, cause: { kind } };
 }
 

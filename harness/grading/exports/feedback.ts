@@ -7,6 +7,7 @@ import {
   type SubmissionGrade,
 } from '../../contract/grading.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
+import { localized } from '../../contract/messages/index.ts';
 
 /** One line per item. Hidden items are summed in a single line. */
 export function feedbackOf({ items, problem }: SubmissionGrade, language: string): string {
@@ -17,7 +18,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
     .filter(({ points, max }) => points < max)
     .map((item) => `${textIn(item.title, language)}: ${itemFeedback(item, language)}`);
   return [
-    ...(problem === undefined ? [] : [words.translate(problem.explanation)]),
+    ...(problem === undefined ? [] : [localized(problem, language).explanation]),
     ...(problem === undefined ? lines : []),
     ...(hidden.length === 0
       ? []
@@ -29,7 +30,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
 export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why =
-    item.why === undefined ? words.statuses[item.status] : words.translate(textIn(item.why, language));
+    item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   const advice = (trial?.advice?.[language] ?? trial?.advice?.['en'])?.at(-1);
   return [

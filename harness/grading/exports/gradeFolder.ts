@@ -11,6 +11,7 @@ import { writeAtomically } from '../../store/runFolder.ts';
 import { withFolderLock } from '../../runtime/process/folderLock.ts';
 import type { JobOptions } from '../jobs.ts';
 import type { NamedSubmission } from './clues.ts';
+import { withEarlierSentences } from './earlierSentences.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
 import { gradeColumns, type ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
@@ -140,7 +141,7 @@ export function readGradebook(folder: string): Gradebook | undefined {
   }
   const problems = schemaProblems('gradebook', gradebook);
   if (problems.length > 0) throw new UsageError(`${file} is not a valid gradebook: ${problems.join('; ')}`);
-  return gradebook as Gradebook;
+  return withEarlierSentences(gradebook as Gradebook);
 }
 
 /** The flags that concern the roster. */

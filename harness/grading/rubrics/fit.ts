@@ -2,6 +2,7 @@
 import { models } from '../../../nodes/index.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { RubricItem, Text } from '../../contract/grading.ts';
+import { inEveryLanguage, joined, message } from '../../contract/messages/index.ts';
 import { checkOptions } from '../../contract/options.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { nodesMinDefault } from '../../directed/directedTest.ts';
@@ -41,13 +42,10 @@ export function conflictWith(
 ): Text | undefined {
   const needed = tests.map((name) => directedTestNamed(name)?.nodesMin ?? nodesMinDefault);
   const nodes = fixedNodes ?? Math.max(manifest.nodes ?? nodesDefault, ...needed);
-  const problems = manifestProblems({ ...manifest, nodes }, models).join('; ');
+  const problems = joined(manifestProblems({ ...manifest, nodes }, models), '; ');
   if (problems === '') return undefined;
   const isEnlarged = fixedNodes === undefined && nodes > (manifest.nodes ?? nodesDefault);
   const larger = tests.filter((_, at) => isEnlarged && needed[at] === nodes && nodes > nodesMinDefault);
   const named = larger.length > 0 ? ` (${larger.join(', ')})` : '';
-  return {
-    en: `the rubric runs ${nodes} nodes of the model ${manifest.model}${named}, which submission.json does not allow: ${problems}. Change either file, and grade again`,
-    es: `la rúbrica ejecuta ${nodes} nodos del modelo ${manifest.model}${named}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
-  };
+  return inEveryLanguage(message('rubric-conflict', { nodes, model: manifest.model, named, problems }));
 }

@@ -6,6 +6,7 @@ import type { Json } from '../../base/json.ts';
 import { plural } from '../../../reports/data/format.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
+import { inEnglish } from '../../contract/messages/index.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
@@ -129,10 +130,12 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
   const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
-  if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
+  if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors.map(inEnglish);
   if (rules.model === undefined)
     return ['a rubric that sets "run" must also set "model", because submission.json is then ignored'];
-  return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
+  return models.some(({ name }) => name === rules.model)
+    ? manifestProblems(manifest, models).map(inEnglish)
+    : [];
 }
 
 function unknownNames(

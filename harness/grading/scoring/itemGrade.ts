@@ -15,6 +15,7 @@ import {
   type GradedTrial,
   type TrialOutcome,
 } from '../../contract/grading.ts';
+import { withCoded, type Message, type Phrase } from '../../contract/messages/index.ts';
 
 const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
   broken: 'broken',
@@ -34,14 +35,14 @@ export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], pl
     share !== bestShare || (share === 0 && mightReach(policy, held + inconclusive, setAside));
   const points = isWithheld ? 0 : roundedDown(max * share);
   const reason = share === 1 ? undefined : decidingTrial(trials, isWithheld);
-  return {
+  return withCoded({
     ...commonFields(item),
     status: statusOf(share, isWithheld, reason),
     points,
-    ...(reason?.why !== undefined && { why: reason.why }),
+    ...(reason?.why !== undefined && { why: reason.why, coded: reason.coded }),
     ...(isWithheld && reason?.cause !== undefined && { cause: reason.cause }),
     trials,
-  };
+  });
 }
 
 /** Finds a prerequisite that earned no points. A withheld prerequisite does not block, since it may still pass. */
@@ -71,8 +72,8 @@ export function blockedItem(item: RubricItem, { id, title }: ItemGrade): ItemGra
 }
 
 /** An item of a submission that cannot be run. */
-export function brokenItem(item: RubricItem, why: string): ItemGrade {
-  return { ...commonFields(item), status: 'broken', points: 0, why, trials: [] };
+export function brokenItem(item: RubricItem, why: Phrase): ItemGrade {
+  return withCoded({ ...commonFields(item), status: 'broken', points: 0, why, trials: [] });
 }
 
 /** An item about an operation that the program does not offer. */
@@ -81,8 +82,15 @@ export function unimplementedItem(item: RubricItem, why: Text): ItemGrade {
 }
 
 /** An item that cannot be run, for a reason that the teacher must look into. */
-export function withheldItem(item: RubricItem, why: Text, cause?: Cause): ItemGrade {
-  return { ...commonFields(item), status: 'withheld', points: 0, why, ...(cause && { cause }), trials: [] };
+export function withheldItem(item: RubricItem, why: Text | Message, cause?: Cause): ItemGrade {
+  return withCoded({
+    ...commonFields(item),
+    status: 'withheld',
+    points: 0,
+    why,
+    ...(cause && { cause }),
+    trials: [],
+  });
 }
 
 /** Whether the remaining trials can no longer change the score. */

@@ -3,18 +3,19 @@
  * of many, so a few without a verdict are set aside, and the others must pass as a campaign of their own.
  */
 import { textIn } from '../../contract/grading.ts';
+import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
 import { Tally } from '../../engine/sim/trials/tally.ts';
 import type { SimFinding } from '../simulation/tasks.ts';
 
-type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial'>;
+type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial' | 'coded'>;
 
 export type ListVerdict =
   | { readonly kind: 'held' }
   /** `at` is the index of the run that costs the points. */
   | { readonly kind: 'failed'; readonly at: number }
   /** The simulator cannot tell, so the trial is left to real processes. `at` is the index of a run that shows why. */
-  | { readonly kind: 'undecided'; readonly why: string; readonly at?: number };
+  | { readonly kind: 'undecided'; readonly why: Phrase; readonly at?: number };
 
 /** A list is given up once this many seeds were cut short. Such a seed can take minutes. */
 const cutShortMax = 3;
@@ -47,14 +48,14 @@ export function verdictOfRuns(findings: readonly Finding[], isList: boolean): Li
   // A seed that is set aside still says which faults were wanted.
   for (const { outcome, trial } of findings) tally.add({ ...trial, vacuous: outcome !== 'held' });
   const [gap] = tally.summary().gaps;
-  return gap === undefined ? { kind: 'held' } : { kind: 'undecided', why: gap.text };
+  return gap === undefined ? { kind: 'held' } : { kind: 'undecided', why: phraseOf(gap, gap.text) };
 }
 
 function undecidedBy(finding: Finding, findings: readonly Finding[]): ListVerdict {
   const { cutShort, why = '' } = finding;
   return {
     kind: 'undecided',
-    why: cutShort ?? `a simulated run had no verdict: ${textIn(why, 'en')}`,
+    why: cutShort ?? message('simulated-undecided', { why: phraseOf(finding, textIn(why, 'en')) }),
     at: findings.indexOf(finding),
   };
 }

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { stallKind, type Results } from '../../contract/results.ts';
 import { selectsProgram, withDefaults } from '../../engine/sim/campaign.ts';
 import { writeRunFolder } from '../../engine/sim/failureFolder.ts';
@@ -35,11 +36,14 @@ serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   const finding = { ...findingOf(plan, simulated), options };
   if (task.storeIn === undefined) return finding;
   // Without a sandbox, a simulated Python program writes to the real disk.
-  if (isFull(tmpdir())) throw new HarnessError("the grading machine's temporary folder is full");
+  if (isFull(tmpdir())) throw new HarnessError(message('temporary-folder-full'));
   const budget =
     finding.outcome === 'violated' || finding.trial.kind === stallKind ? shrinkBudget : noShrinking;
   const run = await record(subject, await shrinkSeed(subject, task.seed, budget));
-  const folder = await writeRunFolder(subject.campaign, options, run, { out: task.storeIn });
+  const folder = await writeRunFolder(subject.campaign, options, run, {
+    out: task.storeIn,
+    language: task.reportLanguage ?? 'en',
+  });
   if (finding.outcome !== 'violated') return { ...finding, folder };
   const results = JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
   return { ...finding, ...explanations(folder, run.history, results, run), folder };

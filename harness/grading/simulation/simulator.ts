@@ -3,8 +3,16 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { gradeJobProgram } from '../../build/processes.ts';
-import { messageOf, ProgramError, UsageError } from '../../contract/exit.ts';
+import { CodedError, ProgramError, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
+import {
+  message,
+  phraseOf,
+  phraseOfError,
+  rewritten,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import {
   selectsProgram,
   simDefaults,
@@ -26,12 +34,12 @@ import type { SimFinding, SimRun, SimTask } from './tasks.ts';
 
 /** A trial that the simulator could not decide. */
 export interface NotSimulated extends Pick<GradedTrial, 'problem' | 'repeat'> {
-  readonly whyNot: string;
+  readonly whyNot: Phrase;
 }
 
 export interface SimContext extends Pick<
   TrialContext,
-  'program' | 'studentOptions' | 'out' | 'runs' | 'buildCache'
+  'program' | 'studentOptions' | 'out' | 'runs' | 'buildCache' | 'reportLanguage'
 > {
   readonly language?: SimulatedLanguage | undefined;
   /** An earlier item has proven that the program does not serve requests when it must. */
@@ -48,9 +56,9 @@ export interface SimulatorOptions extends Pick<SimRun, 'hidesState'> {
 const taskTimeoutMs = 5 * 60_000;
 
 /** Applies to all later trials of the program. */
-class Unrepeatable extends Error {
+class Unrepeatable extends CodedError {
   constructor() {
-    super('two runs of one seed differed: the program depends on something that is not simulated');
+    super(message('unrepeatable'));
   }
 }
 
@@ -131,7 +139,8 @@ export class Simulator {
       const repeat = first === undefined ? '' : repeatLine(first.options, first, context);
       const problem = error instanceof ProgramError && { problem: error.problem };
       const report = error instanceof WorkerLost ? watchdogReportIn(error.stderr) : undefined;
-      return { whyNot: firstSentence(report?.explanation ?? messageOf(error), context), repeat, ...problem };
+      const why = report === undefined ? phraseOfError(error) : phraseOf(report, report.explanation);
+      return { whyNot: firstSentence(why, context), repeat, ...problem };
     } finally {
       this.forget(trial, context);
     }
@@ -195,17 +204,18 @@ export class Simulator {
     { trial }: SimFinding,
     context: SimContext,
   ): Promise<Omit<GradedTrial, 'name' | 'seconds'>> {
-    const stored = await this.workers.add({ ...run, folder: this.built, storeIn: context.runs }).result();
+    const { runs: storeIn, reportLanguage = 'en' } = context;
+    const stored = await this.workers.add({ ...run, folder: this.built, storeIn, reportLanguage }).result();
     const { folder = '', options, trial: again, ...finding } = stored;
     if (again.hash !== trial.hash) {
       rmSync(folder, { recursive: true, force: true });
       throw new Unrepeatable();
     }
-    return {
+    return withCoded({
       ...finding,
       repeat: repeatLine(options, trial, context),
       evidence: relative(context.out, folder),
-    };
+    });
   }
 
   private enqueue(run: SimRun): QueuedTask<SimFinding> {
@@ -221,8 +231,7 @@ export class Simulator {
     this.built = buildCache !== undefined && existsSync(buildCache) ? buildCache : undefined;
     if (this.built !== undefined) return;
     // A compiler may take minutes, only for its output to be refused.
-    if (language === undefined)
-      throw new UsageError('only Python, JavaScript and TypeScript can be simulated');
+    if (language === undefined) throw new UsageError(message('language-not-simulated'));
     this.scratch = mkdtempSync(join(tmpdir(), 'ordeal-build-'));
     this.built = await build(this.scratch, this.options.signal);
   }
@@ -266,7 +275,7 @@ function repeatLine(
 }
 
 /** Without the grader's paths, and without the advice for users of `sim` that follows it. */
-function firstSentence(message: string, { program: { submission } }: SimContext): string {
-  const [first = ''] = message.split(/\. [A-Z]|:?\n/, 1);
-  return submission === undefined ? first : first.replaceAll(`${submission}/`, '');
+function firstSentence(text: Phrase, { program: { submission } }: SimContext): Phrase {
+  const first = message('first-sentence', { text });
+  return submission === undefined ? first : rewritten(first, (part) => part.replaceAll(`${submission}/`, ''));
 }

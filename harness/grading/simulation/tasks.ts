@@ -1,5 +1,6 @@
 /** What the grader asks of its simulation workers, and what they answer. */
 import type { GradedTrial } from '../../contract/grading.ts';
+import type { Language } from '../../contract/language.ts';
 import type { CampaignOptions } from '../../engine/sim/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
 import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
@@ -18,6 +19,7 @@ export interface SimRun {
 export interface SimTask extends SimRun {
   readonly folder?: string | undefined;
   readonly storeIn?: string;
+  readonly reportLanguage?: Language;
 }
 
 export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace'> {
@@ -36,5 +38,6 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     ...stateEvidence(results),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),
+    ...(results.coded && { coded: results.coded }),
   };
 }

@@ -1,6 +1,7 @@
 /** Looks for programs in archives, and opens those that an upload holds inside itself. */
 import { lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { message, phrase, phraseOfError } from '../../contract/messages/index.ts';
 import { ignoredName, searchFolder, searchPaths } from '../../targets/submission/programSearch.ts';
 import { isMachineError } from '../machineFailure.ts';
 import { archiveExtension } from './folders.ts';
@@ -61,13 +62,12 @@ export async function openInnerArchives(folder: string, layout: Layout, limits: 
     if (archives.length === 0) return;
     for (const archive of archives) {
       try {
-        if (depth === nestingMax)
-          throw new BadArchive('archives are nested too deeply. Submit the folder itself');
+        if (depth === nestingMax) throw new BadArchive(message('archives-too-deep'));
         await replaceWithFolder(archive, limits);
       } catch (error) {
         if (!(error instanceof BadArchive)) throw error;
         if (searchFolder(folder, layout.markers).programs.length === 0)
-          throw new BadArchive(`${relative(folder, archive)}: ${error.message}`);
+          throw new BadArchive(phrase`${relative(folder, archive)}: ${phraseOfError(error)}`);
         // An archive that cannot be opened is no rival to a program that is there.
         rmSync(archive);
       }

@@ -12,6 +12,7 @@ import {
 import { homedir } from 'node:os';
 import { join, relative } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
 import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 
@@ -37,7 +38,7 @@ export function hashFolder(folder: string): string {
         continue;
       }
       files += 1;
-      if (files > filesMax) throw new UsageError(`the submission has more than ${filesMax} files`);
+      if (files > filesMax) throw new UsageError(message('too-many-files', { filesMax }));
       const content = found.isSymbolicLink()
         ? linkContent(file, root)
         : found.isFile()
@@ -67,7 +68,7 @@ function linkContent(link: string, root: string): Buffer | string {
     return readlinkSync(link);
   }
   if (!contains(root, target) && !isPublic(target))
-    throw new UsageError(`${link} links to ${target}, outside the submission. Submit the file itself`);
+    throw new UsageError(message('link-outside', { link, target }));
   return lstatSync(target).isFile() ? readFileSync(target) : target;
 }
 

@@ -4,8 +4,9 @@ import { dirname, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { Cause, Omission, Rubric, Text } from '../../contract/grading.ts';
+import { phraseOfError, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import { findManifest, readManifest } from '../../targets/submission/manifestFile.ts';
 import { innerArchives, openInnerArchives } from './archives.ts';
 import { linkToClassmate } from './classmateLinks.ts';
@@ -32,7 +33,7 @@ export interface PreparedSubmission {
   /** Tests that the default rubric omits for this program. */
   readonly omitted?: readonly Omission[];
   /** Why the submission cannot be run. */
-  readonly problem?: string;
+  readonly problem?: Phrase;
   /** Why the submission could not be read, if the student may not be at fault. */
   readonly withheld?: Text;
   readonly cause?: Cause;
@@ -92,8 +93,10 @@ function requireNoRivals(folder: string, rubric: Rubric): void {
 }
 
 /** The error's message without the grader's paths, which mean nothing to a student. */
-export function studentMessage(error: unknown, name: string, folder: string): string {
-  return messageOf(error).replaceAll(`${folder}/`, '').replaceAll(folder, name);
+export function studentMessage(error: unknown, name: string, folder: string): Phrase {
+  return rewritten(phraseOfError(error), (text) =>
+    text.replaceAll(`${folder}/`, '').replaceAll(folder, name),
+  );
 }
 
 /**

@@ -11,6 +11,7 @@ import {
   type RubricItem,
   type Text,
 } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { manifestName } from '../../targets/submission/manifestFile.ts';
@@ -76,9 +77,7 @@ export function programFolder(root: string, rubric?: Rubric, program?: string): 
     named[0] ??
     all.find((folder) => modelOf(folder) === undefined);
   if (found !== undefined) return withoutWrappers(found);
-  throw new UsageError(
-    `the ${program} program is missing: expected a folder named ${program}, or a submission.json with "model": "${wanted}"`,
-  );
+  throw new UsageError(message('program-missing', { program, model: wanted }));
 }
 
 /** The folders with a submission.json or, if the rubric supplies that, with most of the files that it names. */

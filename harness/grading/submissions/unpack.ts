@@ -6,14 +6,15 @@ import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { extract, list } from 'tar';
 import { getFileNameLowLevel, openPromise, validateFileName, type Entry, type ZipFile } from 'yauzl';
-import { messageOf } from '../../contract/exit.ts';
+import { CodedError } from '../../contract/exit.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { isMachineError } from '../machineFailure.ts';
 
 const filesMax = 100_000;
 const bytesMax = 2 * 1024 ** 3;
 
-export class BadArchive extends Error {
+export class BadArchive extends CodedError {
   override name = 'BadArchive';
 }
 
@@ -26,9 +27,7 @@ export class Limits {
     this.files += 1;
     this.bytes += size;
     if (this.files > filesMax || this.bytes > bytesMax)
-      throw new BadArchive(
-        `the archive exceeds ${filesMax} files or 2 GiB. Submit only the folder of your program`,
-      );
+      throw new BadArchive(message('archive-too-large', { filesMax }));
   }
 }
 
@@ -39,15 +38,14 @@ interface Link {
 
 /** Archives that share `limits` count as one. Throws BadArchive, or the system's error if the machine is at fault. */
 export async function unpack(archive: string, into: string, limits: Limits = new Limits()): Promise<void> {
-  if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive))
-    throw new BadArchive('unsupported archive format. Submit a .zip, .tar or .tar.gz file');
+  if (!/\.(zip|tar|tar\.gz|tgz)$/i.test(archive)) throw new BadArchive(message('archive-format'));
   mkdirSync(into, { recursive: true });
   try {
     makeLinks(into, await (/\.zip$/i.test(archive) ? unpackZip : unpackTar)(archive, into, limits));
   } catch (error) {
     throw error instanceof BadArchive || isMachineError(error)
       ? error
-      : new BadArchive(`cannot unpack the archive: ${messageOf(error)}`);
+      : new BadArchive(message('cannot-unpack', { error: phraseOfError(error) }));
   }
 }
 
@@ -155,7 +153,7 @@ function kindOf(entry: Entry): number {
 /** A zip stores the target of a link as its content. */
 async function linkIn(zip: ZipFile, entry: Entry): Promise<Link> {
   if (entry.uncompressedSize > linkBytesMax)
-    throw new BadArchive(`${nameOf(entry)} is not a valid symbolic link`);
+    throw new BadArchive(message('invalid-link', { name: nameOf(entry) }));
   return { path: nameOf(entry), target: await text(await zip.openReadStreamPromise(entry)) };
 }
 

@@ -1,7 +1,7 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { stallAdvice } from '../../../reports/grade/stall.ts';
-import { gapInSpanish } from '../../../reports/story/gapsEs.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
+import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Problem, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
@@ -16,7 +16,7 @@ import { withoutFailure } from '../../results/internalFailure.ts';
 import type { Op } from '../../contract/event.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 
-export interface TrialFinding {
+export interface TrialFinding extends Coded {
   readonly outcome: TrialOutcome;
   readonly isLate?: true;
   readonly isSetAside?: true;
@@ -61,7 +61,7 @@ export function outcomeOf(trial: Trial, results: Results, observed: Observations
 
 export interface SimulatedFinding extends TrialFinding {
   /** Why the run ended before its end. Only a real run can tell what would have followed. */
-  readonly cutShort?: string;
+  readonly cutShort?: Phrase;
 }
 
 /** For a run in virtual time: the directed test `test`, or else one seed of a list. */
@@ -72,9 +72,9 @@ export function simulatedOutcomeOf(
 ): SimulatedFinding {
   const { internalFailure: failure, reasons } = results;
   const standing = standingOf(results);
-  if (standing === 'abandoned') return { outcome: 'undecided', cutShort: reasons[0]! };
+  if (standing === 'abandoned') return { outcome: 'undecided', cutShort: phraseOf(results, reasons[0]!) };
   if (failure !== undefined && fatalFailures.includes(failure.kind))
-    return { outcome: 'undecided', cutShort: failure.explanation };
+    return { outcome: 'undecided', cutShort: phraseOf(failure, failure.explanation) };
   if (test !== undefined) {
     const observed = { sawWritten: sawWritten(History.of(history)), isDisturbed: false };
     // In virtual time, a missed deadline is no bad luck.
@@ -153,7 +153,7 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
 /** The first reason against a pass. A gap that is the program's doing comes before one that is not. */
 function whyOf({ valid, reasons: [reason = ''], gaps = [] }: Results): Text {
   const gap = gaps.find(({ code }) => standingOfGap[code] !== 'undecided') ?? gaps[0];
-  return valid === false || gap === undefined ? reason : { en: gap.text, es: gapInSpanish(gap) };
+  return valid === false || gap === undefined ? reason : inEveryLanguage(phraseOf(gap, gap.text));
 }
 
 /** The failure of a build or a start, which may also be a later one of a node that was stopped. */

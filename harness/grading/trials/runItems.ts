@@ -27,7 +27,7 @@ export interface ItemTrials extends Pick<
 
 export interface ItemsContext
   extends
-    Pick<ItemContext, 'name' | 'out' | 'runs' | 'journal' | 'signal' | 'deadline'>,
+    Pick<ItemContext, 'name' | 'out' | 'runs' | 'journal' | 'signal' | 'deadline' | 'reportLanguage'>,
     Pick<SimulatorOptions, 'workers' | 'hidesState'> {
   /** Returns the grade of an item that cannot be run. `crashes`: whether its random runs may crash nodes. */
   readonly plan: (item: RubricItem, crashes: boolean) => ItemTrials | ItemGrade;

@@ -1,6 +1,7 @@
 /** Runs one planned trial in the runtime that suits it, unless its result is in the journal. */
 import { codeIdentity } from '../../build/identity.ts';
 import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/grading.ts';
+import { withCoded } from '../../contract/messages/index.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting } from '../blame/causes.ts';
@@ -195,7 +196,7 @@ function couldNotRun({ outcome, evidence }: GradedTrial): boolean {
 }
 
 function withReason(trial: GradedTrial, notSimulated: NotSimulated | undefined): GradedTrial {
-  return notSimulated === undefined ? trial : { ...trial, whyNotSimulated: notSimulated.whyNot };
+  return notSimulated === undefined ? trial : withCoded({ ...trial, whyNotSimulated: notSimulated.whyNot });
 }
 
 /** For a rubric that allows only the simulator. */
@@ -204,7 +205,7 @@ function undecided(
   { whyNot, problem, repeat }: NotSimulated,
   context: ItemContext,
 ): GradedTrial {
-  const trial = { name, why: whyNot, runtime: 'sim', repeat, seconds: 0 } as const;
+  const trial = withCoded({ name, why: whyNot, runtime: 'sim', repeat, seconds: 0 });
   if (problem === undefined) return { ...trial, outcome: 'undecided' };
   const outside = outsideCauseOf(problem, {
     ...circumstancesOf(problem.explanation, context),

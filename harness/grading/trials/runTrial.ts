@@ -2,9 +2,19 @@
 import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { relative } from 'node:path';
-import { Interrupted, messageOf, UsageError } from '../../contract/exit.ts';
+import { Interrupted, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
+import type { Language } from '../../contract/language.ts';
+import {
+  message,
+  phraseOf,
+  phraseOfError,
+  rewritten,
+  withCoded,
+  type Coded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { messageLogVariable } from '../../engine/messageCapture.ts';
@@ -33,6 +43,8 @@ export interface TrialContext {
   readonly out: string;
   /** The parent of this program's run folders. */
   readonly runs: string;
+  /** The language of the reports in run folders. Default: `en`. */
+  readonly reportLanguage?: Language;
   readonly signal?: AbortSignal | undefined;
   /** The first trial leaves its build here, and later ones reuse it. */
   readonly buildCache?: string;
@@ -81,7 +93,8 @@ export async function runTrial(
   // Empty if nothing was recorded.
   const history = orElse(() => [...readHistory(runPaths(folder).history).history.ops()], []);
   // Strip the grader's paths, which mean nothing to a student.
-  const relativePaths = (text: string): string => text.replaceAll(`${folder}/`, '');
+  const relativePaths = (holder: Coded, whole: string): Phrase =>
+    rewritten(phraseOf(holder, whole), (text) => text.replaceAll(`${folder}/`, ''));
   const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
   const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
@@ -95,20 +108,23 @@ export async function runTrial(
     },
   });
   if (outcome === 'held') rmSync(folder, { recursive: true, force: true });
-  return {
+  return withCoded({
     ...common,
     outcome,
     ...details,
     ...stateEvidence(results),
     ...paceEvidence(options.test, history),
-    ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(why) : why }),
+    ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {
-      problem: { ...results.problem, explanation: relativePaths(results.problem.explanation) },
+      problem: withCoded({
+        ...results.problem,
+        explanation: relativePaths(results.problem, results.problem.explanation),
+      }),
     }),
     repeat: studentCommand(results.repro, context.studentOptions),
     ...(outcome !== 'held' && { evidence: relative(context.out, folder) }),
-  };
+  });
 }
 
 /** Examines the machine and the program's files after a failed build or start. */
@@ -121,7 +137,7 @@ export function circumstancesOf(account: string, { program, out }: TrialContext)
 }
 
 /** A run that produced no result. This is a harness failure, not the student's fault. */
-type Failure = Pick<GradedTrial, 'outcome' | 'why' | 'cause'>;
+type Failure = Pick<GradedTrial, 'outcome' | 'why' | 'cause' | 'coded'>;
 
 export const pastDeadline: Failure = {
   outcome: 'disturbed',
@@ -131,13 +147,13 @@ export const pastDeadline: Failure = {
 /** Returns undefined if the run was interrupted, since the result of a partial run is unreliable. */
 async function execute(
   options: TrialOptions,
-  { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline }: TrialContext,
+  { runs, signal, buildCache, timeoutMs = defaultTimeoutMs, deadline, reportLanguage = 'en' }: TrialContext,
 ): Promise<RunResult | Failure | undefined> {
   const timeout = AbortSignal.timeout(timeoutMs);
   let checked: Checked | undefined;
   let error: unknown;
   try {
-    await runInWorker(settingsOf({ ...options, out: runs }), {
+    await runInWorker(settingsOf({ ...options, out: runs, language: reportLanguage }), {
       signal: AbortSignal.any([timeout, signal, deadline].filter((each) => each !== undefined)),
       killAfterMs,
       // The student runs the reproduction command, so it must not depend on how the grader started Ordeal.
@@ -153,7 +169,7 @@ async function execute(
   } catch (thrown) {
     error = thrown;
   }
-  if (timeout.aborted) return { outcome: 'disturbed', why: 'the run timed out' };
+  if (timeout.aborted) return withCoded({ outcome: 'disturbed', why: message('run-timed-out') });
   if (deadline?.aborted === true) return pastDeadline;
   // A batch scheduler signals the worker directly, possibly before it signals this process.
   const isCutShort = checked?.interrupted === true;
@@ -164,9 +180,9 @@ async function execute(
   // A violation in a whole run counts even if the run could not be stored. A write error cuts a run short.
   if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
     return checked.result;
-  const why = messageOf(error);
-  if (error instanceof UsageError) return { outcome: 'undecided', why };
-  return { outcome: 'disturbed', why, cause: causeOfError(why).cause };
+  const why = phraseOfError(error);
+  if (error instanceof UsageError) return withCoded({ outcome: 'undecided', why });
+  return withCoded({ outcome: 'disturbed', why, cause: causeOfError(why).cause });
 }
 
 /** Rounded to tenths of a second. */

@@ -10,6 +10,7 @@ import { languages } from '../../../reports/story/languages.ts';
 import type { Sentences } from '../../../reports/story/sentences.ts';
 import type { Explanation } from '../../contract/explanation.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { localized } from '../../contract/messages/index.ts';
 import { implies } from '../../verdict/levels.ts';
 import { sessionLevels } from '../../verdict/run.ts';
 import type { Violation } from '../verdict.ts';
@@ -61,17 +62,23 @@ export function VerdictPanel({
 /** For everything but a violation in the history. */
 function summaryOf(
   { words, playground }: Player,
-  { headline, translate }: Sentences,
+  { headline, language }: Sentences,
 ): Pick<Explanation, 'headline' | 'what'> {
   const { valid, isFinal, results } = playground.verdict;
-  const { internalFailure: failure, operations, reasons, guarantee, gaps = [] } = results;
+  const {
+    internalFailure: failure,
+    operations,
+    reasons,
+    guarantee,
+    gaps = [],
+  } = localized(results, language);
   if (failure !== undefined)
     return {
       headline:
         failure.kind === 'crash' ? words.crashed(failure.node) : `${words.invariant}: ${failure.kind}`,
-      what: `${translate(failure.explanation)}.`,
+      what: `${failure.explanation}.`,
     };
-  const why = capitalised(translate(gaps[0]?.text ?? reasons[0] ?? ''));
+  const why = capitalised(gaps[0]?.text ?? reasons[0] ?? '');
   if (valid === false) return { headline: headline.violated(), what: why };
   if (isFinal) {
     const { ok, fail, info } = operations;

@@ -5,6 +5,7 @@
 import type { RunConfig } from '../../contract/config.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
@@ -77,18 +78,15 @@ export class CampaignEvidence {
 
   /** What is missing for a pass. */
   get gaps(): readonly Gap[] {
-    if (!this.hasSeed)
-      return [{ code: 'no-end', text: 'the campaign was stopped before any seed had ended' }];
+    if (!this.hasSeed) return [withCoded({ code: 'no-end', text: message('no-seed-ended') })];
     return [...this.successGaps, ...this.faultGaps];
   }
 
   /** Seeds that happened to have no fault cannot make up for the others. */
   private get successGaps(): readonly Gap[] {
     if (this.injected.size > 0 ? this.hasCheckedFault : this.hasCheckedSeed) return [];
-    const text = this.hasCheckedSeed
-      ? 'only seeds without a fault had enough to check'
-      : 'in every seed, some kind of operation never succeeded';
-    return [{ code: 'no-success', text }];
+    const text = this.hasCheckedSeed ? message('only-calm-seeds') : message('every-seed-vacuous');
+    return [withCoded({ code: 'no-success', text })];
   }
 
   private get faultGaps(): readonly Gap[] {
@@ -97,11 +95,11 @@ export class CampaignEvidence {
       injected.size === 0 ? planned.has(fault) : (due.get(fault) ?? 0) >= seedsPerFaultMin,
     );
     if (missed.length > 0) {
-      const text = `no seed injected ${missed.join(', ')}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`;
-      return [{ code: 'no-fault', text, faults: missed }];
+      const text = message('no-seed-injected', { faults: missed.join(', ') });
+      return [withCoded({ code: 'no-fault', text, faults: missed })];
     }
     if (injected.size > 0 || notInjected.length === 0) return [];
-    const text = `no fault was injected: the system does not claim to survive ${notInjected.join(', ')}, or has too few nodes. Choose other faults with --faults`;
-    return [{ code: 'no-fault', text, faults: notInjected }];
+    const text = message('no-fault-claimed', { faults: notInjected.join(', ') });
+    return [withCoded({ code: 'no-fault', text, faults: notInjected })];
   }
 }

@@ -7,8 +7,8 @@
  *
  * The second rule is for the whole cluster, since an application may only log while its database syncs.
  */
-import { listed } from '../../checkers/describe.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { listOf, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 
 type Count = Extract<FaultEvent, { kind: 'disk-writes' }>;
@@ -19,18 +19,17 @@ const namedMax = 3;
 export function diskGap(events: readonly FaultEvent[]): Gap | undefined {
   const counts = countsIn(events);
   const readBack = filesIn(counts, 'readBack');
-  if (readBack.length > 0)
-    return gapFor(readBack, 'unsynced writes survived there, and were read afterwards');
+  if (readBack.length > 0) return gapFor(readBack, message('unsynced-survived'));
   const spared = filesIn(counts, 'spared');
   if (spared.length === 0 || counts.some(({ synced }) => synced > 0)) return undefined;
-  return gapFor(spared, 'the program wrote there, and synced nothing that Ordeal could follow');
+  return gapFor(spared, message('nothing-synced'));
 }
 
 /** What a pass assumes about the files that were spared, if they leave no gap. */
-export function diskAssumptions(events: readonly FaultEvent[]): readonly string[] {
+export function diskAssumptions(events: readonly FaultEvent[]): readonly Phrase[] {
   const spared = filesIn(countsIn(events), 'spared');
   if (spared.length === 0 || diskGap(events) !== undefined) return [];
-  return [`power loss could not reach ${named(spared)}; a pass assumes that the program keeps no data there`];
+  return [message('files-spared', { files: named(spared) })];
 }
 
 function countsIn(events: readonly FaultEvent[]): readonly Count[] {
@@ -41,13 +40,15 @@ function filesIn(counts: readonly Count[], list: 'spared' | 'readBack'): readonl
   return [...new Set(counts.flatMap((count) => count[list]))];
 }
 
-function gapFor(files: readonly string[], evidence: string): Gap {
-  const advice =
-    "Keep the data in the node's data folder, outside .cache, and write it without mmap or O_DIRECT";
-  const text = `power loss could not reach ${named(files)}: ${evidence}. ${advice}`;
-  return { code: 'no-fault', text, faults: ['disk'], files };
+function gapFor(files: readonly string[], evidence: Phrase): Gap {
+  const advice = message('keep-data-inside');
+  const text = message('data-unreached', { files: named(files), evidence, advice });
+  return withCoded({ code: 'no-fault', text, faults: ['disk'], files });
 }
 
-function named(files: readonly string[]): string {
-  return listed(files.length > namedMax ? [...files.slice(0, namedMax), 'other files'] : files, 'and');
+function named(files: readonly string[]): Phrase {
+  return listOf(
+    files.length > namedMax ? [...files.slice(0, namedMax), message('other-files')] : files,
+    'and',
+  );
 }

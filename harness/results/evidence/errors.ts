@@ -1,4 +1,6 @@
 /** Picks the error that best explains why some operations failed, so that a gap can quote it. */
+import { message, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
 import { decodeError, hasStatus } from '../../contract/operationError.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -35,9 +37,10 @@ export function errorOf({ events, operations }: History, row: number): string | 
 }
 
 /** The end of a gap's sentence: `; error at n1: no such table`. */
-export function quoted({ nodes, error }: Cause): string {
+export function quoted({ nodes, error }: Cause): Phrase {
   if (error === undefined) return '';
-  return `; error${nodes === undefined ? '' : ` at ${nodes.join(', ')}`}: ${error}`;
+  if (nodes === undefined) return message('with-cause', { error: storedPhrase(error) });
+  return message('with-cause-at', { nodes: nodes.join(', '), error: storedPhrase(error) });
 }
 
 /** Fits a program's message into a headline. */

@@ -1,7 +1,8 @@
 /** The evidence that a run's faults were injected. */
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { distinct, joined, listOf, message, phrase, withCoded } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
-import { listed } from '../../checkers/describe.ts';
 import { attemptOf } from '../../faults/faultReports.ts';
 import { oneLine } from './errors.ts';
 
@@ -26,15 +27,17 @@ export function faultGap(events: readonly FaultEvent[], requested: readonly stri
   const faults = [...new Set([...requested, ...attempts.map(({ fault }) => fault)])];
   if (faults.length === 0 || injectedFaults(events).size > 0) return undefined;
   if (attempts.length === 0) {
-    const text = `no fault was injected: the run ended before any ${listed(faults, 'or')} fault was due`;
-    return { code: 'no-fault', text, faults };
+    const text = message('no-fault-due', { faults: listOf(faults, 'or') });
+    return withCoded({ code: 'no-fault', text, faults });
   }
-  const reasons = new Set(attempts.map(({ fault, failure = '' }) => `${fault}: ${oneLine(failure)}`));
-  const error = [...reasons].slice(0, reasonsMax).join('; ');
-  return {
+  const reasons = distinct(
+    attempts.map(({ fault, failure = '' }) => phrase`${fault}: ${storedPhrase(oneLine(failure))}`),
+  );
+  const error = joined(reasons.slice(0, reasonsMax), '; ');
+  return withCoded({
     code: 'no-fault',
-    text: `none of the scheduled faults could be injected (${error})`,
+    text: message('no-fault-injectable', { error }),
     faults,
     error,
-  };
+  });
 }

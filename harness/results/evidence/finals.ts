@@ -2,10 +2,10 @@
  * The evidence that the final operations succeeded, without which all data may be gone. Errors and timeouts both count
  * as failures. A key that holds no acknowledged data is exempt, because some systems reject unknown keys.
  */
-import { listed } from '../../checkers/describe.ts';
 import { idsOf, nodeOf } from '../../checkers/objects/rows.ts';
 import { survivingWrite } from '../../checkers/objects/unreadKeys.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { decodeError } from '../../contract/operationError.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -54,15 +54,15 @@ export function finalGap(
   const keys = isTotal ? [] : ids.map((id) => history.events.keyNames.get(id));
   const cause = causeOf(history, unreadable.flat());
   const what = isTotal
-    ? `no final ${name} succeeded`
-    : `every final ${name} of ${listed(keys, 'and') || 'some keys'} failed`;
-  return {
+    ? message('no-final', { name })
+    : message('finals-failed', { name, keys: listOf(keys, 'and') || message('some-keys') });
+  return withCoded({
     code: 'no-final',
-    text: `${what}, so acknowledged writes may be lost${quoted(cause)}`,
+    text: message('writes-may-be-lost', { what, cause: quoted(cause) }),
     operations: [name],
     ...(keys.length > 0 && { keys }),
     ...cause,
-  };
+  });
 }
 
 /** The first operation after healing, or else the first read after the last update. Past the end if there is none. */

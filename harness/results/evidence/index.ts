@@ -5,6 +5,7 @@
  */
 import type { RunConfig } from '../../contract/config.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import { claimsToSurvive, type Claimant } from '../../faults/survival.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -28,7 +29,7 @@ export interface RunFacts extends Claimant {
   /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
   readonly inCampaign?: true | undefined;
   /** Why the runtime gave the run up. */
-  readonly abandoned?: string | undefined;
+  readonly abandoned?: Phrase | undefined;
 }
 
 /** The plan, with the history's gaps. It can still find a violation, but cannot pass if there is a gap. O(events). */
@@ -42,7 +43,7 @@ export function requiringEvidence(
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps };
   const weakened = gaps.reduce(
-    (rest, gap) => inconclusive(rest, gap.text, (level) => undermines(gap, level)),
+    (rest, gap) => inconclusive(rest, phraseOf(gap, gap.text), (level) => undermines(gap, level)),
     plan,
   );
   return { ...weakened, gaps };
@@ -75,7 +76,7 @@ function gapsOf(
 }
 
 function endGap({ abandoned }: RunFacts): Gap | undefined {
-  return abandoned === undefined ? undefined : { code: 'no-end', text: abandoned };
+  return abandoned === undefined ? undefined : withCoded({ code: 'no-end', text: abandoned });
 }
 
 /**

@@ -1,8 +1,9 @@
 /** Finds the nodes that are down at the end of a run because they could not restart. */
-import { listed } from '../../checkers/describe.ts';
 import { downNodes } from '../../checkers/objects/silence.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { listOf, message, withCoded } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
 import { startFailureIn } from '../../faults/failedStarts.ts';
 import { faultNamed } from '../../faults/index.ts';
@@ -22,7 +23,12 @@ export function restartGap(history: History, events: readonly FaultEvent[]): Gap
   if (first === undefined) return undefined;
   const nodes = failures.map(({ node }) => node);
   const { error } = first;
-  return { code: 'no-restart', text: `${listed(nodes, 'and')} could not restart: ${error}`, nodes, error };
+  return withCoded({
+    code: 'no-restart',
+    text: message('no-restart', { nodes: listOf(nodes, 'and'), error: storedPhrase(error) }),
+    nodes,
+    error,
+  });
 }
 
 /** Why the last restart of a node failed, if it did. */

@@ -2,8 +2,9 @@
  * Finds the nodes that never responded to a client. The run then tested a smaller cluster than it claims to: two
  * unconnected counters pass if only one of them answers.
  */
-import { listed } from '../../checkers/describe.ts';
 import { nsPerMs } from '../../contract/event.ts';
+import { listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import { isUnanswered } from '../../contract/operationError.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
@@ -37,18 +38,21 @@ export function silenceGap(history: History, events: readonly FaultEvent[]): Gap
     .find(({ node }) => nodes.includes(node));
   const missed = silent.flatMap((one) => one.missed);
   const error = exit === undefined ? causeOf(history, missed).error : oneLine(exit.why);
-  const text = `${listed(nodes, 'and')} never responded${error === undefined ? '' : `: ${error}`}`;
-  return { code: 'no-response', text, nodes, ...(error !== undefined && { error }) };
+  const text = message('never-responded', {
+    nodes: listOf(nodes, 'and'),
+    detail: error === undefined ? '' : phrase`: ${storedPhrase(error)}`,
+  });
+  return withCoded({ code: 'no-response', text, nodes, ...(error !== undefined && { error }) });
 }
 
 /** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */
-export function silenceWarnings(history: History): readonly string[] {
+export function silenceWarnings(history: History): readonly Phrase[] {
   const events = faultEventsOf(history);
   return [
     ...silentNodes(history, events)
       .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
-      .map(({ node }) => `${node} never responded, but it got only a few requests`),
-    ...fallenSilent(history, events).map((node) => `${node} stopped responding, and did not recover`),
+      .map(({ node }) => message('hardly-asked', { node })),
+    ...fallenSilent(history, events).map((node) => message('fell-silent', { node })),
   ];
 }
 

@@ -1,8 +1,8 @@
 /** The evidence that the operations on which a guarantee depends succeeded at least once. */
 import type { Checker } from '../../checkers/checker.ts';
 import { conclude } from '../../checkers/conclude.ts';
-import { listed } from '../../checkers/describe.ts';
 import { outcomesByF, type Outcomes } from '../../checkers/stats.ts';
+import { listOf, message, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import { okType } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -15,20 +15,20 @@ import { transactionGap } from './transactions.ts';
 /** Reports the outcomes of each kind of operation in a run's results. It is unknown if there is a `kindGap`. */
 export const stats: Checker = {
   name: 'stats',
-  meaning: 'at least one operation of every kind succeeded',
+  ...withCoded({ meaning: message('checks-successes') }),
   check: (history) => {
     const counts = [...outcomesByF(history)].flatMap(([f, outcomes]) =>
       Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number] as const),
     );
-    return conclude([], Object.fromEntries(counts), kindGap(history)?.text);
+    const gap = kindGap(history);
+    return conclude([], Object.fromEntries(counts), gap && phraseOf(gap, gap.text));
   },
 };
 
 /** The gap of a history in which some kind of operation never succeeded. O(operations). */
 export function kindGap(history: History): Gap | undefined {
   const counts = [...outcomesByF(history)];
-  if (counts.length === 0)
-    return { code: 'no-success', text: 'nothing to check: the history has no operations' };
+  if (counts.length === 0) return withCoded({ code: 'no-success', text: message('empty-history') });
   const unsuccessful = counts.filter(([, { ok }]) => ok === 0);
   return gapOf(history, unsuccessful) ?? transactionGap(history);
 }
@@ -75,14 +75,14 @@ type Kinds = readonly (readonly [f: string, outcomes: Outcomes])[];
 
 function gapOf(history: History, kinds: Kinds): Gap | undefined {
   if (kinds.length === 0) return undefined;
-  const tried = kinds.map(([f, { fail, info }]) => `${f} (${fail} failed, ${info} unknown)`);
+  const tried = kinds.map(([f, { fail, info }]) => message('operation-counts', { f, fail, info }));
   const cause = causeOf(history, rowsOf(history, kinds));
-  return {
+  return withCoded({
     code: 'no-success',
-    text: `too little to check: no ${listed(tried, 'or')} ever succeeded${quoted(cause)}`,
+    text: message('no-success', { tried: listOf(tried, 'or'), cause: quoted(cause) }),
     operations: kinds.map(([f]) => f),
     ...cause,
-  };
+  });
 }
 
 function rowsOf({ operations, events }: History, kinds: Kinds): readonly number[] {

@@ -1,5 +1,6 @@
 /** The evidence that transactions both read and wrote. They share one name, so counting by kind cannot show that. */
 import type { Json } from '../../base/json.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome, openOutcome } from '../../history/columns/operations.ts';
@@ -40,6 +41,6 @@ export function transactionGap(history: History): Gap | undefined {
   const role = (['write', 'read'] as const).find((one) => !succeeded[one] && failed[one].length > 0);
   if (role === undefined) return undefined;
   const cause = causeOf(history, failed[role]);
-  const text = `too little to check: no transaction that ${role}s ever succeeded${quoted(cause)}`;
-  return { code: 'no-success', text, operations: [role], ...cause };
+  const text = message('no-transaction', { role, cause: quoted(cause) });
+  return withCoded({ code: 'no-success', text, operations: [role], ...cause });
 }

@@ -5,6 +5,7 @@
  */
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
@@ -34,8 +35,8 @@ export function writeGap(
       ? lastingFailure(history, lastStop.index, healOf(events)?.index ?? Infinity, observers)
       : failureIn(retried);
   if (cause === undefined) return undefined;
-  const text = `no write succeeded after the faults were healed${quoted(cause)}`;
-  return { code: 'no-write', text, faults, ...cause };
+  const text = message('no-write', { cause: quoted(cause) });
+  return withCoded({ code: 'no-write', text, faults, ...cause });
 }
 
 function failureIn({ ok, node, error }: FaultEvent & { kind: 'recovery-write' }): Cause | undefined {

@@ -3,6 +3,7 @@
  * unambiguous responses count: a node that is busy, has no leader yet or redirects the client has understood
  * the request. Pure.
  */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Transport } from '../../contract/transport.ts';
 import { fieldsOf, isObject, type Json } from '../../base/json.ts';
 import type { WireMethod, WireRequest } from '../../contract/wire.ts';
@@ -21,7 +22,7 @@ import { bodyWithFields, isLikelyField, missingFields, pathTo } from './guesses.
 export interface Rejection {
   /** `no-route` may also be how the program reports a missing key. */
   readonly kind: 'no-route' | 'misfit';
-  readonly why: string;
+  readonly why: Phrase;
   /** True if the mismatch does not depend on earlier writes. */
   readonly isPlain?: boolean;
   /** True if a program that is still electing its first leader may respond like this too. */
@@ -66,7 +67,7 @@ export function classify(
   if (outcome.kind !== 'answer') return nothing;
   const { status, body, raw } = outcome;
   // Over gRPC, which has no raw text, 404 means a missing key.
-  if (status === 404 && raw !== undefined) return { kind: 'no-route', why: 'the route does not exist' };
+  if (status === 404 && raw !== undefined) return { kind: 'no-route', why: message('no-route') };
   const attempt = attemptOutcome(profile, action, outcome);
   if (attempt.kind === 'ok' || (attempt.kind === 'noEffect' && attempt.decided)) return understood;
   if (attempt.kind === 'noEffect' && attempt.leader !== undefined) return elsewhere;
@@ -78,7 +79,7 @@ export function classify(
     return plainTextOf(profile, action.kind, outcome) === undefined ? classifySuccess(sent, body) : nothing;
   if (operation?.statuses?.fail?.includes(status) === true) return nothing;
   if (status < 300)
-    return mismatch(`${status} does not count as success unless submission.json lists it`, {
+    return mismatch(message('unlisted-status', { status }), {
       statuses: { ok: [status] },
     });
   if (status < 400) return classifyRedirect(request, operation?.path ?? '', raw?.location);
@@ -111,7 +112,7 @@ const parseError = /\bpars|unmarshal|decod|deserial|\bjson\b|\bstring\b/i;
 const failureWord =
   /err|fail|fall|pend|reject|rechaz|out|\bno|abort|cancel|conflict|busy|queue|retry|deni|refus|unavail|invalid|partial|locked/i;
 
-function mismatch(why: string, fix?: OperationOverride): Rejection {
+function mismatch(why: Phrase, fix?: OperationOverride): Rejection {
   return { kind: 'misfit', why, ...(fix && { fix }) };
 }
 
@@ -124,9 +125,9 @@ function classifyBodyRejection(
   const template = profile.operations[action.kind]?.body ?? null;
   const sendsNumber = valueFields.some((name) => JSON.stringify(template).includes(`"{${name}}"`));
   if (missing.length > 0 || !sendsNumber || profile.hasStringValues === true)
-    return mismatch('the program rejected the request body', { body: bodyWithFields(template, missing) });
+    return mismatch(message('body-rejected'), { body: bodyWithFields(template, missing) });
   return {
-    ...mismatch('the program rejected the request body; it may expect the value as a string'),
+    ...mismatch(message('may-want-string')),
     mayWantStrings: true,
   };
 }
@@ -137,24 +138,20 @@ function classifyMethodRejection(
   isOwnProto = false,
 ): Rejection {
   if (raw === undefined)
-    return mismatch(
-      isOwnProto
-        ? 'the .proto file declares this method, but the process that clients connect to does not implement it'
-        : 'the service has no such method; if the program has its own .proto file, set "proto" in submission.json',
-    );
+    return mismatch(isOwnProto ? message('method-unimplemented') : message('service-lacks-method'));
   const other = /\b(GET|POST|PUT|PATCH|DELETE)\b/.exec(raw.allow ?? '')?.[1] as WireMethod | undefined;
-  return mismatch(`this route does not accept ${method}`, other && { method: other });
+  return mismatch(message('method-rejected', { method }), other && { method: other });
 }
 
 function classifyBrokenConnection(why: string): Rejection | null {
   const mismatch = { kind: 'misfit', isPlain: true } as const;
   switch (why) {
     case 'not an HTTP response':
-      return { ...mismatch, why: 'the program does not speak HTTP' };
+      return { ...mismatch, why: message('speaks-no-http') };
     case 'an HTTP/2 response':
-      return { ...mismatch, why: 'the program seems to speak gRPC', transport: 'grpc' };
+      return { ...mismatch, why: message('speaks-grpc'), transport: 'grpc' };
     case 'the response was not HTTP/2, which gRPC requires':
-      return { ...mismatch, why: 'the program does not speak gRPC', transport: 'http' };
+      return { ...mismatch, why: message('speaks-no-grpc'), transport: 'http' };
     default:
       return null;
   }
@@ -166,8 +163,8 @@ function classifyFailure({ body }: WireRequest, bodyTemplate: Json, text: string
     (name) => isLikelyField(name) && !Object.hasOwn(fieldsOf(body), name),
   );
   if (missing.length === 0 || body === undefined) return nothing;
-  const names = missing.map((name) => `'${name}'`).join(' and ');
-  return mismatch(`the handler failed because the request body is missing ${names}`, {
+  const names = message('and', { parts: missing.map((name) => `'${name}'`) });
+  return mismatch(message('body-lacks', { names }), {
     body: bodyWithFields(bodyTemplate, missing),
   });
 }
@@ -176,13 +173,13 @@ function classifySuccess({ request, written }: SentRequest, body: Json | undefin
   const { error = null, status } = fieldsOf(body);
   if (isError(error)) return nothing;
   if (request.method === 'GET' && written.some(({ value }) => value === withNumbers('read', body ?? null)))
-    return mismatch('the response is the bare value', { result: '' });
+    return mismatch(message('bare-value'), { result: '' });
   if (!isObject(body)) {
     const example = request.method === 'GET' ? '{"value": 1}' : '{}';
-    return mismatch(`the response must be a JSON object, such as ${example}`);
+    return mismatch(message('needs-json-object', { example }));
   }
   if (status !== undefined && !isSuccess(status)) {
-    const why = `the response body has "status": ${JSON.stringify(status)}, which submission.json does not list as a success`;
+    const why = message('unlisted-body-status', { status: JSON.stringify(status) });
     return typeof status === 'string' && !failureWord.test(status) && !transientReason.test(status)
       ? mismatch(why, { answers: { ok: { status } } })
       : { ...mismatch(why), mayBeStarting: true };
@@ -191,10 +188,7 @@ function classifySuccess({ request, written }: SentRequest, body: Json | undefin
     body,
     written.map(({ value }) => value),
   );
-  return mismatch(
-    'the result is not in the expected field of the response',
-    result === null ? undefined : { result },
-  );
+  return mismatch(message('result-elsewhere'), result === null ? undefined : { result });
 }
 
 /** A redirect to another path is a mismatch. A redirect to the same path points to another node. */
@@ -203,7 +197,7 @@ function classifyRedirect({ path }: WireRequest, template: string, location = ''
   const target = location.replace(/^https?:\/\/[^/]*/, '').split('?', 1)[0] ?? '';
   if (target === '' || target === requestedPath) return elsewhere;
   const [templatePath = ''] = template.split('?', 1);
-  const why = `the program redirects to ${target}`;
+  const why = message('redirects', { target });
   return target === `${requestedPath}/`
     ? mismatch(why, { path: `${templatePath}/` })
     : { ...mismatch(why), mayBeStarting: true };

@@ -1,4 +1,6 @@
 /** Formats a request and its response for an error message, with a curl command that repeats it. */
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { exactText } from '../../text/exactJson.ts';
 import type { Exchange } from '../../contract/results.ts';
@@ -15,7 +17,7 @@ export function exchangeOf(
   url: string | null,
 ): Exchange {
   const { method, path, body } = request;
-  return {
+  return withCoded({
     operation: action.kind,
     node,
     request: truncate(
@@ -24,8 +26,8 @@ export function exchangeOf(
     ),
     ...(url !== null && { curl: curlOf(request, url) }),
     answer: describeResponse(outcome),
-    why: isCertain ? reading.why : `${reading.why}, or the key has not been written yet`,
-  };
+    why: isCertain ? reading.why : message('or-unwritten', { why: reading.why }),
+  });
 }
 
 /** Frameworks parse a body as JSON only if Content-Type says so. */
@@ -37,9 +39,9 @@ function curlOf({ method, path, body }: WireRequest, url: string): string {
 }
 
 /** HTML error pages are reduced to their text. */
-function describeResponse(outcome: WireOutcome): string {
-  if (outcome.kind === 'broken') return `nothing: ${outcome.why}`;
-  if (outcome.kind !== 'answer') return `nothing: ${outcome.kind}`;
+function describeResponse(outcome: WireOutcome): Phrase {
+  if (outcome.kind === 'broken') return message('no-answer', { why: storedPhrase(outcome.why) });
+  if (outcome.kind !== 'answer') return message('no-answer', { why: storedPhrase(outcome.kind) });
   const text = outcome.raw?.text ?? JSON.stringify(outcome.body ?? null);
   const plain = /^\s*</.test(text) ? text.replace(/<(title|style|script)[^]*?<\/\1>|<[^>]*>/gi, ' ') : text;
   return truncate(`${outcome.status} ${plain.replace(/\s+/g, ' ').trim()}`.trim(), responseLengthMax);

@@ -1,16 +1,18 @@
 /** Finds the most likely reason in the history why no request succeeded. */
 import type { Op } from '../../contract/event.ts';
 import { faultEventsIn, type FaultEvent } from '../../contract/faultEvent.ts';
+import { phrase, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import { decodeError } from '../../contract/operationError.ts';
 
 /**
  * A parenthetical for the first line of a message: why a node exited, or else how a connection broke. May be empty.
  */
-export function failureCause(history: readonly Op[]): string {
+export function failureCause(history: readonly Op[]): Phrase {
   const exit = exitIn(history);
-  if (exit !== undefined) return ` (${exit.node} ${exit.why})`;
+  if (exit !== undefined) return phrase` (${exit.node} ${storedPhrase(exit.why)})`;
   const broken = history.find(({ error }) => decodeError(error).code === 'broken');
-  return broken?.error === undefined ? '' : ` (${broken.error})`;
+  return broken?.error === undefined ? '' : phrase` (${storedPhrase(broken.error)})`;
 }
 
 /** The first event in which a node exited without being killed. */

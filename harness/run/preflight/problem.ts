@@ -5,6 +5,7 @@
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { namedProfiles } from '../../client/profiles/index.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
+import { joined, message, phrase, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Exchange, Problem } from '../../contract/results.ts';
 import type { Manifest, OperationOverride } from '../../contract/submission.ts';
 import { exchangeOf } from './exchange.ts';
@@ -23,7 +24,7 @@ export interface ProblemContext {
 }
 
 const routesShownMax = 12;
-const slowStartHint = 'if the nodes were still electing a leader, raise "readySeconds" and --time-limit';
+const slowStartHint = message('slow-start');
 
 export function apiProblem(
   mismatches: readonly Mismatch[],
@@ -56,18 +57,24 @@ export function apiProblem(
   };
   const hasSuggestion = Object.keys(suggestion).length > 0;
   const unrouted = found.filter(({ reading, fix }) => reading.kind === 'no-route' && fix === null);
-  return {
+  return withCoded({
     kind: 'api',
-    explanation: [
-      `${manifest.name} does not handle ${found.map(({ kind }) => kind).join(' and ')} as submission.json describes`,
-      ...exchanges.flatMap(exchangeLines),
-      ...(hasSuggestion ? suggestionLines(suggestion) : []),
-      ...(found.some(({ reading }) => reading.mayBeStarting) ? [slowStartHint] : []),
-      ...unrouted.flatMap(({ kind }) => routeLines(kind, routes)),
-    ].join('\n'),
+    explanation: joined(
+      [
+        message('wrong-api', {
+          name: manifest.name,
+          operations: message('and', { parts: found.map(({ kind }) => kind) }),
+        }),
+        ...exchanges.flatMap(exchangeLines),
+        ...(hasSuggestion ? suggestionLines(suggestion) : []),
+        ...(found.some(({ reading }) => reading.mayBeStarting) ? [slowStartHint] : []),
+        ...unrouted.flatMap(({ kind }) => routeLines(kind, routes)),
+      ],
+      '\n',
+    ),
     exchanges,
     ...(hasSuggestion && { suggestion }),
-  };
+  });
 }
 
 /** The requested path, as it would appear in source code. */
@@ -113,31 +120,32 @@ export function withOperations(
   return { ...given, operations: { ...existing, ...(Object.fromEntries(changed) as JsonObject) } };
 }
 
-function exchangeLines({ operation, node, request, answer, why, curl }: Exchange): readonly string[] {
+function exchangeLines(exchange: Exchange): readonly Phrase[] {
+  const { operation, node, request, curl } = exchange;
+  const answer = phraseOf(exchange, exchange.answer);
+  const why = phraseOf(exchange, exchange.why);
   return [
     `  ${operation}: ${request}`,
-    `    ${node} returned ${answer}`,
-    `    ${why}`,
-    ...(curl === undefined
-      ? []
-      : [`    to reproduce, run this with a node listening on the port in the URL: ${curl}`]),
+    phrase`    ${message('node-returned', { node, answer })}`,
+    phrase`    ${why}`,
+    ...(curl === undefined ? [] : [phrase`    ${message('reproduce-with-curl', { curl })}`]),
   ];
 }
 
-export function suggestionLines(suggestion: JsonObject): readonly string[] {
+export function suggestionLines(suggestion: JsonObject): readonly Phrase[] {
   const fields = Object.entries(suggestion).map(
     ([name, value]) => `${JSON.stringify(name)}: ${formatJson(value)}`,
   );
-  return ['suggested fix for submission.json:', ...indented(fields.join(',\n'))];
+  return [message('suggested-fix'), ...indented(fields.join(',\n'))];
 }
 
-function routeLines(kind: string, routes: readonly Route[]): readonly string[] {
+function routeLines(kind: string, routes: readonly Route[]): readonly Phrase[] {
   const paths = [...new Set(routes.map(({ path }) => path))].slice(0, routesShownMax);
-  const named = paths.length === 0 ? '' : `; the source code mentions ${paths.join(', ')}`;
+  const named = paths.length === 0 ? '' : message('source-mentions', { paths: paths.join(', ') });
   return [
-    `no other route for ${kind} was found${named}. If the program has such a route, set it in submission.json:`,
+    message('no-other-route', { kind, where: named }),
     `  "api": { "operations": { "${kind}": { "path": "/…" } } }`,
-    'otherwise add the route to the program, or write a client adapter and set "client" to its file',
+    message('add-route'),
   ];
 }
 

@@ -7,6 +7,7 @@ import type { JsonObject } from '../../base/json.ts';
 import { isObject } from '../../base/json.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
+import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { bodyWithFields } from './guesses.ts';
@@ -41,14 +42,17 @@ export function unreadBody(
   const likely = bodyWithFields(body, found);
   if (JSON.stringify(likely) === JSON.stringify(bodyWithFields(body, []))) return null;
   const suggestion: JsonObject = { api: withOperations(api, [['write', { body: likely }]]) };
-  return {
+  return withCoded({
     kind: 'api',
-    explanation: [
-      `${name} acknowledged ${writes} writes, but every read returned nothing`,
-      `  write requests contain ${unmentioned.map((field) => `'${field}'`).join(' and ')}, which the source code never mentions`,
-      'suggested fix for submission.json:',
-      `  ${JSON.stringify(suggestion).slice(1, -1)}`,
-    ].join('\n'),
+    explanation: joined(
+      [
+        message('writes-unread', { name, writes }),
+        phrase`  ${message('unmentioned-fields', { fields: message('and', { parts: unmentioned.map((field) => `'${field}'`) }) })}`,
+        message('suggested-fix'),
+        `  ${JSON.stringify(suggestion).slice(1, -1)}`,
+      ],
+      '\n',
+    ),
     suggestion,
-  };
+  });
 }

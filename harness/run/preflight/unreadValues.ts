@@ -6,6 +6,7 @@ import type { Json } from '../../base/json.ts';
 import type { Action } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { Op } from '../../contract/event.ts';
+import { joined, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Problem } from '../../contract/results.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { suggestionLines, withOperations } from './problem.ts';
@@ -58,14 +59,14 @@ export function neverFound({ acknowledged, read }: Omit<Values, 'written'>): boo
 export function unreadWarnings(
   history: readonly Op[],
   { isForeign, isTranslated, operations }: ApiProfile,
-): readonly string[] {
+): readonly Phrase[] {
   if (isForeign !== true || operations.read === undefined || !neverFound(resultsIn(history))) return [];
   const { method, path } = operations.read;
   const suspect =
     isTranslated === true
-      ? "the adapter's read"
-      : `the read route (${method} ${path.split('?', 1)[0]}), its "result" setting and the body of write requests`;
-  return [`no read at any node ever returned a value. Check ${suspect} before looking for a replication bug`];
+      ? message('adapter-read')
+      : message('read-route', { method, path: path.split('?', 1)[0]! });
+  return [message('never-a-value', { suspect })];
 }
 
 /** Every value that was read is a string, and some contain a written value, as in "Value: 5". */
@@ -74,14 +75,17 @@ export function valuesInText({ name }: Manifest, { written, read }: Values): Pro
   const texts = found.filter((value) => typeof value === 'string');
   const example = texts.find((text) => text.match(/\d+/g)?.some((number) => written.has(number)));
   if (example === undefined || texts.length < found.length) return null;
-  return {
+  return withCoded({
     kind: 'api',
-    explanation: [
-      `${name} returns values inside a longer text, which Ordeal cannot compare with what it wrote`,
-      `  a read returned ${JSON.stringify(example.slice(0, shownLengthMax))}`,
-      'return the value alone, set "result" to a field that holds only the value, or extract it in a client adapter ("client")',
-    ].join('\n'),
-  };
+    explanation: joined(
+      [
+        message('values-in-text', { name }),
+        phrase`  ${message('read-returned', { example: JSON.stringify(example.slice(0, shownLengthMax)) })}`,
+        message('return-value-alone'),
+      ],
+      '\n',
+    ),
+  });
 }
 
 /** No read found anything, and the source code takes the key from a query parameter that reads do not send. */
@@ -97,13 +101,16 @@ export function keyNotSent(
   if (!neverFound(values) || route === undefined || prefix === path || query.includes('{key}')) return null;
   const fix = { path: `${route.path}?${route.keyParameter}={key}` };
   const suggestion = { api: withOperations(manifest.api, [['read', fix]]) };
-  return {
+  return withCoded({
     kind: 'api',
-    explanation: [
-      `${manifest.name} acknowledged ${values.acknowledged} writes, but every read returned nothing`,
-      `  reads are sent to ${path}, but the source code takes the key from the query parameter '${route.keyParameter}'`,
-      ...suggestionLines(suggestion),
-    ].join('\n'),
+    explanation: joined(
+      [
+        message('writes-unread', { name: manifest.name, writes: values.acknowledged }),
+        phrase`  ${message('key-in-query', { path, keyParameter: route.keyParameter! })}`,
+        ...suggestionLines(suggestion),
+      ],
+      '\n',
+    ),
     suggestion,
-  };
+  });
 }

@@ -3,9 +3,10 @@
  * system's own pace. It is used only in virtual time, where a busy machine cannot use the limit up.
  */
 import type { NodeId } from '../../base/ids.ts';
-import { listed } from '../../checkers/describe.ts';
 import type { Action } from '../../contract/action.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
+import { joined, listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import { paceOf, slowestMsOf } from '../../contract/pace.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
@@ -166,20 +167,25 @@ export class ProgressCheck {
 
   private stallOf(group: readonly NodeId[], { errors }: Probes, repeated: RepeatedMessages): InternalFailure {
     const seconds = Math.round(this.limitMs / 1000);
-    const although = group.length === 1 ? 'it needs no other node' : 'they were connected to each other';
-    const lines = [`${listed(group, 'and')} accepted no write for ${seconds} s, although ${although}`];
+    const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
+    const lines: Phrase[] = [message('stall', { group: listOf(group, 'and'), seconds, although })];
     for (const node of this.roster.all) {
       const facts = [
-        this.roster.nodes.includes(node) && !group.includes(node) && 'outside the group',
+        this.roster.nodes.includes(node) && !group.includes(node) && message('outside-group'),
         this.watch.views.get(node)?.describe().slice(0, stateLengthMax),
-        errors.has(node) && `last write: ${errors.get(node)}`,
-      ].filter(Boolean);
-      if (facts.length > 0) lines.push(`${node}: ${facts.join('; ')}`);
+        errors.has(node) && message('last-write', { error: storedPhrase(errors.get(node)!) }),
+      ].flatMap((fact) => fact || []);
+      if (facts.length > 0) lines.push(phrase`${node}: ${joined(facts, '; ')}`);
     }
     const repeats = repeated.lines();
-    if (repeated.isEmpty) lines.push('no more messages arrived');
-    else if (repeats.length > 0) lines.push('messages that kept repeating:', ...repeats);
+    if (repeated.isEmpty) lines.push(message('no-more-messages'));
+    else if (repeats.length > 0) lines.push(message('repeating-messages'), ...repeats);
     const node = this.watch.leaderOf(group) ?? group[0]!;
-    return { kind: stallKind, node, timeNs: this.options.port.nowNs, explanation: lines.join('\n') };
+    return withCoded({
+      kind: stallKind,
+      node,
+      timeNs: this.options.port.nowNs,
+      explanation: joined(lines, '\n'),
+    });
   }
 }

@@ -1,6 +1,7 @@
 /** Whether a Raft's samples follow the run. A state that is constant or frozen breaks no invariant, and so proves nothing. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Op, Process } from '../../contract/event.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RaftState } from '../../contract/trace.ts';
 
 /** Operations that every Raft has to commit before it acknowledges them. */
@@ -44,13 +45,11 @@ export class Progress {
   }
 
   /** A clause that says why the samples are no evidence. Undefined if they are. */
-  whyNoEvidence(): string | undefined {
-    if (!this.hasChanged) return 'never changed';
-    if (this.hasRoles && !this.hasLeader) return 'never showed a leader';
+  whyNoEvidence(): Phrase | undefined {
+    if (!this.hasChanged) return message('never-changed');
+    if (this.hasRoles && !this.hasLeader) return message('never-led');
     // The samples may miss a few writes, such as those of a leader that was killed.
     const unseen = this.unseenNs.filter((timeNs) => timeNs < this.leaderAskedNs).length;
-    return 2 * unseen > this.acknowledged
-      ? 'kept its commit index while writes were acknowledged'
-      : undefined;
+    return 2 * unseen > this.acknowledged ? message('commit-stuck') : undefined;
   }
 }

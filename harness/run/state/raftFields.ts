@@ -1,5 +1,6 @@
 /** Reads Raft's variables from the state that a user's program serves. A field that is not understood is left out. */
 import { isObject, type Json } from '../../base/json.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RaftReading } from '../../contract/state.ts';
 import { raftFields, type RaftField, type RaftFieldNames, type RaftState } from '../../contract/trace.ts';
 import { entryValuesOf } from './entryValues.ts';
@@ -14,26 +15,27 @@ const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [
 const nobody = /^(|-1|none|null|nil|false)$/i;
 const voteLengthMax = 100;
 
-const expected: Readonly<Record<RaftField, string>> = {
-  role: 'leader, candidate or follower',
-  term: 'a whole number',
-  votedFor: "a node's id or null",
-  commit: 'a whole number',
-  log: 'a list of terms, or of objects with a "term"',
-  logFrom: 'a whole number',
+const expected: Readonly<Record<RaftField, Phrase>> = {
+  role: message('a-role'),
+  term: message('an-integer'),
+  votedFor: message('a-vote'),
+  commit: message('an-integer'),
+  log: message('a-log'),
+  logFrom: message('an-integer'),
 };
 
 /** `names` maps a field to its path in the state, such as `raft.currentTerm`. */
 export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
-  const problems: string[] = [];
+  const problems: Phrase[] = [];
   const fields = raftFields.flatMap((field) => {
     const name = names[field] ?? field;
     const given = fieldAt(state, name);
     // JSON encoders often omit a null.
     if (given === undefined && names[field] !== undefined && field !== 'votedFor')
-      problems.push(`it has no field "${name}"`);
+      problems.push(message('state-lacks-field', { name }));
     const value = given === undefined ? undefined : readers[field](given);
-    if (given !== undefined && value === undefined) problems.push(`"${name}" is not ${expected[field]}`);
+    if (given !== undefined && value === undefined)
+      problems.push(message('state-field-type', { name, expected: expected[field] }));
     return value === undefined ? [] : [[field, value] as const];
   });
   const raft: RaftState = Object.fromEntries(fields);

@@ -5,6 +5,8 @@
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
+import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import {
   raftSummary,
@@ -39,9 +41,9 @@ export class StateWatch implements SampledStates {
   private readonly progress = new Progress();
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
-  private readonly problems = new Set<string>();
+  private readonly problems = new Map<string, Phrase>();
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
-  private failure = 'no request completed';
+  private failure: Phrase = message('no-request-completed');
 
   constructor({ source, nodes, onRaft, onView }: StateWatchOptions) {
     this.source = source;
@@ -96,47 +98,48 @@ export class StateWatch implements SampledStates {
 
   findings(): StateFindings {
     const { name, raft } = this.source;
-    const problems = [...this.problems];
+    const problems = [...this.problems.values()];
     if (this.lives.size === 0) {
-      const loss = raft === undefined ? '' : ', so no Raft invariant was checked';
-      const warning = `${name} returned no state${loss}: ${problems[0] ?? this.failure}`;
+      const loss = raft === undefined ? '' : message('so-no-invariant');
+      const warning = message('no-state', { name, loss, problem: problems[0] ?? this.failure });
       return { hasState: false, states: [], failure: null, invariants: [], warnings: [warning] };
     }
-    const warnings = problems.map((problem) => `the state from ${name} is unusable in part: ${problem}`);
+    const warnings = problems.map((problem) => message('state-partly-unusable', { name, problem }));
     const unchecked = { hasState: true, states: this.log.states, failure: null, invariants: [], warnings };
     if (raft === undefined) return unchecked;
     const verdict = this.check.verdict();
     const { failure, invariants } = verdict;
     const why = failure === null ? this.whyUnchecked() : undefined;
     if (why !== undefined)
-      return { ...unchecked, warnings: [...warnings, `no Raft invariant was checked, because ${why}`] };
+      return { ...unchecked, warnings: [...warnings, message('invariants-unchecked', { why })] };
     return { ...unchecked, failure, invariants, warnings: [...warnings, ...remarksOn(verdict, name)] };
   }
 
-  private whyUnchecked(): string | undefined {
+  private whyUnchecked(): Phrase | undefined {
     const { name } = this.source;
-    if (this.check.hasNoFields) return `${name} returns neither "role" with "term", nor "commit" with "log"`;
+    if (this.check.hasNoFields) return message('no-raft-fields', { name });
     const why = this.progress.whyNoEvidence();
-    return why && `the state from ${name} ${why}`;
+    return why && message('state-from', { name, why });
   }
 
   private stateIn(outcome: WireOutcome): JsonObject | undefined {
     if (outcome.kind !== 'answer') {
-      if (outcome.kind !== 'refused') this.failure = outcome.kind === 'broken' ? outcome.why : 'it timed out';
+      if (outcome.kind !== 'refused')
+        this.failure = outcome.kind === 'broken' ? storedPhrase(outcome.why) : message('state-timed-out');
       return undefined;
     }
     const { within } = this.source;
     const { status, body } = outcome;
     const state = within === undefined ? body : fieldsOf(body)[within];
     if (status === 200 && isObject(state)) return state;
-    if (status === unavailable) this.failure = `a response had status ${status}`;
-    else if (status !== 200) this.note(`a response had status ${status}`);
-    else if (within === undefined) this.note('a response was not a JSON object');
+    if (status === unavailable) this.failure = message('state-status', { status });
+    else if (status !== 200) this.note(message('state-status', { status }));
+    else if (within === undefined) this.note(message('state-not-object'));
     return undefined;
   }
 
-  private note(problem: string): void {
-    if (this.problems.size < problemsMax) this.problems.add(problem);
+  private note(problem: Phrase): void {
+    if (this.problems.size < problemsMax) this.problems.set(inEnglish(problem), problem);
   }
 }
 
@@ -150,20 +153,14 @@ function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
 
 function remarksOn(
   { mayBeCompacted, commitWentBack, failure, reading }: RaftVerdict,
-  name: string,
-): string[] {
-  const remarks: string[] = [];
-  if (mayBeCompacted)
-    remarks.push(
-      `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
-    );
-  if (commitWentBack)
-    remarks.push(
-      `a commit index from ${name} decreased without a restart. That is harmless unless an entry is then applied twice`,
-    );
+  name: Phrase,
+): Phrase[] {
+  const remarks: Phrase[] = [];
+  if (mayBeCompacted) remarks.push(message('log-compacted', { name }));
+  if (commitWentBack) remarks.push(message('commit-decreased', { name }));
   if (failure !== null && (reading.commitOffset !== 0 || reading.logOffset !== 0))
     remarks.push(
-      `${name} numbers entries in its own way. Explanations give the first entry the index 1, adding ${reading.commitOffset} to "commit" and ${reading.logOffset} to "logFrom"`,
+      message('own-numbering', { name, commitOffset: reading.commitOffset, logOffset: reading.logOffset }),
     );
   return remarks;
 }

@@ -1,5 +1,6 @@
 /** Runs a user's client in a process of its own, which no fault affects. */
 import { nodeId } from '../../base/ids.ts';
+import { message } from '../../contract/messages/index.ts';
 import { stateCall } from '../../contract/state.ts';
 import type { VirtualCluster } from '../sim/virtualCluster.ts';
 import type { Machine } from './machine.ts';
@@ -26,7 +27,7 @@ export class ClientProcess {
       excusesExit: () => false,
       mounts: {
         peekOf: (name) => nodes.find((one) => one.node === name)?.peek,
-        refuse: () => shared.turns.unsupported("an adapter that changes a node's files"),
+        refuse: () => shared.turns.unsupported(message('adapter-changes-files')),
       },
     });
   }

@@ -1,5 +1,6 @@
 /** The languages that can be simulated. */
 import { basename, resolve } from 'node:path';
+import { joined, message } from '../../contract/messages/index.ts';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language, type Launch } from './machine.ts';
 import { python } from './python/language.ts';
@@ -16,6 +17,9 @@ export function launchOf(
     const launch = language.parse(command, resolve(folder, subfolder));
     if (launch !== null) return [language, { ...launch, subfolder }];
   }
-  const names = languages.map(({ name }) => name).join(', ');
-  throw new Unsupported(`${basename(command[0] ?? '')} (it runs only ${names})`);
+  const names = joined(
+    languages.map(({ name }) => name),
+    ', ',
+  );
+  throw new Unsupported(message('other-language', { program: basename(command[0] ?? ''), names }));
 }

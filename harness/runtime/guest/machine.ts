@@ -1,5 +1,7 @@
 /** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
 import type { Prng } from '../../base/prng.ts';
+import { CodedError } from '../../contract/exit.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { VirtualFiles } from './files.ts';
 import type { Peek } from './nodeFolders.ts';
 import type { Sockets } from './sockets/sockets.ts';
@@ -7,7 +9,7 @@ import type { WatchdogReport } from './watchdog.ts';
 import type { SourceNote } from './source/notes.ts';
 
 export interface Language {
-  readonly name: string;
+  readonly name: Phrase;
   /** The script that a command runs, and its arguments. Null if the command belongs to another language. */
   parse(command: readonly string[], folder: string): Launch | null;
   /** Throws Unsupported, or ProgramError if the script does not compile. */
@@ -102,7 +104,7 @@ export interface Machine extends Launch {
   /** `why` completes "n1 …". */
   exit(why: string): void;
   /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */
-  exceeded(kind: WatchdogReport['kind'], why: string): void;
+  exceeded(kind: WatchdogReport['kind'], why: Phrase): void;
   /** Ends the campaign with an error of Ordeal's own. */
   abort(error: unknown): void;
   /** Ends the campaign, even if the program catches the error that this throws. */
@@ -110,6 +112,6 @@ export interface Machine extends Launch {
 }
 
 /** The program needs something that is not simulated. The message names it. */
-export class Unsupported extends Error {
+export class Unsupported extends CodedError {
   override name = 'Unsupported';
 }

@@ -1,6 +1,7 @@
 /** Notices that nodes send each other messages without end, and says which. Such a run would otherwise cost many seconds. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Op } from '../../contract/event.ts';
+import { joined, message, type Phrase } from '../../contract/messages/index.ts';
 import { textOf } from '../sim/network.ts';
 import type { Scheduler } from '../sim/scheduler.ts';
 
@@ -17,7 +18,7 @@ interface Kind {
 
 export class MessageLoop {
   /** Set once a loop has been found. */
-  explanation: string | undefined;
+  explanation: Phrase | undefined;
   private readonly scheduler: Scheduler;
   private readonly history: readonly Op[];
   private readonly nodes: number;
@@ -49,10 +50,9 @@ export class MessageLoop {
     this.kinds.set(shape, kind);
     if (this.arrived < limit + sampleSize) return;
     const [mostFrequent] = [...this.kinds.values()].sort((one, other) => other.count - one.count);
-    this.explanation ??= [
-      `a message loop: more than ${limit} messages in one second, most of them like`,
-      mostFrequent?.example,
-      'Look for nodes that reply to replies, forward messages that they have already seen, or retry without a delay',
-    ].join('\n');
+    this.explanation ??= joined(
+      [message('message-loop', { limit }), mostFrequent!.example, message('find-message-loop')],
+      '\n',
+    );
   };
 }

@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
+import { message } from '../../contract/messages/index.ts';
 import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
@@ -63,7 +64,7 @@ export class ProgramSimulator {
   async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
     const losesPower = config.schedule.some(isPowerLoss);
     const sharedFolder = this.program.sharesFolder === true ? {} : undefined;
-    if (losesPower && sharedFolder) throw new Unsupported('the disk fault with a shared folder');
+    if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
     const loaded = await this.load(nodes, config);
     const createClient = await (this.loadedClient ??= this.program.loadClient?.());
     const turns = new Turns(this.watchdog);
@@ -120,9 +121,7 @@ export class ProgramSimulator {
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const result = { ...ended, statements: executed.finish() };
     if (simulation.isOver) return withSamples(result, setup);
-    const abandoned =
-      loop.explanation ??
-      `stopped after ${scheduler.count} events. Look for a timer or a retry that repeats without a delay`;
+    const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
     return { ...result, abandoned };
   }
 
@@ -214,7 +213,11 @@ function clusterOf(
     if (nodes.length === 0) startFrom(wave + 1, ready);
     scheduler.after(readyMs * 1000, () => {
       for (const node of starting)
-        simulation.fail('crash', node, `${node} did not ${transport.readiness} within ${readyMs / 1000} s`);
+        simulation.fail(
+          'crash',
+          node,
+          message('guest-not-ready', { node, readiness: transport.readiness, seconds: readyMs / 1000 }),
+        );
     });
   }
 

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { NodeProgram } from '../process/program.ts';
 import type { RunSetup, Simulation } from '../sim/simulation.ts';
 import type { VirtualCluster } from '../sim/virtualCluster.ts';
@@ -66,7 +67,7 @@ export interface GuestProcess {
 
 export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> {
   /** What a node must do to be ready. Completes "n1 did not …". */
-  readonly readiness: string;
+  readonly readiness: Phrase;
   /** Calls `ready` at most once. */
   started(process: GuestProcess, ready: (problem: string | null) => void): void;
   ended(process: GuestProcess): void;

@@ -6,6 +6,7 @@
  * Node's own streams, events and readline, which would escape a private promise queue.
  */
 import type { NodeId } from '../../base/ids.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import { Unsupported, type Guest } from './machine.ts';
 import type { Watchdog } from './watchdog.ts';
 
@@ -41,7 +42,7 @@ export class Turns {
     this.awaitsImmediates = true;
   }
 
-  unsupported(feature: string): never {
+  unsupported(feature: Phrase): never {
     this.fatal ??= new Unsupported(feature);
     throw new Unsupported(feature);
   }

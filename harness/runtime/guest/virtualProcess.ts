@@ -1,6 +1,8 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
+import { message, phrase, withCoded } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Damage } from '../../contract/runtime.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Trace } from '../sim/trace.ts';
@@ -220,7 +222,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
         if (this.instance !== instance) throw new Error('the process has exited');
-        if (this.setup.sharedFolder !== undefined) turns.unsupported('a shared folder in JavaScript');
+        if (this.setup.sharedFolder !== undefined) turns.unsupported(message('shared-folder-in-javascript'));
         return this.files;
       },
       monotonicUs: () => scheduler.nowUs,
@@ -233,20 +235,23 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
       }),
       note: (note) => this.setup.executed?.note(node, note),
-      sockets: () => sockets ?? turns.unsupported('sockets in a Maelstrom program'),
+      sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why) => {
         this.end();
         if (instance.isTerminating) return;
         if (this.setup.excusesExit()) scheduler.after(0, () => this.start(() => undefined));
-        else simulation.fail('crash', node, `${node} ${why}`);
+        else simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
       }),
       exceeded: whileAlive((kind, why) => {
         this.end();
         if (simulation.failure !== null) return;
         // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
         simulation.fail(kind, node, '');
-        Object.assign(simulation.failure ?? {}, { explanation: `${node} ${why}` });
+        Object.assign(
+          simulation.failure ?? {},
+          withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }),
+        );
       }),
       abort: (error) => turns.abort(error),
       unsupported: (feature) => turns.unsupported(feature),

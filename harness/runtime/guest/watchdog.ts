@@ -5,6 +5,7 @@
 import { Worker } from 'node:worker_threads';
 import type { NodeId } from '../../base/ids.ts';
 import { projectFile } from '../../build/projectFile.ts';
+import { message, phrase, withCoded, type Coded, type Phrase } from '../../contract/messages/index.ts';
 
 /**
  * Steps are limited by CPU time, so that a busy machine does not trigger the watchdog. The wall-clock limit is for a
@@ -22,7 +23,7 @@ export const guestLimits = {
   stepBytes: 2 ** 27,
 } as const;
 
-export interface WatchdogReport {
+export interface WatchdogReport extends Coded {
   readonly kind: 'endless-loop' | 'out-of-memory';
   readonly explanation: string;
 }
@@ -63,8 +64,11 @@ export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
   const overrun = overrunIn(stderr);
   if (overrun === undefined) return undefined;
   const { kind, node, why } = overrun;
-  if (kind === 'endless-loop') return { kind, explanation: `${node} ${why}` };
-  return { kind, explanation: `memory grew without bound ${memoryLimit}; ${node} ran last. ${memoryHint}` };
+  if (kind === 'endless-loop') return withCoded({ kind, explanation: phrase`${node} ${why}` });
+  return withCoded({
+    kind,
+    explanation: message('memory-grew', { limit: memoryLimit, node, hint: memoryHint }),
+  });
 }
 
 export interface Overrun {
@@ -72,18 +76,18 @@ export interface Overrun {
   /** The node that ran last. */
   readonly node: string;
   /** Completes "n1 …". */
-  readonly why: string;
+  readonly why: Phrase;
 }
 
-const memoryLimit = `(the limit is ${guestLimits.memoryBytes / 2 ** 30} GiB)`;
-const memoryHint = 'Look for a loop or a retry that keeps adding to a collection';
+const memoryLimit = message('memory-limit', { limit: guestLimits.memoryBytes / 2 ** 30 });
+const memoryHint = message('find-growth');
 
 /** Finds the watchdog's line in what a process wrote last. */
 export function overrunIn(text: string): Overrun | undefined {
   const [, kind, node = ''] = /^watchdog: (endless-loop|out-of-memory) (n\d+)$/m.exec(text) ?? [];
   if (kind === 'out-of-memory')
-    return { kind, node, why: `used memory without bound ${memoryLimit}. ${memoryHint}` };
+    return { kind, node, why: message('memory-unbounded', { limit: memoryLimit, hint: memoryHint }) };
   if (kind !== 'endless-loop') return undefined;
-  const why = `ran for ${guestLimits.stepCpuMs / 1000} s without returning to the event loop. Look for a loop that waits for a message or a timer without await`;
+  const why = message('event-loop-blocked', { seconds: guestLimits.stepCpuMs / 1000 });
   return { kind, node, why };
 }

@@ -1,11 +1,11 @@
 /** The faults that can be injected into real processes. */
 import type { Placement, RuntimeAbilities } from '../../contract/injection.ts';
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { FaultKind } from '../../contract/system.ts';
 import { missingForPowerLoss } from '../power/unplug.ts';
 import { missingForFaketime } from './faketime.ts';
 
-const noPeerPlaceholder =
-  'its command has no peer placeholder ({peerPorts}, {peerUrls}, {peers}), so the links between its nodes cannot be controlled';
+const noPeerPlaceholder = message('no-peer-placeholder');
 
 export const processRuntime: RuntimeAbilities = {
   networkOf: ({ network }) => network,
@@ -16,27 +16,29 @@ export const processRuntime: RuntimeAbilities = {
   },
   whyNotHere(kind, { access }) {
     if (access.isHosted) return undefined;
-    if (kind === 'disks') return ifMissing('power loss needs', missingForPowerLoss());
-    return kind === 'clocks' ? ifMissing('shifting its clocks needs', missingForFaketime()) : undefined;
+    if (kind === 'disks') return ifMissing(message('power-loss-needs'), missingForPowerLoss());
+    return kind === 'clocks' ? ifMissing(message('clocks-need'), missingForFaketime()) : undefined;
   },
   tearsOnlyIfAsked: ({ access }) => access.isHosted !== true,
 };
 
-function ifMissing(needs: string, missing: readonly string[]): string | undefined {
-  return missing.length === 0 ? undefined : `${needs} ${missing.join(', ')}`;
+function ifMissing(needs: Phrase, missing: readonly string[]): Phrase | undefined {
+  return missing.length === 0 ? undefined : phrase`${needs} ${missing.join(', ')}`;
 }
 
-function whyNoLinkFaults(kind: FaultKind, { access, network }: Placement): string | undefined {
+function whyNoLinkFaults(kind: FaultKind, { access, network }: Placement): Phrase | undefined {
   switch (access.peers) {
     case 'given':
       return undefined;
     case 'fixed':
       // In namespaces, the hard-coded ports are redirected to links.
-      return network === 'netns' ? undefined : `${noPeerPlaceholder}. Use --network netns instead`;
+      return network === 'netns' ? undefined : message('use-netns', { why: noPeerPlaceholder });
     case 'direct':
       return network === 'netns'
         ? undefined
-        : `${kind === 'partitions' ? 'partitions' : 'slow and flaky links'} need network namespaces (--network netns)`;
+        : message('needs-namespaces', {
+            faults: kind === 'partitions' ? message('partitions') : message('poor-links'),
+          });
     case 'unknown':
       return noPeerPlaceholder;
   }

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import { processProgram } from '../../build/processes.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { NotStarted } from './readiness.ts';
 import type { Exit, Launch } from './supervisor/control.ts';
@@ -79,7 +80,9 @@ export async function runJob(
     const launch = { node, command, env, workingDirectory, sandbox, ...defaults, ...files };
     await supervisor.order({ kind: 'launch', launch }).catch((error: unknown) => {
       if (error instanceof HarnessError) throw error;
-      throw new NotStarted(`${shellCommand(command)} could not be started: ${(error as Error).message}`);
+      throw new NotStarted(
+        message('cannot-run', { command: shellCommand(command), error: (error as Error).message }),
+      );
     });
     if (signal?.aborted === true) onAbort();
     const outcome = await ended;

@@ -1,4 +1,5 @@
 /** Totals of link traffic, which show whether a run's network faults affected any message. */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { faultsOf } from '../../faults/index.ts';
 import type { LinkTraffic } from './links/link.ts';
 
@@ -20,9 +21,9 @@ export function linkProbes(traffic: readonly LinkTraffic[]): Readonly<Record<str
 export function linkWarnings(
   probes: Readonly<Record<string, number>>,
   injected: (fault: string) => number,
-): readonly string[] {
+): readonly Phrase[] {
   const faults = faultsOf('partitions', 'poor-links').filter((fault) => injected(fault) > 0);
   const isAffected = Object.entries(probes).some(([name, count]) => name !== 'messages-passed' && count > 0);
   if (faults.length === 0 || isAffected) return [];
-  return [`the network faults (${faults.join(', ')}) never affected a message between nodes`];
+  return [message('links-unaffected', { faults: faults.join(', ') })];
 }

@@ -5,6 +5,7 @@
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { message } from '../../contract/messages/index.ts';
 import { clearFaketime } from './faketime.ts';
 import { postToHost } from './hostRequests.ts';
 import type { NodeProgram } from './program.ts';
@@ -31,7 +32,7 @@ export class NodeClock {
   /** Requests an offset. Under libfaketime it applies at once; a reference node needs `settle`. */
   setTarget(offsetMs: number, program: Pick<NodeProgram, 'clock'>): void {
     if (offsetMs === this.targetMs) return;
-    if (program.clock === undefined) throw new Error('this program does not support clock faults');
+    if (program.clock === undefined) throw new Error(message('no-clock-faults').text);
     this.targetMs = offsetMs;
     if (program.clock === 'told') return;
     this.write();

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import { joined, message } from '../../contract/messages/index.ts';
 import type { Damage, PowerLoss } from '../../contract/runtime.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
@@ -134,10 +135,7 @@ export class NodeSlot {
       this.isUp = false;
       await this.supervisor.order({ kind: 'kill', node: this.place.node });
       if (disks !== undefined) return disks.losePower(this.place.number, damage, prng.int(0, 2 ** 31));
-      if (!hasJournal)
-        throw new Error(
-          'the disk was left unchanged, because Ordeal cannot tell which data this program has synced',
-        );
+      if (!hasJournal) throw new Error(message('disk-unchanged').text);
       const what = damageJournal(this.place.dataDirectory, damage, prng);
       return what === null ? null : { what };
     });
@@ -287,9 +285,7 @@ export class NodeSlot {
 
   private portTaken(): HarnessError {
     const { node, port } = this.place;
-    return new HarnessError(
-      `port ${port} of ${node} is taken by another program; stop that program, or choose other ports`,
-    );
+    return new HarnessError(message('node-port-taken', { port, node }));
   }
 
   private async launchOnce(signal: AbortSignal | undefined): Promise<HarnessError | null> {
@@ -368,11 +364,14 @@ export class NodeSlot {
 
   private cannotSpawn(program: NodeProgram, error: Error): HarnessError {
     const [name = ''] = program.command;
-    return new NotStarted(
-      `node ${this.place.node} could not be started: ${error.message}\n` +
-        `  command: ${shellCommand(program.command)}\n` +
-        `  hint: ${spawnHint(name, error.message, program.workingDirectory ?? this.place.dataDirectory)}`,
-    );
+    const lines = [
+      message('cannot-spawn', { node: this.place.node, error: error.message }),
+      message('command', { command: shellCommand(program.command) }),
+      message('hint', {
+        hint: spawnHint(name, error.message, program.workingDirectory ?? this.place.dataDirectory),
+      }),
+    ];
+    return new NotStarted(joined(lines, '\n  '));
   }
 
   private launchOf(program: NodeProgram, networkPrefix: readonly string[]): Launch {

@@ -1,4 +1,5 @@
 /** Diagnoses why a node cannot bind its port, or listens on the wrong one. */
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { isLinux, socketInodes, tcpSockets } from '../platform.ts';
 import { membersOf } from './supervisor/processGroup.ts';
 
@@ -59,23 +60,23 @@ export class WrongPortDetector {
 }
 
 /** A hint for the user; null if the port is not the problem. */
-export function portHint(problem: PortProblem, port: number): string | null {
+export function portHint(problem: PortProblem, port: number): Phrase | null {
   switch (problem) {
     case 'none':
       return null;
     case 'taken':
-      return `port ${port} is taken by another program; stop that program, or choose other ports`;
+      return message('port-taken', { port });
     case 'old-connections':
-      return `port ${port} ${reuseAddressHint}`;
+      return phrase`${message('time-wait', { port })}${reuseAddressHint}`;
     case 'another-port':
-      return `the node reported an address in use, but its own port ${port} is free. Check whether all nodes try to bind the same additional port`;
+      return message('additional-port', { port });
   }
 }
 
-const reuseAddressHint = `is blocked by the node's own old connections (TIME_WAIT, up to a minute).
-    Set SO_REUSEADDR before binding, so that the node can restart immediately:
+const reuseAddressHint = phrase`
+    ${message('reuse-address')}
       C       int on = 1; setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
       Python  s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-              with socketserver: allow_reuse_address = True in the server class
+              ${message('reuse-in-socketserver')}
       Java    serverSocket.setReuseAddress(true)
-    Node.js, Go and most web frameworks set it by default`;
+    ${message('reused-by-default')}`;

@@ -10,6 +10,7 @@ import { assertNever } from '../../base/assert.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import { inEnglish, message } from '../../contract/messages/index.ts';
 import type { ClusterAction, Damage } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
 import { Disks } from '../power/disks.ts';
@@ -175,7 +176,7 @@ export class ProcessCluster implements DrivenCluster {
     try {
       await Promise.all(nodes.map((node) => this.slot(node).start(signal)));
     } catch (error) {
-      throw signal?.aborted === true ? new Interrupted('interrupted while nodes were starting') : error;
+      throw signal?.aborted === true ? new Interrupted(message('interrupted-starting')) : error;
     }
   }
 
@@ -374,10 +375,8 @@ export class ProcessCluster implements DrivenCluster {
     const { wiring, network } = this.options;
     if (wiring !== undefined || network !== undefined || (await isPortFree(port))) return port;
     const choice =
-      this.options.ports === undefined
-        ? 'stop that program, choose another --base-port, or omit --base-port to use free ports'
-        : 'stop that program, because the ports of these nodes are fixed';
-    throw new HarnessError(`port ${port} of ${node} is taken by another program; ${choice}`);
+      this.options.ports === undefined ? message('choose-base-port') : message('ports-are-fixed');
+    throw new HarnessError(message('fixed-port-taken', { port, node, choice }));
   }
 
   private fixedPort(node: NodeId): number | undefined {
@@ -397,7 +396,7 @@ export class ProcessCluster implements DrivenCluster {
     const slot = this.slots.get(exit.node);
     if (slot?.onExit(exit) !== true) return;
     const errorLine = slot.errorLineOf(exit);
-    const why = describeExit(exit) + (errorLine === '' ? '' : `: ${errorLine}`);
+    const why = inEnglish(describeExit(exit)) + (errorLine === '' ? '' : `: ${errorLine}`);
     for (const watcher of this.watchers) watcher.onExited(exit.node, why);
   }
 }

@@ -4,6 +4,8 @@
  */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import { isLinux, tcpSockets } from '../platform.ts';
 import { startHint, type StartEvidence } from './startHint.ts';
 import { HarnessError } from '../../contract/exit.ts';
@@ -93,21 +95,28 @@ export interface NeverReady extends StartEvidence {
 }
 
 /** The error message for a node that did not become ready, with a hint. */
-export function describeNeverReady(failure: NeverReady): string {
+export function describeNeverReady(failure: NeverReady): Phrase {
   const { place, program, printed } = failure;
   const lines =
-    printed.text === '' ? ['    (nothing)'] : printed.text.split('\n').map((line) => `    ${line}`);
-  return [
-    `node ${place.node} ${describeFailure(failure)}`,
-    `  command: ${shellCommand(program.command)}`,
-    ...(program.workingDirectory === undefined ? [] : [`  in: ${program.workingDirectory}`]),
-    `  last lines of output (${printed.file}):`,
-    ...lines,
-    `  hint: ${isPortUnspecified(failure) ? portUnspecifiedHint : startHint(failure)}`,
-  ].join('\n');
+    printed.text === ''
+      ? [phrase`    ${message('no-output')}`]
+      : printed.text.split('\n').map((line) => `    ${line}`);
+  return joined(
+    [
+      message('node-failed', { node: place.node, what: describeFailure(failure) }),
+      phrase`  ${message('command', { command: shellCommand(program.command) })}`,
+      ...(program.workingDirectory === undefined
+        ? []
+        : [phrase`  ${message('in-folder', { folder: program.workingDirectory })}`]),
+      phrase`  ${message('last-output', { file: printed.file })}`,
+      ...lines,
+      phrase`  ${message('hint', { hint: isPortUnspecified(failure) ? portUnspecifiedHint : startHint(failure) })}`,
+    ],
+    '\n',
+  );
 }
 
-const portUnspecifiedHint = 'the program is never given its port: add {port} to "run", "env" or "stdin"';
+const portUnspecifiedHint = message('port-not-given');
 
 /** Whether the program uses the wrong port because its command, environment and stdin never mention the right one. */
 function isPortUnspecified({ place: { port }, program, portProblem, listensOn }: NeverReady): boolean {
@@ -118,23 +127,25 @@ function isPortUnspecified({ place: { port }, program, portProblem, listensOn }:
 }
 
 /** Maelstrom's start-up messages. */
-const startupMessages = 'init (or topology, if the workload sends it)';
+const startupMessages = message('startup-messages');
 
-function describeFailure({ place: { host, port }, program, exit, readyMs, listensOn }: NeverReady): string {
+function describeFailure({ place: { host, port }, program, exit, readyMs, listensOn }: NeverReady): Phrase {
   if (program.isWorker)
-    return exit === null ? 'was interrupted' : `${describeExit(exit)} right after it started`;
+    return exit === null
+      ? message('was-interrupted')
+      : message('ended-at-once', { what: describeExit(exit) });
   // Port 0 means that the node communicates over stdin and stdout.
   if (port === 0)
     return exit === null
-      ? `did not respond to ${startupMessages} within ${readyMs} ms`
-      : `${describeExit(exit)} before responding to ${startupMessages}`;
-  if (exit !== null) return `${describeExit(exit)} before it listened on ${host}:${port}`;
+      ? message('no-handshake', { messages: startupMessages, ms: readyMs })
+      : message('ended-before-handshake', { what: describeExit(exit), messages: startupMessages });
+  if (exit !== null) return message('ended-before-listening', { what: describeExit(exit), host, port });
   return listensOn.length === 0 || listensOn.includes(port)
-    ? `did not listen on ${host}:${port} within ${readyMs} ms`
-    : `listens on port ${listensOn.join(', ')} instead of ${host}:${port}`;
+    ? message('not-listening', { host, port, ms: readyMs })
+    : message('other-port', { listensOn: listensOn.join(', '), host, port });
 }
 
-export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'signal' | 'broken'>): string {
-  if (broken !== null) return `was killed for ${broken}`;
-  return signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
+export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'signal' | 'broken'>): Phrase {
+  if (broken !== null) return message('killed-for', { why: storedPhrase(broken) });
+  return signal === null ? message('exited', { code: String(code) }) : message('killed-by', { signal });
 }

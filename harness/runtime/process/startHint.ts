@@ -2,6 +2,7 @@
  * Hints for a node that did not become ready, based on its exit status, its output and the ports it listens
  * on. Pure.
  */
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { portHint, type PortProblem } from './portProblem.ts';
 import type { NodePlace } from './program.ts';
 import type { Exit } from './supervisor/control.ts';
@@ -20,56 +21,36 @@ export interface StartEvidence {
 }
 
 /** Common mistakes, recognized by the interpreter's error message. */
-const commonMistakes: readonly (readonly [RegExp, (name: string) => string])[] = [
+const commonMistakes: readonly (readonly [RegExp, (name: string) => Phrase])[] = [
   [/can't open file '(?:[^'\n]*\/)?([^'/\n]+)': \[Errno 2\]/, missingFileHint],
   // An empty require stack means that the missing module is the program itself.
   [/Cannot find module '\/(?:[^'\n]*\/)?([^'/\n]+)'[^]*requireStack: \[\]/, missingFileHint],
-  [
-    /Cannot find (?:module|package) '((?![./])[^']+)'/,
-    (name) =>
-      `the package '${name}' is not installed: run npm install in the program's folder, or set "build" to ["npm", "install"]`,
-  ],
-  [
-    /ModuleNotFoundError: No module named '([\w.]+)'/,
-    (name) => `the module '${name}' is not installed for this Python: install its package with pip`,
-  ],
-  [
-    /env: .?(\w+)\\r/,
-    (name) => `the script has Windows line endings: convert them to LF, or start "run" with "${name}"`,
-  ],
-  [
-    /Could not find or load main class (\S+)/,
-    (name) =>
-      `the class ${name} has not been compiled: set "build", for example to ["javac", "${name}.java"]`,
-  ],
+  [/Cannot find (?:module|package) '((?![./])[^']+)'/, (name) => message('npm-install', { name })],
+  [/ModuleNotFoundError: No module named '([\w.]+)'/, (name) => message('pip-install', { name })],
+  [/env: .?(\w+)\\r/, (name) => message('line-endings', { name })],
+  [/Could not find or load main class (\S+)/, (name) => message('class-uncompiled', { name })],
 ];
 
-function missingFileHint(name: string): string {
-  return `${name} does not exist in the working directory: check the file name in "run"`;
+function missingFileHint(name: string): Phrase {
+  return message('check-file-name', { name });
 }
 
-export function startHint(evidence: StartEvidence): string {
+export function startHint(evidence: StartEvidence): Phrase {
   const { place, exit, printed, portProblem, listensOn, isUnderFaketime = false } = evidence;
   const { host, port } = place;
   const portAdvice = portHint(portProblem, port);
   if (portAdvice !== null) return portAdvice;
   const isSuspect = exit === null ? listensOn.length === 0 : printed.text.includes('libfaketime');
-  if (isUnderFaketime && isSuspect)
-    return 'clock faults preload libfaketime, and some programs hang or crash with it: try again without the clock fault';
-  if (exit?.code === 0)
-    return 'the command must stay in the foreground until it is stopped; do not start the server in the background';
-  if (exit !== null)
-    return mistakeHint(printed.text) ?? 'run the command above in a shell to reproduce the failure';
-  if (port === 0)
-    return 'the program is running but silent: check that it reads stdin line by line, ends each message with a newline and flushes stdout';
-  if (listensOn.includes(port))
-    return `the program listens on port ${port}, but on another address: bind to ${host}`;
-  if (listensOn.length > 0)
-    return `the program must use the port that it is given in its arguments, environment or stdin, not ${listensOn.join(', ')}`;
-  return `the program is running but not listening: check that it binds the given TCP port (clients cannot use UDP) on ${host}. If it starts slowly, raise "readySeconds"`;
+  if (isUnderFaketime && isSuspect) return message('suspect-faketime');
+  if (exit?.code === 0) return message('stay-in-foreground');
+  if (exit !== null) return mistakeHint(printed.text) ?? message('run-in-shell');
+  if (port === 0) return message('flush-stdout');
+  if (listensOn.includes(port)) return message('other-address', { port, host });
+  if (listensOn.length > 0) return message('use-given-port', { listensOn: listensOn.join(', ') });
+  return message('bind-port', { host });
 }
 
-function mistakeHint(text: string): string | undefined {
+function mistakeHint(text: string): Phrase | undefined {
   return commonMistakes
     .flatMap(([pattern, hint]) => {
       const name = pattern.exec(text)?.[1];

@@ -1,6 +1,7 @@
 /** Checks the released statuses of a run against the invariants of its model. */
 import type { NodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 
 function observersOf({ invariants }: NodeModel): readonly {
   readonly name: string;
@@ -14,7 +15,7 @@ export type InvariantWatch = (
   node: NodeId,
   incarnation: number,
   status: unknown,
-) => { readonly name: string; readonly explanation: string } | null;
+) => { readonly name: string; readonly explanation: Phrase } | null;
 
 /** Proxies in front of a cluster have their own invariants. */
 export function watchInvariants(model: NodeModel, fronts: readonly NodeId[] = []): InvariantWatch {

@@ -1,6 +1,7 @@
 /** One simulated run: a cluster, the run that drives it, and the hash of its trace. A pure function of its setup. */
 import type { NodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { inEnglish, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { NodeEvent, Protocol } from '../../../nodes/kernel/protocol.ts';
@@ -121,11 +122,11 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   /** Ends the run. Only the first failure counts. */
-  fail(kind: string, node: NodeId, explanation: string): void {
+  fail(kind: string, node: NodeId, explanation: Phrase): void {
     if (this.failure !== null) return;
-    this.failure = { kind, node, timeNs: this.driver.nowNs, explanation };
+    this.failure = withCoded({ kind, node, timeNs: this.driver.nowNs, explanation });
     this.hash.text(kind);
-    this.hash.text(explanation);
+    this.hash.text(inEnglish(explanation));
   }
 
   result(): Simulated {
@@ -213,6 +214,6 @@ class Monitor implements ClusterObserver {
 
   failed(node: NodeId, error: unknown): void {
     const why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    this.simulation.fail('crash', node, `the core of ${node} threw ${why}`);
+    this.simulation.fail('crash', node, message('core-threw', { node, why }));
   }
 }

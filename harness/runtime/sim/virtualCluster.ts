@@ -2,6 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { ClusterAction, Damage, WireOutcome } from '../../contract/runtime.ts';
 import { sampleUs, type Latency } from './latency.ts';
@@ -114,7 +115,7 @@ export class ClusterActions {
     const token = ++this.startCount;
     this.starts.set(node, token);
     scheduler.after(sampleUs(start, prng), () => {
-      if (this.starts.get(node) !== token) return finish(`${node} was killed before it was ready`);
+      if (this.starts.get(node) !== token) return finish(message('killed-before-ready', { node }).text);
       this.starts.delete(node);
       nodeOf(node).start(finish);
     });

@@ -6,12 +6,14 @@ import protobuf, { type Method, type Root, type Service } from 'protobufjs';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { closest } from '../../base/closest.ts';
+import { CodedError } from '../../contract/exit.ts';
+import { message, phrase } from '../../contract/messages/index.ts';
 
 /** Keyed by request path, such as `/node.Proxy/Leer`. */
 export type ProtoMethods = ReadonlyMap<string, Method>;
 
 /** A problem in a .proto file, with its location. */
-export class ProtoError extends Error {
+export class ProtoError extends CodedError {
   override name = 'ProtoError';
 }
 
@@ -41,7 +43,7 @@ export function readProto(folder: string, name: string): ProtoMethods {
 
   function read(file: string, displayName: string): void {
     if (sources.has(file)) return;
-    if (sources.size >= filesMax) throw new ProtoError(`${name} imports more than ${filesMax} files`);
+    if (sources.size >= filesMax) throw new ProtoError(message('too-many-imports', { name, filesMax }));
     const source = { name: displayName, text: textOf(file, displayName) };
     sources.set(file, source);
     const { imports = [], weakImports = [] } = parsed(source, root);
@@ -57,20 +59,19 @@ export function readProto(folder: string, name: string): ProtoMethods {
     const found = places.find((place) => isFile(place));
     if (found !== undefined) return [found, relative(folder, found)];
     throw new ProtoError(
-      `${source.name}, line ${lineMentioning(source.text, importPath)}: cannot find the import ${importPath}`,
+      message('no-import', { name: source.name, line: lineMentioning(source.text, importPath), importPath }),
     );
   }
 }
 
 function textOf(file: string, name: string): string {
-  if (!isFile(file)) throw new ProtoError(`there is no file ${name}`);
+  if (!isFile(file)) throw new ProtoError(message('no-file', { file: name }));
   const { size } = statSync(file);
-  if (size > bytesMax)
-    throw new ProtoError(`${name} is too large: ${size} bytes, and the limit is ${bytesMax}`);
+  if (size > bytesMax) throw new ProtoError(message('file-too-large', { file: name, size, bytesMax }));
   try {
     return readFileSync(file, 'utf8');
   } catch (error) {
-    throw new ProtoError(`${name} cannot be read: ${(error as Error).message}`);
+    throw new ProtoError(message('unreadable-file', { file: name, error: (error as Error).message }));
   }
 }
 
@@ -83,11 +84,10 @@ function parsed({ name, text }: Source, root: Root): protobuf.IParserResult {
     return protobuf.parse(text, root, options);
   } catch (error) {
     // The parser throws a TypeError at an unexpected end of file.
-    if (error instanceof TypeError)
-      throw new ProtoError(`${name} ends unexpectedly: a } or ; may be missing`);
-    const { message } = error as Error;
-    const [, what = message, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(message) ?? [];
-    throw new ProtoError(`${name}, line ${line ?? failingLine(text, message)}: ${what}`);
+    if (error instanceof TypeError) throw new ProtoError(message('proto-ends', { name }));
+    const { message: complaint } = error as Error;
+    const [, what = complaint, line] = /^(.*?) \((?:.*, )?line (\d+)\)$/.exec(complaint) ?? [];
+    throw new ProtoError(message('proto-syntax', { name, line: line ?? failingLine(text, complaint), what }));
   }
 }
 
@@ -112,15 +112,15 @@ function resolveTypes(root: Root, sources: readonly Source[]): void {
   try {
     root.resolveAll();
   } catch (error) {
-    const { message } = error as Error;
-    const missing = /no such (?:type: |Type or Enum ')([\w.]+)/.exec(message)?.[1];
+    const { message: complaint } = error as Error;
+    const missing = /no such (?:type: |Type or Enum ')([\w.]+)/.exec(complaint)?.[1];
     const source = sources.find(({ text }) => missing !== undefined && text.includes(missing));
     if (missing === undefined || source === undefined)
-      throw new ProtoError(`${sources[0]?.name ?? ''}: ${message}`);
+      throw new ProtoError(`${sources[0]?.name ?? ''}: ${complaint}`);
     const nearest = closest(missing, [...Object.keys(protobuf.types.basic), ...typesIn(root)]);
-    const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
+    const hint = nearest === null ? '' : phrase`; ${message('did-you-mean', { name: nearest })}`;
     const line = lineMentioning(source.text, missing);
-    throw new ProtoError(`${source.name}, line ${line}: there is no type ${missing}${hint}`);
+    throw new ProtoError(message('no-type', { name: source.name, line, missing, hint }));
   }
 }
 

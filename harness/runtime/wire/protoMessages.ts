@@ -6,6 +6,7 @@ import type { Long } from '@grpc/proto-loader';
 import protobuf, { type Field, type Type } from 'protobufjs';
 import type { Json } from '../../base/json.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import { isPhrase, joined, message, type Phrase } from '../../contract/messages/index.ts';
 import { exactNumber, exactString, exactText, parseResponse, plainText } from '../../text/exactJson.ts';
 import { closest } from '../../base/closest.ts';
 
@@ -14,17 +15,17 @@ type Fields = Readonly<Record<string, Json>>;
 /** A body does not match its message type. */
 export class EncodingError extends HarnessError {
   override name = 'EncodingError';
-  readonly problems: readonly string[];
+  readonly problems: readonly Phrase[];
 
-  constructor(problems: readonly string[]) {
-    super(problems.join('; '));
+  constructor(problems: readonly Phrase[]) {
+    super(joined(problems, '; '));
     this.problems = problems;
   }
 }
 
 /** Encodes a body. Throws EncodingError. */
 export function encodeMessage(type: Type, body: Json): Buffer {
-  const problems: string[] = [];
+  const problems: Phrase[] = [];
   const message = messageOf(type, body, '', problems);
   if (problems.length > 0) throw new EncodingError(problems);
   return Buffer.from(type.encode(type.fromObject(message as object)).finish());
@@ -36,31 +37,36 @@ export function decodeMessage(type: Type, bytes: Uint8Array): Fields {
 }
 
 /** The named field, or an error message that lists the valid field names. */
-export function fieldNamed(type: Type, name: string): Field | string {
+export function fieldNamed(type: Type, name: string): Field | Phrase {
   const fields = type.fieldsArray.map((field) => field.name);
   const field = Object.hasOwn(type.fields, name) ? type.fields[name] : undefined;
   if (field !== undefined) return field;
   const nearest = closest(name, fields);
-  const hint = nearest === null ? '' : ` (did you mean ${nearest}?)`;
-  return `${type.name} has no field ${name}${hint}; it has ${fields.length === 0 ? 'none' : fields.join(', ')}`;
+  const hint = nearest === null ? '' : message('nearest-name', { nearest });
+  return message('no-field', {
+    type: type.name,
+    name,
+    hint,
+    fields: fields.length === 0 ? message('none') : fields.join(', '),
+  });
 }
 
-function messageOf(type: Type, body: Json, where: string, problems: string[]): unknown {
+function messageOf(type: Type, body: Json, where: string, problems: Phrase[]): unknown {
   if (body === null || typeof body !== 'object' || Array.isArray(body)) {
-    problems.push(`${where || 'the body'} must be an object, because its protobuf type is ${type.name}`);
+    problems.push(message('needs-message', { where: where || message('the-body'), type: type.name }));
     return {};
   }
   return Object.fromEntries(
     Object.entries(body as Fields).flatMap(([name, value]) => {
       const field = fieldNamed(type, name);
-      if (typeof field === 'string') problems.push(field);
-      if (typeof field === 'string' || value === null) return [];
+      if (isPhrase(field)) problems.push(field);
+      if (isPhrase(field) || value === null) return [];
       return [[name, fieldOf(field, value, where === '' ? name : `${where}.${name}`, problems)]];
     }),
   );
 }
 
-function fieldOf(field: Field, value: Json, where: string, problems: string[]): unknown {
+function fieldOf(field: Field, value: Json, where: string, problems: Phrase[]): unknown {
   if (field.map) {
     if (typeof value === 'object' && !Array.isArray(value))
       return Object.fromEntries(
@@ -69,24 +75,26 @@ function fieldOf(field: Field, value: Json, where: string, problems: string[]): 
           singleValue(field, item, where, problems),
         ]),
       );
-    problems.push(`${where} is a map, so it needs an object`);
+    problems.push(message('needs-map', { where }));
     return {};
   }
   if (!field.repeated) return singleValue(field, value, where, problems);
   if (Array.isArray(value))
     return (value as readonly Json[]).map((item) => singleValue(field, item, where, problems));
-  problems.push(`${where} is a repeated field, so it needs a list`);
+  problems.push(message('needs-list', { where }));
   return [];
 }
 
 /** Converts a single value: a plain field, or one element of a repeated or map field. */
-function singleValue({ type, resolvedType }: Field, value: Json, where: string, problems: string[]): unknown {
+function singleValue({ type, resolvedType }: Field, value: Json, where: string, problems: Phrase[]): unknown {
   if (resolvedType instanceof protobuf.Type) return messageOf(resolvedType, value, where, problems);
   const isEnum = resolvedType instanceof protobuf.Enum;
   const converted = isEnum ? nameOf(resolvedType, value) : scalarOf(type, value);
-  const expected = isEnum ? `one of ${Object.keys(resolvedType.values).join(', ')}` : type;
+  const expected = isEnum
+    ? message('one-of', { choices: Object.keys(resolvedType.values).join(', ') })
+    : type;
   if (converted === undefined)
-    problems.push(`${where} is ${expected}, which cannot hold ${plainText(value)}`);
+    problems.push(message('cannot-hold', { where, expected, value: plainText(value) }));
   return converted;
 }
 

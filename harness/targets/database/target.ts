@@ -1,6 +1,7 @@
 /** `--system redis`: a real database. Users' definitions and tests build on this, in ../custom. */
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
@@ -45,11 +46,11 @@ export function summaryTarget(
 ): Omit<SystemUnderTest, 'start'> {
   rejectConflicts(settings);
   const install = installProblem(database);
-  if (install !== null) throw new UsageError(`${database.name} is not installed: ${install}`);
+  if (install !== null) throw new UsageError(message('database-missing', { name: database.name, install }));
   const timings = timingsOf(database);
   const network = databaseNetwork(settings);
   if (settings.latency !== undefined && network !== 'netns')
-    throw new UsageError(`--latency needs --network netns${unavailable()}`);
+    throw new UsageError(message('latency-needs-netns', { unavailable: unavailable() }));
   const model = systemOf(database);
   return {
     model,
@@ -87,11 +88,11 @@ function timingsOf(database: DatabaseSummary): RunTimings {
   };
 }
 
-function unavailable(): string {
+function unavailable(): Phrase {
   const why = whyNoNamespaces();
-  return why === null ? '' : `, which is unavailable here: ${why}`;
+  return why === null ? '' : message('unavailable-here', { why });
 }
 
-function loopbackWarning(): string {
-  return `nodes ran on the loopback interface, so no partitions were injected, and peers may have seen 127.0.0.1 as the sender. Network faults need --network netns${unavailable()}`;
+function loopbackWarning(): Phrase {
+  return message('on-loopback', { unavailable: unavailable() });
 }

@@ -1,4 +1,5 @@
 /** The client of a whole cluster: it routes each request to the definition that serves the node. */
+import { joined, message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { NodeAddress } from '../../contract/clientDefinition.ts';
@@ -100,7 +101,11 @@ async function setUp<Node extends NamedNode>(
   });
   if (isDone) return;
   throw new NotStarted(
-    `the setup of ${definition.name} did not succeed within ${readyMs / 1000} s:${[...new Set(errors)].join('')}`,
+    message('setup-failed', {
+      name: definition.name,
+      seconds: readyMs / 1000,
+      errors: [...new Set(errors)].join(''),
+    }),
   );
 }
 
@@ -121,15 +126,14 @@ async function awaitFormed<Node extends NamedNode>(
   if (isFormed) return;
   const errors = pending.map((node) => `  ${node.name}: ${client.lastError(node)}`);
   const hint = errors.some((error) => error.includes(' took more than '))
-    ? 'If the nodes normally take this long to respond, raise timeoutMs'
-    : 'See the logs under nodes/ in the run folder';
+    ? message('slow-responses')
+    : message('see-logs');
   const names = pending.map((node) => node.name).join(', ');
   throw new NotStarted(
-    [
-      `the ${name} cluster did not form within ${readyMs / 1000} s: ${names} never became ready`,
-      ...errors,
-      hint,
-    ].join('\n'),
+    joined(
+      [message('cluster-not-formed', { name, seconds: readyMs / 1000, nodes: names }), ...errors, hint],
+      '\n',
+    ),
   );
 }
 
@@ -151,7 +155,7 @@ async function poll(
       if (await Promise.race([attempt(), aborted])) return true;
       if (timers.nowMs() > end) return false;
     }
-    throw new Interrupted('interrupted while nodes were starting');
+    throw new Interrupted(message('interrupted-starting'));
   } finally {
     signal.removeEventListener('abort', onAbort);
   }

@@ -1,4 +1,5 @@
 /** The limits on hooks: the functions of a deployment that run when a node starts, and users' faults. */
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import type { ReadyClock } from '../../runtime/process/readyClock.ts';
 import { callHook, HookOverdue } from '../../runtime/userCode.ts';
@@ -21,7 +22,7 @@ export async function runHook(
     await callHook(`${name} on ${own.name}`, () => hooks[name]?.(own), { deadlineMs, clock, signal });
   } catch (error) {
     if (!(error instanceof HookOverdue)) throw error;
-    throw new NotStarted(`${error.message}. If it normally takes this long, raise readySeconds`);
+    throw new NotStarted(message('slow-hook', { error: phraseOfError(error) }));
   }
 }
 

@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import { messageOf } from '../../contract/exit.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
 import { systemPath } from '../../runtime/netns/systemPath.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
@@ -104,9 +105,11 @@ export class Lifecycle {
     return problems;
   }
 
-  warnings(): readonly string[] {
+  warnings(): readonly Phrase[] {
     if (this.deployment.keepsData || this.failed.size === 0) return [];
-    return [`${[...this.failed].join(', ')} did not come back up. ${keptIn(this.context.folder)}`];
+    return [
+      message('stayed-down', { nodes: [...this.failed].join(', '), kept: keptIn(this.context.folder) }),
+    ];
   }
 
   async close(hasFailed = false): Promise<void> {
@@ -143,11 +146,13 @@ export class Lifecycle {
       signal: this.closing.signal,
     });
     if (end.kind === 'exited' && end.exit.code === 0) return;
-    throw new NotStarted(`${command.join(' ')} failed on ${node}:\n${tailOf(output)}`);
+    throw new NotStarted(
+      message('command-failed', { command: command.join(' '), node, output: tailOf(output) }),
+    );
   }
 }
 
 /** Says where the data of the run in `folder` is. */
-export function keptIn(folder: string): string {
-  return `The nodes' data was kept in ${join(folder, 'nodes', '*', 'data')}`;
+export function keptIn(folder: string): Phrase {
+  return message('data-kept', { folder: join(folder, 'nodes', '*', 'data') });
 }

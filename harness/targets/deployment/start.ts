@@ -4,6 +4,14 @@ import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { ProgramError } from '../../contract/exit.ts';
+import {
+  inEnglish,
+  phrase,
+  phraseOfError,
+  rewritten,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
 import { losesPower } from '../../faults/disk.ts';
 import { networkNamed } from '../../latency/networks.ts';
@@ -38,7 +46,7 @@ export interface RunningRoles extends RunningSystem {
 export interface RunningDeployment extends RunningRoles {
   /** The processes themselves. Unlike `cluster`, this does not call `started` hooks. */
   readonly processes: ProcessCluster;
-  warnings(): Promise<readonly string[]>;
+  warnings(): Promise<readonly Phrase[]>;
 }
 
 /** Throws ProgramError, after stopping everything, if a node does not start or a role does not form. */
@@ -73,7 +81,9 @@ export async function startDeployment(
     const isKept = error instanceof NotStarted && !deployment.keepsData;
     await lifecycle.close(isKept);
     throw asProgramError(
-      isKept ? new NotStarted(`${withRole(error.message, deployment)}\n${keptIn(folder)}`) : error,
+      isKept
+        ? new NotStarted(phrase`${withRole(phraseOfError(error), deployment)}\n${keptIn(folder)}`)
+        : error,
     );
   }
   return {
@@ -116,16 +126,18 @@ function programOf(
 }
 
 /** Names the role of the node that a failure begins with. */
-function withRole(message: string, { roles }: Deployment): string {
-  return message.replace(/^node (n\d+)/, (start, name) => {
-    const role = roles.find(({ members }) => members.some(({ node }) => node === name));
-    return role === undefined || roles.length === 1 ? start : `${start} (${role.name})`;
-  });
+function withRole(description: Phrase, { roles }: Deployment): Phrase {
+  const [, name] = /^node (n\d+)/.exec(inEnglish(description)) ?? [];
+  const role = roles.find(({ members }) => members.some(({ node }) => node === name));
+  if (role === undefined || roles.length === 1) return description;
+  return rewritten(description, (text) =>
+    text.replace(/^node n\d+|^n\d+$/, (start) => `${start} (${role.name})`),
+  );
 }
 
 export function asProgramError(error: unknown): unknown {
   return error instanceof NotStarted
-    ? new ProgramError({ kind: 'start', explanation: error.message })
+    ? new ProgramError(withCoded({ kind: 'start', explanation: phraseOfError(error) }))
     : error;
 }
 

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import { ProgramError } from '../../contract/exit.ts';
+import { joined, phraseOfError, withCoded } from '../../contract/messages/index.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import type { Deployment, Role, StreamPeering } from '../deployment/deployment.ts';
 import { startDeployment, type RunningDeployment, type StartConfig } from '../deployment/start.ts';
@@ -58,7 +59,9 @@ export async function startMaelstrom(
     return { ...running, client, connect: () => Promise.resolve(client), warnings: () => client.problems() };
   } catch (error) {
     if (!(error instanceof ProgramError) || problems.length === 0) throw error;
-    throw new ProgramError({ kind: 'start', explanation: [error.message, ...problems].join('\n  ') });
+    throw new ProgramError(
+      withCoded({ kind: 'start', explanation: joined([phraseOfError(error), ...problems], '\n  ') }),
+    );
   }
 }
 

@@ -2,7 +2,8 @@
 import { dirname } from 'node:path';
 import { fieldsOf } from '../../base/json.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { joined, phrase } from '../../contract/messages/index.ts';
+import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { parseHandwritten } from '../submission/handwrittenJson.ts';
 import { findManifest, isForMaelstrom, readManifest } from '../submission/manifestFile.ts';
 
@@ -25,8 +26,8 @@ export function maelstromSubmissionIn(given: string): MaelstromSubmission | unde
   const { value, syntaxErrors } = parseHandwritten(readManifest(file));
   if (!isForMaelstrom(value)) return undefined;
   const manifest = { ...fieldsOf(value), transport: 'maelstrom' };
-  const problems = [...syntaxErrors, ...schemaProblems('maelstromSubmission', manifest)];
+  const problems = [...syntaxErrors, ...schemaMessages('maelstromSubmission', manifest)];
   if (problems.length > 0)
-    throw new UsageError([`${file}:`, ...problems.map((problem) => `  ${problem}`)].join('\n'));
+    throw new UsageError(joined([`${file}:`, ...problems.map((problem) => phrase`  ${problem}`)], '\n'));
   return { folder: dirname(file), manifest: manifest as unknown as MaelstromSubmission['manifest'] };
 }

@@ -1,6 +1,7 @@
 /** `--maelstrom PROGRAM -- ARGS`, or a submission with `"transport": "maelstrom"`: a program written for Maelstrom. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { MaelstromProgram } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -29,7 +30,7 @@ const clientTimeouts = { attemptTimeoutMs: 5_000, operationTimeoutMs: 5_000 };
 
 const access: NodeAccess = {
   peers: 'given',
-  immune: { clocks: 'the clocks of a Maelstrom program can be shifted only by sim' },
+  immune: { clocks: message('maelstrom-clocks') },
 };
 
 interface Program {
@@ -92,7 +93,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
       return {
         ...running,
         warnings: async () => [
-          ...(isWorkloadChosen ? [] : [`no --workload was given, so ${dialect.name} was used`]),
+          ...(isWorkloadChosen ? [] : [message('default-workload', { name: dialect.name })]),
           ...(await running.warnings()),
         ],
       };
@@ -114,11 +115,11 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
       const verdict = { isSolved, ...(unmet.length > 0 && { unmet }) };
       return {
         ...results,
-        traffic: {
+        traffic: withCoded({
           ...traffic,
           ...(missed.length > 0 && { missed }),
           ...(challenge && { challenge: { name: challenge.name, title: challenge.title, ...verdict } }),
-        },
+        }),
       };
     },
   };
@@ -132,10 +133,10 @@ function exitCheck(run: Run, { model, config }: RunPlan, program: string, dialec
     diagnose(history) {
       if (!survivors.haveAllExited) return null;
       const explanation = [
-        `${program} started, but exited when it received a request${failureCause(history)}`,
-        `  hint: does it implement the ${dialect.name} workload? Choose another one with --workload`,
+        message('exits-on-request', { name: program, cause: failureCause(history) }),
+        phrase`  ${message('other-workload', { name: dialect.name })}`,
       ];
-      return { kind: 'no-answer', explanation: explanation.join('\n') };
+      return withCoded({ kind: 'no-answer', explanation: joined(explanation, '\n') });
     },
   };
 }

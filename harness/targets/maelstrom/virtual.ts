@@ -4,6 +4,7 @@ import { nodeId, type NodeId } from '../../base/ids.ts';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Prng } from '../../base/prng.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type {
@@ -38,7 +39,7 @@ export function virtualMaelstrom(options: MaelstromOptions): VirtualProgram {
 
 class StdioTransport implements GuestTransport {
   readonly network: SimNetwork;
-  readonly readiness = 'respond to init';
+  readonly readiness = message('respond-to-init');
   private readonly parts: TransportParts;
   private readonly switchboard: Switchboard;
   private readonly client: MaelstromNodes;
@@ -99,7 +100,7 @@ class StdioTransport implements GuestTransport {
     );
     this.switchboard.attach(node, (line) => process.input(`${line}\n`) || null);
     void this.handshake(node).then((isReady) =>
-      scheduler.after(0, ready, isReady ? null : `${node} did not ${this.readiness}`),
+      scheduler.after(0, ready, isReady ? null : `${node} did not ${this.readiness.text}`),
     );
   }
 

@@ -6,6 +6,7 @@ import { actionFields, type ActionKind } from '../../contract/action.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { joined, message, type Phrase } from '../../contract/messages/index.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 
 const hooks = ['connect', 'close', 'isOpen', 'setup', 'status', 'state'];
@@ -15,31 +16,33 @@ const kinds = Object.keys(operationsProfile.operations);
 export async function loadAdapter(file: string): Promise<Adapter<unknown>> {
   const exported = await importUserModule(file);
   const problems = adapterProblems(exported);
-  if (problems.length > 0) throw new UsageError([`${file}:`, ...problems].join('\n  '));
+  if (problems.length > 0) throw new UsageError(joined([`${file}:`, ...problems], '\n  '));
   return exported as Adapter<unknown>;
 }
 
-export function adapterProblems(exported: unknown): readonly string[] {
+export function adapterProblems(exported: unknown): readonly Phrase[] {
   const { operations, ...rest } = (isRecord(exported) ? exported : {}) as Record<string, unknown>;
-  if (operations === undefined && Object.keys(rest).length === 0)
-    return ['the default export must be an object, such as { operations: { read, write } }'];
+  if (operations === undefined && Object.keys(rest).length === 0) return [message('adapter-export')];
   return [
     ...functionProblems('', rest, [...hooks, 'operations']),
     ...(operations === undefined
       ? []
       : isRecord(operations)
         ? functionProblems('operations.', operations, kinds)
-        : ['operations must be an object of functions']),
+        : [message('adapter-operations')]),
   ];
 }
 
-function functionProblems(prefix: string, fields: object, known: readonly string[]): readonly string[] {
+function functionProblems(prefix: string, fields: object, known: readonly string[]): readonly Phrase[] {
   return Object.entries(fields).flatMap(([name, value]) => {
     if (known.includes(name))
-      return typeof value === 'function' ? [] : [`${prefix}${name} must be a function`];
+      return typeof value === 'function' ? [] : [message('not-a-function', { prefix, name })];
     const nearest = closest(name, known);
-    const hint = nearest === null ? `expected one of ${known.join(', ')}` : `did you mean ${nearest}?`;
-    return [`${prefix}${name} is unknown; ${hint}`];
+    const hint =
+      nearest === null
+        ? message('expected-one-of', { known: known.join(', ') })
+        : message('did-you-mean', { name: nearest });
+    return [message('unknown-hook', { prefix, name, hint })];
   });
 }
 

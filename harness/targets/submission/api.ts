@@ -4,6 +4,7 @@
  * profile, and protoProblems.ts checks the mapping against the file. Pure.
  */
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { closest } from '../../base/closest.ts';
 import { defaultOptions } from '../../contract/options.ts';
@@ -93,13 +94,16 @@ function baseOperation(profile: ApiProfile, kind: string): Partial<ApiOperation>
 }
 
 /** One message for each problem in `api`. */
-export function apiProblems(model: NodeModel, manifest: ApiFields): readonly string[] {
+export function apiProblems(model: NodeModel, manifest: ApiFields): readonly Phrase[] {
   const overrides = overridesOf(manifest);
   const { proto, transport } = manifest;
   if (proto === undefined && transport === 'grpc') return grpcProblems(overrides);
   if (overrides.profile !== undefined && !Object.hasOwn(namedProfiles, overrides.profile))
     return [
-      `api ${overrides.profile} is unknown; ${suggestionFor(overrides.profile, Object.keys(namedProfiles))}`,
+      message('unknown-api', {
+        profile: overrides.profile,
+        hint: suggestionFor(overrides.profile, Object.keys(namedProfiles)),
+      }),
     ];
   const profile = baseProfile(manifest, apiProfileOf(model, optionsOf(model, manifest)));
   const shared = [
@@ -111,7 +115,10 @@ export function apiProblems(model: NodeModel, manifest: ApiFields): readonly str
     const where = `api.operations.${kind}`;
     if (!isKind(kind))
       return [
-        `${where} is not a known operation; ${suggestionFor(kind, Object.keys(actionFields).filter(isKind))}`,
+        message('unknown-operation', {
+          where,
+          hint: suggestionFor(kind, Object.keys(actionFields).filter(isKind)),
+        }),
       ];
     const base = profile.operations[kind];
     const owner = proto ?? overrides.profile ?? model.name;
@@ -121,17 +128,15 @@ export function apiProblems(model: NodeModel, manifest: ApiFields): readonly str
     return [
       ...(['method', 'path'] as const)
         .filter((part) => operation[part] === undefined)
-        .map((part) => `${where} needs a "${part}", because ${owner} has no default for this operation`),
-      ...unknownFields([operation.path ?? '', operation.body ?? null], known).map(
-        (name) => `${where} has an unknown placeholder {${name}}; ${suggestionFor(name, known)}`,
+        .map((part) => message('operation-needs', { where, part, owner })),
+      ...unknownFields([operation.path ?? '', operation.body ?? null], known).map((name) =>
+        message('unknown-api-placeholder', { where, name, hint: suggestionFor(name, known) }),
       ),
-      ...missingPlaceholders(kind, base, operation).map(
-        (name) => `${where} must use {${name}} in its path or body; otherwise the program never receives it`,
+      ...missingPlaceholders(kind, base, operation).map((name) =>
+        message('unused-placeholder', { where, name }),
       ),
       ...(needsResult.has(kind) && operation.result === undefined
-        ? [
-            `${where} needs "result": the response field that holds the result, such as "value", or "" for the whole body`,
-          ]
+        ? [message('needs-result', { where })]
         : []),
     ];
   });
@@ -153,14 +158,11 @@ function grpcProblems({
   contexts,
   leader,
   values,
-}: ApiOverrides): readonly string[] {
+}: ApiOverrides): readonly Phrase[] {
   const parts = { profile, contexts, leader, values, ...prefixed('operations', operations) };
   return Object.entries(parts)
     .filter(([, part]) => part !== undefined && part !== null)
-    .map(
-      ([name]) =>
-        `api.${name} applies only to HTTP. With gRPC, api can only remove operations (set them to null). To use your own service, set "proto"`,
-    );
+    .map(([name]) => message('only-http', { name }));
 }
 
 function prefixed(prefix: string, fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
@@ -209,7 +211,9 @@ function unknownFields(template: Json, known: readonly string[]): readonly strin
   return [...new Set(names)].filter((name) => !known.includes(name));
 }
 
-function suggestionFor(name: string, known: readonly string[]): string {
+function suggestionFor(name: string, known: readonly string[]): Phrase {
   const nearest = closest(name, known);
-  return nearest === null ? `expected one of ${known.join(', ')}` : `did you mean ${nearest}?`;
+  return nearest === null
+    ? message('expected-one-of', { known: known.join(', ') })
+    : message('did-you-mean', { name: nearest });
 }

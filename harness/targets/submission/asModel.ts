@@ -3,6 +3,7 @@
  * verdicts and repro commands then need no special case. Pure.
  */
 import type { Claim } from '../../contract/claim.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { FaultKind, OptionSpec, OptionValues, System } from '../../contract/system.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { checkOptions } from '../../contract/options.ts';
@@ -151,21 +152,22 @@ export function submissionWarnings(
   manifest: Manifest,
   faults: readonly string[],
   network: NetworkKind = 'links',
-): readonly string[] {
+): readonly Phrase[] {
   const killed = faultsOf('crashes').filter((fault) => faults.includes(fault));
   return [
     ...(isPartitionable(manifest, network)
       ? []
       : [
-          `no network faults were injected, because ${manifest.name} is not given the addresses of its peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"${manifest.ports === undefined ? '' : ', or use --network netns'}`,
+          message('peers-not-given', {
+            name: manifest.name,
+            detail: manifest.ports === undefined ? '' : message('or-netns'),
+          }),
         ]),
     ...(manifest.sharedFolder === true && faultsOf(...linkFaults).some((fault) => faults.includes(fault))
-      ? ['the nodes share one folder, so network faults did not affect what they exchange through files']
+      ? [message('shared-folder')]
       : []),
     ...(manifest.durable === false && killed.length > 0
-      ? [
-          `${manifest.name} declares that it loses its data in a crash (durable: false), but the faults of this run include ${killed.join(', ')}`,
-        ]
+      ? [message('not-durable', { name: manifest.name, faults: killed.join(', ') })]
       : []),
   ];
 }

@@ -3,6 +3,14 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
+import {
+  joined,
+  message,
+  phrase,
+  phraseOfError,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import type { Submission } from '../../contract/submission.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { runAlone, type Job, type JobEnd, type RunJob } from '../../runtime/process/job.ts';
@@ -46,7 +54,8 @@ export async function build(options: BuildOptions): Promise<string> {
   try {
     return await buildIn(nodesFolder, options.runOnHost ?? runAlone, options);
   } catch (error) {
-    if (error instanceof NotStarted) throw new ProgramError({ kind: 'build', explanation: error.message });
+    if (error instanceof NotStarted)
+      throw new ProgramError(withCoded({ kind: 'build', explanation: phraseOfError(error) }));
     throw error;
   }
 }
@@ -74,13 +83,16 @@ async function buildIn(nodesFolder: string, runJob: RunJob, options: BuildOption
   }
   const Failure = end.kind === 'aborted' ? Interrupted : NotStarted;
   throw new Failure(
-    [
-      `the build of ${name} ${describeEnd(end)}`,
-      `  command: ${shellCommand(command)}`,
-      `  in: ${workingDirectory}`,
-      `  last lines of output (${output}):`,
-      ...(await lastLines(end, output)).map((line) => `    ${line}`),
-    ].join('\n'),
+    joined(
+      [
+        message('build-failed', { name, what: describeEnd(end) }),
+        phrase`  ${message('command', { command: shellCommand(command) })}`,
+        phrase`  ${message('in-folder', { folder: workingDirectory })}`,
+        phrase`  ${message('last-output', { file: output })}`,
+        ...(await lastLines(end, output)).map((line) => phrase`    ${line}`),
+      ],
+      '\n',
+    ),
   );
 }
 
@@ -153,15 +165,17 @@ function defined(env: NodeJS.ProcessEnv): Record<string, string> {
   return Object.fromEntries(entries);
 }
 
-function describeEnd(end: JobEnd): string {
+function describeEnd(end: JobEnd): Phrase {
   if (end.kind === 'exited') return describeExit(end.exit);
-  return end.kind === 'aborted' ? 'was interrupted' : `timed out after ${timeoutMs / 60_000} minutes`;
+  return end.kind === 'aborted'
+    ? message('was-interrupted')
+    : message('build-timed-out', { minutes: timeoutMs / 60_000 });
 }
 
 /** The tail of stderr or, if that is empty, of the log, which may not have been flushed yet. */
-async function lastLines(end: JobEnd, file: string): Promise<readonly string[]> {
+async function lastLines(end: JobEnd, file: string): Promise<readonly Phrase[]> {
   const stderrTail = end.kind === 'exited' ? end.exit.stderrTail : '';
   if (stderrTail === '') await within(lastOutputMs, () => tailOf(file) !== '');
   const text = stderrTail || tailOf(file);
-  return text === '' ? ['(nothing)'] : text.split('\n').slice(-tailLines);
+  return text === '' ? [message('no-output')] : text.split('\n').slice(-tailLines);
 }

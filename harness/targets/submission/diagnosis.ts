@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { NetworkKind } from '../../contract/config.ts';
+import { joined, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { transportOf } from '../../contract/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
@@ -17,7 +18,6 @@ import { exitIn, failureCause } from '../../run/preflight/failureCause.ts';
 import { Preflight as ApiCheck } from '../../run/preflight/preflight.ts';
 import { apiProblem } from '../../run/preflight/problem.ts';
 import { routesIn } from '../../run/preflight/routes.ts';
-import type { SilenceKind } from '../../run/preflight/silence.ts';
 import { unreadBody } from '../../run/preflight/unreadBody.ts';
 import { keyNotSent, neverFound, valuesIn, valuesInText } from '../../run/preflight/unreadValues.ts';
 import type { RunPaths } from '../../store/runFolder.ts';
@@ -29,27 +29,25 @@ import { readyMsOf } from '../deployment/deployment.ts';
 
 const linesShown = 10;
 
-const symptoms: Readonly<
-  Record<SilenceKind | 'rejecting', { readonly what: string; readonly hint: string }>
-> = {
+const symptoms = {
   ended: {
-    what: 'started, but exited when it received a request',
-    hint: 'look for an uncaught error in the output above',
+    what: 'exits-on-request',
+    hint: message('find-uncaught'),
   },
   mute: {
-    what: 'accepts connections, but never responded',
-    hint: 'check that every handler finishes its response. If nodes need longer to start or to respond, set "readySeconds" or "timeoutMs" in submission.json',
+    what: 'mute',
+    hint: message('finish-responses'),
   },
   rejecting: {
-    what: 'returned an error for every request',
-    hint: 'send a request to a node with curl to see why it fails',
+    what: 'only-errors',
+    hint: message('try-curl'),
   },
-};
+} as const;
 
 const adapterFailed = {
-  what: 'completed no operation through its adapter',
-  hint: 'the errors above were thrown by the adapter',
-};
+  what: 'adapter-failed',
+  hint: message('adapter-threw'),
+} as const;
 
 export function submissionPreflight(
   { manifest, folder }: Submission,
@@ -96,16 +94,16 @@ export function submissionPreflight(
   function noSuccess(symptom: keyof typeof symptoms, history: readonly Op[]): Problem {
     const { what, hint } =
       profile.isTranslated === true && symptom !== 'ended' ? adapterFailed : symptoms[symptom];
-    const output = printedBy(paths.nodes, 'n1' as NodeId).trimEnd() || '(nothing)';
-    const lastLines = output.split('\n').slice(-linesShown);
+    const output = printedBy(paths.nodes, 'n1' as NodeId).trimEnd();
+    const lastLines = output === '' ? [message('no-output')] : output.split('\n').slice(-linesShown);
     const explanation = [
-      `${manifest.name} ${what}${failureCause(history)}`,
-      ...failureWarnings(history, profile, actionOf).map((line) => `  ${line}`),
-      '  last lines that n1 printed:',
-      ...lastLines.map((line) => `    ${line}`),
-      `  hint: ${hint}`,
+      message(what, { name: manifest.name, cause: failureCause(history) }),
+      ...failureWarnings(history, profile, actionOf).map((line) => phrase`  ${line}`),
+      phrase`  ${message('first-node-printed')}`,
+      ...lastLines.map((line) => phrase`    ${line}`),
+      phrase`  ${message('hint', { hint })}`,
     ];
-    return { kind: 'no-answer', explanation: explanation.join('\n') };
+    return withCoded({ kind: 'no-answer', explanation: joined(explanation, '\n') });
   }
 
   return { run: check, diagnose };
@@ -116,18 +114,12 @@ export function unusedLinkWarnings(
   { ports }: Manifest,
   traffic: readonly LinkTraffic[],
   network?: NetworkKind,
-): readonly string[] {
+): readonly Phrase[] {
   if (
     traffic.some(({ passed, held, dropped, delayed, reset }) => passed + held + dropped + delayed + reset > 0)
   )
     return [];
-  const hint =
-    ports === undefined
-      ? 'Check the format of the peers: {peerUrls} is a JSON list, while {peerUrlList}, {peerAddresses} and {peerPorts} are comma-separated'
-      : 'Check that "ports" and "hosts" list the addresses that the program dials';
-  const limit =
-    network === 'links'
-      ? '. If nodes use a second port, use --network netns: without it, a peer address leads to one port only'
-      : '';
-  return [`no node ever connected to another. ${hint}${limit}`];
+  const hint = ports === undefined ? message('check-peer-format') : message('check-dialled');
+  const limit = network === 'links' ? message('second-port') : '';
+  return [message('never-connected', { hint, limit })];
 }

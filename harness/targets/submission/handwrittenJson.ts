@@ -4,12 +4,13 @@
  */
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import type { Json } from '../../base/json.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 
 export interface HandwrittenJson {
   /** Undefined if the text cannot be parsed. */
   readonly value: Json | undefined;
   /** Syntax errors, each with its line and column. */
-  readonly syntaxErrors: readonly string[];
+  readonly syntaxErrors: readonly Phrase[];
 }
 
 /**
@@ -18,16 +19,16 @@ export interface HandwrittenJson {
 const commentOrString = /"(?:[^"\\\n]|\\.)*"|\/\/[^\n]*|\/\*[^]*?(?:\*\/|$)|#[^\n]*/g;
 
 export function parseHandwritten(text: string): HandwrittenJson {
-  const byOffset = new Map<number, string>();
+  const byOffset = new Map<number, Phrase>();
   const plain = text.replace(commentOrString, (token: string, offset: number) => {
     if (token.startsWith('"')) return token;
-    byOffset.set(offset, 'JSON does not allow comments');
+    byOffset.set(offset, message('json-comment'));
     return token.replace(/[^\n]/g, ' ');
   });
   const { value, errors } = parsed(plain);
   const fatal = errors.find((error) => {
     const comma = trailingComma(plain, error);
-    if (comma !== undefined) byOffset.set(comma, 'JSON does not allow a trailing comma');
+    if (comma !== undefined) byOffset.set(comma, message('trailing-comma'));
     return comma === undefined;
   });
   if (fatal) byOffset.set(fatal.offset, describe(plain, fatal));
@@ -35,7 +36,7 @@ export function parseHandwritten(text: string): HandwrittenJson {
     value: fatal ? undefined : value,
     syntaxErrors: [...byOffset]
       .sort(([one], [other]) => one - other)
-      .map(([offset, message]) => `${positionOf(text, offset)}: ${message}`),
+      .map(([offset, why]) => message('at-position', { ...positionOf(text, offset), why })),
   };
 }
 
@@ -70,25 +71,23 @@ function trailingComma(text: string, { code, offset }: SyntaxProblem): number | 
   return before.endsWith(',') ? before.length - 1 : undefined;
 }
 
-function describe(text: string, { code, offset }: SyntaxProblem): string {
+function describe(text: string, { code, offset }: SyntaxProblem): Phrase {
   const rest = text.slice(offset);
-  if (text.trim() === '') return 'the file is empty';
-  if (code === 'TooDeep') return 'the JSON is nested too deeply';
-  if (rest.trim() === '') return 'unexpected end of file: a } or ] is missing';
-  if (/^['‘’“”«`]/.test(rest)) return 'field names and strings need straight double quotes (")';
-  if (/^(True|False|None)\b/.test(rest)) return 'use true, false and null in JSON';
+  if (text.trim() === '') return message('empty-file');
+  if (code === 'TooDeep') return message('nested-too-deeply');
+  if (rest.trim() === '') return message('end-of-file');
+  if (/^['‘’“”«`]/.test(rest)) return message('straight-quotes');
+  if (/^(True|False|None)\b/.test(rest)) return message('python-literal');
   if (code === 'CommaExpected' && /^[}\]]/.test(rest))
-    return `missing ${rest.startsWith('}') ? ']' : '}'} before this position`;
-  if (code === 'CommaExpected' || code === 'ColonExpected')
-    return 'missing comma or colon before this position';
-  if (/^[A-Za-z_]/.test(rest)) return `${/^\w+/.exec(rest)?.[0]} must be in double quotes`;
-  if (/^"[^"\n]*\t/.test(rest)) return 'this string contains a tab; use \\t or a space';
-  if (rest.startsWith('"') && code !== 'EndOfFileExpected')
-    return 'this string is not closed on its line, or has an invalid \\ escape';
-  return `unexpected character ${JSON.stringify(rest.slice(0, 1))}`;
+    return message('missing-bracket', { bracket: rest.startsWith('}') ? ']' : '}' });
+  if (code === 'CommaExpected' || code === 'ColonExpected') return message('missing-comma');
+  if (/^[A-Za-z_]/.test(rest)) return message('unquoted', { word: /^\w+/.exec(rest)![0] });
+  if (/^"[^"\n]*\t/.test(rest)) return message('tab-in-string');
+  if (rest.startsWith('"') && code !== 'EndOfFileExpected') return message('unclosed-string');
+  return message('unexpected-character', { character: JSON.stringify(rest.slice(0, 1)) });
 }
 
-function positionOf(text: string, offset: number): string {
+function positionOf(text: string, offset: number): { line: number; column: number } {
   const lines = text.slice(0, offset).split('\n');
-  return `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}`;
+  return { line: lines.length, column: (lines.at(-1) ?? '').length + 1 };
 }

@@ -4,13 +4,14 @@
  */
 import { resolve } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { checkOptions, OptionsError } from '../../contract/options.ts';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { schemaMessages, schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
 import { exampleManifest, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
@@ -29,10 +30,7 @@ export function readSubmission(
   const { folder, file } = locateManifest(given, manifestFile);
   const location = { folder, ...(manifestFile !== undefined && { manifestFile: file }) };
   const { value, syntaxErrors } = parseHandwritten(readManifest(file));
-  if (isForMaelstrom(value))
-    throw new UsageError(
-      `${file}: Maelstrom programs cannot be graded or benchmarked. To test this program, run: npm run jepsen -- --submission ${folder}`,
-    );
+  if (isForMaelstrom(value)) throw new UsageError(message('maelstrom-not-graded', { file, folder }));
   const problems = [
     ...syntaxErrors,
     ...(value === undefined ? [] : manifestSchemaProblems(value)),
@@ -40,7 +38,7 @@ export function readSubmission(
   ];
   if (problems.length > 0 || !isManifest(value))
     throw new UsageError(
-      [`${file}:`, ...problems.map((problem) => `  ${problem}`), exampleManifest()].join('\n'),
+      joined([`${file}:`, ...problems.map((problem) => phrase`  ${problem}`), exampleManifest()], '\n'),
     );
   return { ...location, manifest: value };
 }
@@ -58,26 +56,26 @@ export function withRules(submission: Submission, text: string, models: readonly
   const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
   const manifest = { ...submission.manifest, ...rules };
   const problems = [
-    ...(isObject(value) ? syntaxErrors : ['expected an object, such as {"durable": true}']),
-    ...schemaProblems('submission', manifest),
+    ...(isObject(value) ? syntaxErrors : [message('rules-not-object')]),
+    ...schemaMessages('submission', manifest),
   ];
   if (problems.length === 0) problems.push(...manifestProblems(manifest, models));
-  if (problems.length > 0) throw new UsageError(`--rules: ${problems.join('; ')}`);
+  if (problems.length > 0) throw new UsageError(phrase`--rules: ${joined(problems, '; ')}`);
   return { ...submission, manifest, rules };
 }
 
 /** Schema errors, with hints for two common mistakes: a command as one string, and quoted numbers or booleans. */
-export function manifestSchemaProblems(value: Json): readonly string[] {
-  return schemaProblems('submission', value).map((problem) => {
-    const [name = ''] = problem.split(' ', 1);
+export function manifestSchemaProblems(value: Json): readonly Phrase[] {
+  return schemaMessages('submission', value).map((problem) => {
+    const text = inEnglish(problem);
+    const [name = ''] = text.split(' ', 1);
     const given = name.split('.').reduce<unknown>((at, step) => (isObject(at) ? at[step] : undefined), value);
     if (typeof given !== 'string') return problem;
     const normalized = given.trim().toLowerCase();
-    if (problem.endsWith('must be a list')) return `${problem}: ${JSON.stringify(given.trim().split(/\s+/))}`;
-    const isQuoted = quotable.some(
-      ([ending, pattern]) => problem.endsWith(ending) && pattern.test(normalized),
-    );
-    return isQuoted ? `${problem}: ${normalized}, without quotes` : problem;
+    if (text.endsWith('must be a list'))
+      return phrase`${problem}: ${JSON.stringify(given.trim().split(/\s+/))}`;
+    const isQuoted = quotable.some(([ending, pattern]) => text.endsWith(ending) && pattern.test(normalized));
+    return isQuoted ? message('without-quotes', { problem, value: normalized }) : problem;
   });
 }
 
@@ -92,7 +90,7 @@ function contentProblems(
   location: Omit<Submission, 'manifest'>,
   value: JsonObject,
   models: readonly NodeModel[],
-): readonly string[] {
+): readonly Phrase[] {
   const needed = { name: 'x', model: '', run: ['x'] };
   const validFields = Object.entries(value).filter(
     ([name, field]) => schemaProblems('submission', { ...needed, [name]: field }).length === 0,
@@ -105,7 +103,7 @@ function contentProblems(
 }
 
 /** One message for each problem in a manifest that matches the schema. */
-export function manifestProblems(manifest: Manifest, models: readonly NodeModel[]): readonly string[] {
+export function manifestProblems(manifest: Manifest, models: readonly NodeModel[]): readonly Phrase[] {
   const names = models.map(({ name }) => name);
   const nearest = names.includes(manifest.model) ? manifest.model : closest(manifest.model, names);
   const model = models.find(({ name }) => name === nearest);
@@ -114,29 +112,31 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
     ...(nearest === manifest.model ? [] : [unknownModel(manifest.model, nearest, names)]),
     ...(model === undefined ? [] : optionProblems(model, manifest.options ?? {})),
     ...Object.entries(templatesOf(manifest)).flatMap(([where, texts]) =>
-      texts.flatMap((text) => placeholderProblems(text, optionNames).map((problem) => `${where} ${problem}`)),
+      texts.flatMap((text) =>
+        placeholderProblems(text, optionNames).map((problem) => phrase`${where} ${problem}`),
+      ),
     ),
     ...topologyProblems(manifest),
     ...[markVariable, nodeVariable]
       .filter((name) =>
         [manifest, ...(manifest.processes ?? [])].some(({ env = {} }) => Object.hasOwn(env, name)),
       )
-      .map((name) => `env.${name} cannot be set: Ordeal uses it to find its processes`),
+      .map((name) => message('reserved-variable', { name })),
     ...(model === undefined ? [] : apiProblems(model, manifest)),
   ];
 }
 
-function unknownModel(name: string, nearest: string | null, names: readonly string[]): string {
-  const hint = nearest === null ? '' : ` did you mean "${nearest}"?`;
-  return `model "${name}" is unknown;${hint} available models: ${names.join(', ')}`;
+function unknownModel(name: string, nearest: string | null, names: readonly string[]): Phrase {
+  const hint = nearest === null ? '' : message('nearest-model', { nearest });
+  return message('unknown-model', { name, hint, names: names.join(', ') });
 }
 
-function optionProblems(model: NodeModel, options: OptionValues): readonly string[] {
+function optionProblems(model: NodeModel, options: OptionValues): readonly Phrase[] {
   try {
     checkOptions(model, options);
     return [];
   } catch (error) {
-    if (error instanceof OptionsError) return error.problems.map((problem) => `options: ${problem}`);
+    if (error instanceof OptionsError) return error.problems.map((problem) => phrase`options: ${problem}`);
     throw error;
   }
 }

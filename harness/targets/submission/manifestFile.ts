@@ -3,8 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json } from '../../base/json.ts';
+import { joined, message, phrase, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import { textOf } from '../../text/encoding.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import { searchFolder } from './programSearch.ts';
 
 export const manifestName = 'submission.json';
@@ -13,11 +14,11 @@ const bytesMax = 1024 * 1024;
 const listedMax = 12;
 
 /** An example manifest for error messages. It starts one of the files in `names`, if that is a script. */
-export function exampleManifest(model = 'eventual', names: readonly string[] = []): string {
+export function exampleManifest(model = 'eventual', names: readonly string[] = []): Phrase {
   const scripts = names.filter((name) => /^[\w.-]+\.(py|[cm]?js)$/.test(name));
   const script = scripts.find((name) => /^(node|main|server|app)\./.test(name)) ?? scripts[0] ?? 'node.py';
   const interpreter = script.endsWith('.py') ? 'python3' : 'node';
-  return `example:
+  return phrase`${message('example')}
   { "name": "team-7", "model": "${model}",
     "run": ["${interpreter}", "${script}", "--id", "{id}", "--port", "{port}", "--peers", "{peerPorts}"] }`;
 }
@@ -44,17 +45,14 @@ export class MissingManifest extends UsageError {
 export function findManifest(given: string): string {
   const root = resolve(given);
   if (isManifest(basename(root)) && isFile(root)) return root;
-  if (!isFolder(root))
-    throw new UsageError(`${root} is not a folder; --submission expects a folder with a ${manifestName}`);
+  if (!isFolder(root)) throw new UsageError(message('not-a-submission', { root, manifest: manifestName }));
   const all = searchFolder(root, [manifestName]).programs.flatMap((folder) => manifestIn(folder) ?? []);
   // Whoever names the folder right above a program means that one.
   const near = all.filter((file) => dirname(dirname(file)) === root);
   const [only, other] = near.length > 0 ? near : all;
   if (only === undefined) throw new MissingManifest(root, readdirSync(root).sort());
   if (other === undefined) return only;
-  throw new UsageError(
-    `${root} has no ${manifestName}, but several of its subfolders do. Choose one, such as --submission ${dirname(only)}`,
-  );
+  throw new UsageError(message('several-manifests', { root, manifest: manifestName, first: dirname(only) }));
 }
 
 /**
@@ -67,22 +65,19 @@ export function locateManifest(given: string, manifestFile?: string): { folder: 
     return { folder: dirname(file), file };
   }
   const [folder, file] = [resolve(given), resolve(manifestFile)];
-  if (!isFolder(folder))
-    throw new UsageError(`${folder} is not a folder; --submission expects the program's folder`);
-  if (!isFile(file))
-    throw new UsageError(`${file} is not a file; --manifest expects a file like ${manifestName}`);
+  if (!isFolder(folder)) throw new UsageError(message('not-a-folder', { folder }));
+  if (!isFile(file)) throw new UsageError(message('not-a-manifest', { file, manifest: manifestName }));
   return { folder, file };
 }
 
 /** The text of the file, whatever its encoding. Throws UsageError. */
 export function readManifest(file: string): string {
   const { size } = statSync(file);
-  if (size > bytesMax)
-    throw new UsageError(`${file} is too large: ${size} bytes, and the limit is ${bytesMax}`);
+  if (size > bytesMax) throw new UsageError(message('file-too-large', { file, size, bytesMax }));
   try {
     return textOf(readFileSync(file));
   } catch (error) {
-    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`, { cause: error });
+    throw new UsageError(message('unreadable-file', { file, error: phraseOfError(error) }), { cause: error });
   }
 }
 
@@ -110,16 +105,21 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-function describeMissing(root: string, names: readonly string[], model?: string): string {
-  const rest = names.length > listedMax ? ` … and ${names.length - listedMax} more` : '';
-  const found = names.length === 0 ? 'nothing' : names.slice(0, listedMax).join(', ') + rest;
+function describeMissing(root: string, names: readonly string[], model?: string): Phrase {
+  const rest = names.length > listedMax ? message('more-files', { count: names.length - listedMax }) : '';
+  const found =
+    names.length === 0 ? message('nothing') : phrase`${names.slice(0, listedMax).join(', ')}${rest}`;
   const nearest = closest(manifestName, names);
-  const hint = nearest === null ? '' : `\nif you meant ${nearest}, rename it to ${manifestName}`;
-  return [
-    `${root} has no ${manifestName}; found: ${found}${hint}`,
-    exampleManifest(model, names),
-    "to write one, run ordeal init in the program's folder",
-  ].join('\n');
+  const hint =
+    nearest === null ? '' : phrase`\n${message('rename-manifest', { nearest, manifest: manifestName })}`;
+  return joined(
+    [
+      message('no-manifest', { root, manifest: manifestName, found, advice: hint }),
+      exampleManifest(model, names),
+      message('run-init'),
+    ],
+    '\n',
+  );
 }
 
 /** The nearest folder that contains a submission.json, searching upwards from this folder. */

@@ -3,6 +3,7 @@ import { fieldsOf } from '../../base/json.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { linkedNetwork } from '../networks.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
@@ -23,15 +24,13 @@ export function networkOf({ hosts, ports }: Layout, settings: RunSettings): Netw
   // Not checked against this machine yet: a simulation needs no namespaces.
   const network = settings.network === undefined ? 'netns' : linkedNetwork(settings);
   if (network === 'netns') return network;
-  throw new UsageError(`this submission needs --network netns, because ${reason}`);
+  throw new UsageError(message('needs-netns', { reason }));
 }
 
-function whyNamespaces(hosts: unknown, ports: readonly unknown[]): string | undefined {
-  if (hosts !== undefined) return 'it sets "hosts"';
-  if (new Set(ports).size < ports.length) return 'several nodes use the same port';
-  return ports.some((port) => typeof port === 'number' && port < 1024)
-    ? 'it uses a port below 1024'
-    : undefined;
+function whyNamespaces(hosts: unknown, ports: readonly unknown[]): Phrase | undefined {
+  if (hosts !== undefined) return message('sets-hosts');
+  if (new Set(ports).size < ports.length) return message('same-port');
+  return ports.some((port) => typeof port === 'number' && port < 1024) ? message('low-port') : undefined;
 }
 
 /**
@@ -45,10 +44,7 @@ export function rejectDerivedPorts(
   const [first = [], ...others] = nodes.map(({ port, listensOn }) => listensOn.map((other) => other - port));
   const offset = first.find((each) => each !== 0 && others.every((offsets) => offsets.includes(each)));
   if (offset === undefined) return;
-  throw new UsageError(
-    `this submission needs --network netns: every node also listens on {port} ${offset < 0 ? '-' : '+'} ${Math.abs(offset)}, ` +
-      'and no node reached another. Without namespaces, the address of a peer leads to one port only',
-  );
+  throw new UsageError(message('derived-ports', { sign: offset < 0 ? '-' : '+', offset: Math.abs(offset) }));
 }
 
 /** A manifest that cannot be read is reported later, when the submission is opened. */

@@ -3,6 +3,7 @@
  * proxies, so an unmodified program can be partitioned. Pure.
  */
 import { closest } from '../../base/closest.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
@@ -60,7 +61,7 @@ export function hasPeerPlaceholder(texts: readonly string[]): boolean {
 }
 
 /** One message for each unknown placeholder. Options are checked only if `optionNames` is given. */
-export function placeholderProblems(text: string, optionNames?: readonly string[]): readonly string[] {
+export function placeholderProblems(text: string, optionNames?: readonly string[]): readonly Phrase[] {
   const known = [...Object.keys(expansions), ...(optionNames ?? []).map((name) => `option.${name}`)];
   const isUnknown = (name: string): boolean =>
     !known.includes(name) && !(optionNames === undefined && name.startsWith('option.'));
@@ -70,9 +71,9 @@ export function placeholderProblems(text: string, optionNames?: readonly string[
       const nearest = closest(name, known);
       const hint =
         nearest === null
-          ? `expected one of ${known.map((each) => `{${each}}`).join(' ')}`
-          : `did you mean {${nearest}}?`;
-      return `has an unknown placeholder {${name}}; ${hint}`;
+          ? message('expected-one-of', { known: known.map((each) => `{${each}}`).join(' ') })
+          : message('did-you-mean', { name: `{${nearest}}` });
+      return message('unknown-placeholder', { name, hint });
     });
 }
 

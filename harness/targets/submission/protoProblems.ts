@@ -7,6 +7,7 @@ import { closest } from '../../base/closest.ts';
 import { toWire } from '../../client/profile.ts';
 import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
+import { isPhrase, message, phrase, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { ProtoError, readProto, type ProtoMethods } from '../../runtime/wire/protoFile.ts';
 import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/wire/protoMessages.ts';
@@ -30,27 +31,23 @@ const samples = {
 const transferSamples = { from: 'a1', to: 'a2' };
 
 /** One message for each problem. The rest of the manifest may be invalid too. */
-export function protoProblems(folder: string, manifest: Manifest): readonly string[] {
+export function protoProblems(folder: string, manifest: Manifest): readonly Phrase[] {
   const { proto, api, transport } = manifest;
   if (proto === undefined) return [];
-  if (transport === 'http') return ['proto implies gRPC; remove "transport": "http"'];
+  if (transport === 'http') return [message('proto-with-http')];
   if (typeof api === 'string' || api?.profile !== undefined)
-    return [
-      `api cannot name an HTTP profile when proto is set; map operations to methods instead: ${example}`,
-    ];
+    return [message('proto-with-profile', { example })];
   const methods = methodsIn(folder, proto);
-  if (typeof methods === 'string') return [methods];
+  if (isPhrase(methods)) return [methods];
   const profile = effectiveProfile(manifest, { name: proto, operations: {} });
   const operations = Object.entries(profile.operations) as [ActionKind, ApiOperation][];
   if (operations.length === 0 && manifest.client === undefined)
-    return [
-      `api must map operations to the methods of ${proto} (${[...methods.keys()].join(', ')}), for example: ${example}`,
-    ];
+    return [message('proto-unmapped', { proto, methods: [...methods.keys()].join(', '), example })];
   return [
-    ...(profile.leader === undefined ? [] : ['api.leader applies only to HTTP; remove it']),
+    ...(profile.leader === undefined ? [] : [message('proto-with-leader')]),
     ...operations.flatMap(([kind, operation]) => {
       const problems = operationProblems(profile, kind, operation, methods);
-      return problems.map((problem) => `api.operations.${kind}${problem}`);
+      return problems.map((problem) => phrase`api.operations.${kind}${problem}`);
     }),
   ];
 }
@@ -58,12 +55,12 @@ export function protoProblems(folder: string, manifest: Manifest): readonly stri
 const example =
   '{ "operations": { "read": { "path": "/package.Service/Method", "body": { "field": "{key}" }, "result": "field" } } }';
 
-function methodsIn(folder: string, proto: string): ProtoMethods | string {
+function methodsIn(folder: string, proto: string): ProtoMethods | Phrase {
   try {
     const methods = readProto(folder, proto);
-    return methods.size === 0 ? `proto: ${proto} has no service with methods` : methods;
+    return methods.size === 0 ? message('no-service', { proto }) : methods;
   } catch (error) {
-    if (error instanceof ProtoError) return `proto: ${error.message}`;
+    if (error instanceof ProtoError) return phrase`proto: ${phraseOfError(error)}`;
     throw error;
   }
 }
@@ -73,26 +70,24 @@ function operationProblems(
   kind: ActionKind,
   operation: ApiOperation,
   methods: ProtoMethods,
-): readonly string[] {
+): readonly Phrase[] {
   const { path, result, siblings, statuses, answers = {} } = operation;
   // apiProblems reports a missing path.
   if (path === undefined) return [];
   const method = methods.get(path);
-  if (method === undefined) return [`.path: ${missingMethod(path, [...methods.keys()])}`];
+  if (method === undefined) return [phrase`.path: ${missingMethod(path, [...methods.keys()])}`];
   const { resolvedRequestType: request, resolvedResponseType: response } = method;
   if (request === null || response === null) return [];
-  if (isStream(method)) return [`.path: ${path} is a streaming method; only unary methods are supported`];
+  if (isStream(method)) return [message('streaming-method', { path })];
   return [
-    ...messageProblems(profile, kind, request).map((problem) => `.body: ${problem}`),
+    ...messageProblems(profile, kind, request).map((problem) => phrase`.body: ${problem}`),
     ...(result === undefined ? [] : resultProblems(response, kind, result)).map(
-      (problem) => `.result: ${problem}`,
+      (problem) => phrase`.result: ${problem}`,
     ),
     ...[...Object.values(answers).flatMap((fields) => Object.keys(fields)), ...(siblings ? [siblings] : [])]
       .map((field) => fieldAt(response, field))
-      .flatMap((found) => (typeof found === 'string' ? [`: ${found}`] : [])),
-    ...(statuses === undefined
-      ? []
-      : ['.statuses applies only to HTTP; use "answers" to classify gRPC responses']),
+      .flatMap((found) => (isPhrase(found) ? [phrase`: ${found}`] : [])),
+    ...(statuses === undefined ? [] : [message('proto-with-statuses')]),
   ];
 }
 
@@ -100,15 +95,15 @@ function isStream({ requestStream, responseStream }: Method): boolean {
   return requestStream === true || responseStream === true;
 }
 
-function missingMethod(path: string, paths: readonly string[]): string {
+function missingMethod(path: string, paths: readonly string[]): Phrase {
   const name = (fullPath: string): string => fullPath.slice(fullPath.lastIndexOf('/'));
   const nearest = paths.find((other) => name(other) === name(path)) ?? closest(path, paths);
-  const hint = nearest === null ? '' : ` (did you mean ${nearest}?)`;
-  return `there is no method ${path}${hint}; available methods: ${paths.join(', ')}`;
+  const hint = nearest === null ? '' : message('nearest-name', { nearest });
+  return message('no-method', { path, hint, paths: paths.join(', ') });
 }
 
 /** Why a sample action of this kind cannot be encoded. */
-function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): readonly string[] {
+function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): readonly Phrase[] {
   const action = { ...samples, ...(kind === 'transfer' && transferSamples), kind } as Action;
   try {
     encodeMessage(request, toWire(profile, action).body ?? {});
@@ -122,22 +117,22 @@ function messageProblems(profile: ApiProfile, kind: ActionKind, request: Type): 
 /** Operations that return a previously written value. */
 const returnsWrittenValue: ReadonlySet<ActionKind> = new Set(['read', 'dequeue']);
 
-function resultProblems(response: Type, kind: ActionKind, result: string): readonly string[] {
+function resultProblems(response: Type, kind: ActionKind, result: string): readonly Phrase[] {
   const field = result === '' ? null : fieldAt(response, result);
-  if (typeof field === 'string') return [field];
+  if (isPhrase(field)) return [field];
   if (!returnsWrittenValue.has(kind)) return [];
-  if (field === null) return [`must name one field of ${response.name}, not the whole message`];
+  if (field === null) return [message('whole-message', { name: response.name })];
   const canHoldValue = field.type !== 'bool' && field.resolvedType === null;
-  return canHoldValue ? [] : [`${result} has type ${field.type}, which cannot hold a written value`];
+  return canHoldValue ? [] : [message('result-type', { result, type: field.type })];
 }
 
 /** The field at a dotted path, or an error message. */
-function fieldAt(type: Type, path: string): Field | string {
+function fieldAt(type: Type, path: string): Field | Phrase {
   const [name = '', ...rest] = path.split('.');
   const field = fieldNamed(type, name);
-  if (typeof field === 'string') return field;
+  if (isPhrase(field)) return field;
   const inner = field.repeated || field.map ? rest.slice(1) : rest;
   if (inner.length === 0) return field;
   if (field.resolvedType instanceof protobuf.Type) return fieldAt(field.resolvedType, inner.join('.'));
-  return `${name} has type ${field.type}, which has no field ${inner.join('.')}`;
+  return message('no-inner-field', { name, type: field.type, inner: inner.join('.') });
 }

@@ -1,5 +1,6 @@
 /** Where a submission serves its state: at the route that its manifest declares, or through its adapter. */
 import type { Adapter } from '../../contract/adapter.ts';
+import { message } from '../../contract/messages/index.ts';
 import { stateCall, type StateSource } from '../../contract/state.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { readRaft } from '../../run/state/raftFields.ts';
@@ -13,7 +14,7 @@ export function stateSourceOf(
   const { path, ...names } = typeof state === 'object' ? state : { path: state };
   return {
     request: path === undefined ? stateCall : { method: 'GET', path },
-    name: path === undefined ? "the adapter's state function" : `GET ${path}`,
+    name: path === undefined ? message('adapter-state') : `GET ${path}`,
     ...(model === 'raft' && {
       raft: { read: (json) => readRaft(json, names), isDurable: durable !== false },
     }),

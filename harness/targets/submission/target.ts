@@ -2,6 +2,7 @@
 import { modelNamed } from '../../../nodes/index.ts';
 import { nodeId } from '../../base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues, System } from '../../contract/system.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
@@ -74,7 +75,7 @@ export function submissionTarget(
     validateSize(nodes) {
       if ((manifest.ports ?? manifest.processes) === undefined || nodes === model.nodesDefault) return;
       throw new UsageError(
-        `--nodes ${nodes} cannot be used with ${manifest.name}: its submission.json describes exactly ${model.nodesDefault} nodes`,
+        message('fixed-nodes', { nodes, name: manifest.name, described: model.nodesDefault }),
       );
     },
     describe: () => ({ submission }),
@@ -106,7 +107,7 @@ function timingsOf({ timeoutMs, pace }: Manifest, startupMs: number): RunTimings
 }
 
 /** An option without a placeholder changes what is checked, but not what the program does. */
-function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly string[] {
+function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly Phrase[] {
   if (set.length === 0) return [];
   const base = baseModelOf(manifest);
   // The model's own requests carry some options, such as a quorum's level.
@@ -116,7 +117,7 @@ function assumedOptions(manifest: Manifest, { set = [] }: RunSettings): readonly
     const name = optionName(pair);
     const isDeclared = pair === `${name}=${manifest.options?.[name]}`;
     if (isDeclared || text.includes(`{option.${name}}`)) return [];
-    return `--set ${pair} is not passed to ${manifest.name}, whose manifest has no {option.${name}}. The verdict assumes that it already works that way`;
+    return message('option-assumed', { pair, name: manifest.name, option: name });
   });
 }
 
@@ -135,9 +136,7 @@ async function start(
   const { folder, signal } = context;
   const { manifest } = submission;
   if (manifest.client !== undefined && adapter === undefined)
-    throw new UsageError(
-      `${manifest.name} uses a client adapter, which only jepsen, grade and bench support`,
-    );
+    throw new UsageError(message('adapter-unsupported', { name: manifest.name }));
   const { nodes, options } = config;
   const deployment = submissionDeployment(manifest, nodes, options);
   const installation = installationOf(submission, context, config.sandbox);
@@ -155,7 +154,7 @@ async function start(
   });
   // A directed test may end before nodes have a reason to talk to each other.
   const expectsTraffic = nodes > 1 && config.test === undefined && isPartitionable(manifest, config.network);
-  const warnings = async (): Promise<readonly string[]> => {
+  const warnings = async (): Promise<readonly Phrase[]> => {
     const unused = expectsTraffic
       ? unusedLinkWarnings(manifest, await cluster.traffic(), config.network)
       : [];

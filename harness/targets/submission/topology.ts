@@ -1,6 +1,7 @@
 /** The layout that a program expects: hard-coded ports and hosts, and the order in which its processes start. Pure. */
 import { isIPv4 } from 'node:net';
 import { nodeId, type NodeId } from '../../base/ids.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Manifest, StartGroup } from '../../contract/submission.ts';
 import { nodesDefault, proxiesOf } from './asModel.ts';
 import { leaderNumber } from './placeholders.ts';
@@ -19,27 +20,24 @@ export function startWaves(manifest: Manifest, nodes: number): readonly (readonl
 }
 
 /** One message for each problem. */
-export function topologyProblems(manifest: Manifest): readonly string[] {
+export function topologyProblems(manifest: Manifest): readonly Phrase[] {
   const { ports, hosts, processes, nodes = nodesDefault, proxy, startOrder = [] } = manifest;
   const needed = nodes + proxiesOf(manifest);
-  const clusterSize = proxy === undefined ? `${nodes} nodes` : `${nodes} nodes and ${needed - nodes} proxies`;
+  const clusterSize =
+    proxy === undefined
+      ? message('node-count', { nodes })
+      : message('node-and-proxy-count', { nodes, proxies: needed - nodes });
   return [
     ...Object.entries({ ports, hosts, processes }).flatMap(([name, list]) =>
       list === undefined || list.length === needed
         ? []
-        : [`${name} has length ${list.length}, but needs one entry for each of ${clusterSize}`],
+        : [message('list-length', { name, count: list.length, clusterSize })],
     ),
-    ...(hosts !== undefined && ports === undefined
-      ? ['hosts needs "ports", with one port for each host']
-      : []),
+    ...(hosts !== undefined && ports === undefined ? [message('hosts-need-ports')] : []),
     ...(hosts ?? [])
       .filter((host) => /^[\d.]+$/.test(host) && (!isIPv4(host) || reserved.test(host)))
-      .map((host) => `hosts: ${host} is an invalid or reserved IPv4 address`),
-    ...(manifest.clients === 'proxy' && proxy === undefined
-      ? ['clients is "proxy", but no proxy is defined']
-      : []),
-    ...(startOrder.includes('proxy') && proxy === undefined
-      ? ['startOrder includes "proxy", but no proxy is defined']
-      : []),
+      .map((host) => message('invalid-host', { host })),
+    ...(manifest.clients === 'proxy' && proxy === undefined ? [message('clients-need-proxy')] : []),
+    ...(startOrder.includes('proxy') && proxy === undefined ? [message('order-needs-proxy')] : []),
   ];
 }

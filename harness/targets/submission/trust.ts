@@ -5,6 +5,7 @@
  */
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { isFile } from './manifestFile.ts';
 
@@ -19,9 +20,7 @@ function isSelfDeclared({ manifest, manifestFile, rules = {} }: Submission, fiel
 /** Throws UsageError if the submission names its own adapter. */
 export function requireSandboxable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
-    throw new UsageError(
-      `--sandbox does not load an adapter supplied by the submission (${submission.manifest.client}), because that code would run outside the sandbox. Pass a manifest that you trust with --manifest FILE`,
-    );
+    throw new UsageError(message('sandbox-refuses-adapter', { client: submission.manifest.client! }));
 }
 
 /**
@@ -29,13 +28,8 @@ export function requireSandboxable(submission: Submission): void {
  */
 export function requireGradable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
-    throw new OwnAdapter(
-      `grading does not load an adapter supplied by the submission (${submission.manifest.client}), because that code would run inside the grader. Only the rubric can supply "client"`,
-    );
-  if (isSelfDeclared(submission, 'sharedFolder'))
-    throw new UsageError(
-      'only the rubric can set "sharedFolder", because nodes that share their files cannot be partitioned',
-    );
+    throw new OwnAdapter(message('grading-refuses-adapter', { client: submission.manifest.client! }));
+  if (isSelfDeclared(submission, 'sharedFolder')) throw new UsageError(message('own-shared-folder'));
 }
 
 /** The absolute path of the adapter, if there is one. */

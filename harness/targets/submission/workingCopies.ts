@@ -19,6 +19,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { SharedPackages } from './sharedPackages.ts';
 
 /** Names that are never copied. */
@@ -57,7 +58,7 @@ export function copyFolder(
     copyInto(root, to, { root, except: rest, packages, keepsLinks, files: 0, bytes: 0 });
   } catch (error) {
     if (error instanceof HarnessError) throw error;
-    throw new HarnessError(`the submission could not be copied: ${(error as Error).message}`);
+    throw new HarnessError(message('copy-failed', { error: (error as Error).message }));
   }
 }
 
@@ -99,10 +100,7 @@ function copyOne(from: string, to: string, found: Stats, state: CopyState): void
   state.files += 1;
   state.bytes += found.size;
   if (state.files > filesMax || state.bytes > bytesMax)
-    throw new HarnessError(
-      `${state.root} is too large to copy for every node (over ${filesMax} files or 2 GiB); ` +
-        'put submission.json in a folder that contains only the program',
-    );
+    throw new HarnessError(message('too-large-to-copy', { root: state.root, filesMax }));
   if (state.packages?.share(from, found, relative(state.root, from), to) === true) return;
   copyFileSync(from, to, constants.COPYFILE_FICLONE);
   // Caches such as Python bytecode depend on modification times.

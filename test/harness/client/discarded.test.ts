@@ -7,6 +7,7 @@ import type { Action } from '../../../harness/contract/action.ts';
 import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
+import { english } from '../../english.ts';
 
 const profile: ApiProfile = {
   name: 'nested',
@@ -74,15 +75,15 @@ describe('a successful response', () => {
       [write, answer({}, 202)],
     ] as const) {
       const history = [completionOf(action, outcome)];
-      assert.equal(discardWarnings(history, ['read']).length, 1, JSON.stringify(outcome));
-      assert.equal(discardCaveats(history, ['read']).length, 1);
+      assert.equal(english(discardWarnings(history, ['read'])).length, 1, JSON.stringify(outcome));
+      assert.equal(english(discardCaveats(history, ['read'])).length, 1);
     }
   });
 
   it('is counted and quoted', () => {
     const history = [completionOf(read, answer({ hits: 0 })), completionOf(read, answer({}))];
     assert.match(
-      discardWarnings(history, ['read']).join(),
+      english(discardWarnings(history, ['read'])).join(),
       /^2 of the responses to read .* op 7: .*\{"hits":0\}$/,
     );
   });
@@ -93,6 +94,6 @@ describe('a successful response', () => {
       completionOf(write, { kind: 'broken', why: 'ECONNRESET' }),
       completionOf({ kind: 'cas', key: 'k', from: 1, to: 2 }, answer({ swapped: false })),
     ];
-    assert.deepEqual(discardWarnings(history, ['read']), []);
+    assert.deepEqual(english(discardWarnings(history, ['read'])), []);
   });
 });

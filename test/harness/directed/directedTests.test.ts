@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
+import { phraseIn } from '../../../harness/contract/messages/index.ts';
 import { models } from '../../../nodes/index.ts';
 import { directedTestNamed, directedTests, faultsIn } from '../../../harness/directed/index.ts';
 import { faultNamed } from '../../../harness/faults/index.ts';
-import { mistakesEs } from '../../../reports/story/mistakesEs.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import { passingSeeds, play } from './simulated.ts';
 
@@ -25,7 +25,10 @@ describe('the directed tests', () => {
   });
 
   it('each have their mistake in Spanish', () => {
-    assert.deepEqual([...mistakesEs.keys()].sort(), directedTests.map(({ name }) => name).sort());
+    for (const { name, mistake } of directedTests) {
+      assert.equal(mistake.code, `mistake-${name}`);
+      assert.notEqual(phraseIn(mistake, 'es'), mistake.text);
+    }
   });
 
   for (const test of directedTests)

@@ -8,6 +8,7 @@ import { trialOf } from '../../../harness/engine/sim/trials/trial.ts';
 import { Workers } from '../../../harness/engine/sim/workers.ts';
 import { runInPool, WorkerLost, WorkerPool } from '../../../harness/engine/workerPool.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
+import { english } from '../../english.ts';
 import { options, runs, seedPlan } from '../results/recordedRuns.ts';
 
 /** Answers with all the tasks that it has had. */
@@ -72,7 +73,10 @@ describe('a campaign that cannot start a worker to shrink', () => {
     const warnings: string[] = [];
     const result = await Workers.use(options, undefined, (workers) => {
       workers.record = () => Promise.reject(new Error("Cannot find module 'esbuild'"));
-      return storeFirstFinding(found, workers, { shrink: true, onWarning: (one) => warnings.push(one) });
+      return storeFirstFinding(found, workers, {
+        shrink: true,
+        onWarning: (one) => warnings.push(english(one)),
+      });
     });
     assert.deepEqual(result, found);
     assert.deepEqual(warnings, ["seed 1 was not shrunk: Cannot find module 'esbuild'"]);

@@ -11,6 +11,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { workloadNamed, workloads } from '../../../workloads/index.ts';
 import { inventory } from '../../../workloads/inventory.ts';
 import { register } from '../../../workloads/register.ts';
+import { english } from '../../english.ts';
 
 describe('the table of models and workloads', () => {
   const rows = workloadTable(models);
@@ -46,25 +47,31 @@ describe('the table of models and workloads', () => {
   it('accepts a new workload, unless it needs unsupported operations or cannot check the claim', () => {
     const quorum = models.find(({ name }) => name === 'quorum') as NodeModel;
     const mine: Workload = { ...register, name: 'mine' };
-    assert.equal(whyUnsupported(quorum, mine), null);
+    assert.equal(english(whyUnsupported(quorum, mine)), null);
     assert.equal(
-      whyUnsupported(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] }),
+      english(whyUnsupported(quorum, { ...mine, needs: [['read', 'cas'], ['txn']] })),
       'it needs read and cas, or txn, which quorum does not support',
     );
     assert.equal(
-      whyUnsupported(quorum, { ...mine, checker: () => null, always: [] }),
+      english(whyUnsupported(quorum, { ...mine, checker: () => null, always: [] })),
       'it cannot check anything that quorum claims',
     );
     const causal = models.find(({ name }) => name === 'causal') as NodeModel;
-    assert.match(whyUnsupported(causal, { ...mine, name: 'deletion' }) ?? '', /which hides causal order/);
+    assert.match(
+      english(whyUnsupported(causal, { ...mine, name: 'deletion' })) ?? '',
+      /which hides causal order/,
+    );
   });
 
   it('excludes a workload that would fail a correct model: registers cannot sell stock atomically', () => {
     const [quorum, raft, eventual] = ['quorum', 'raft', 'eventual'].map((one) =>
       models.find(({ name }) => name === one),
     ) as [NodeModel, NodeModel, NodeModel];
-    assert.match(whyUnsupported(quorum, inventory) ?? '', /a unit twice/);
-    assert.deepEqual([whyUnsupported(raft, inventory), whyUnsupported(eventual, inventory)], [null, null]);
+    assert.match(english(whyUnsupported(quorum, inventory)) ?? '', /a unit twice/);
+    assert.deepEqual(
+      [english(whyUnsupported(raft, inventory)), english(whyUnsupported(eventual, inventory))],
+      [null, null],
+    );
   });
 
   it('lists the checkers that replace a claim that a workload cannot check directly', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Json } from '../../../harness/base/json.ts';
+import { english } from '../../english.ts';
 
 /** `[ms, f, value]` of the nemesis, or `[ms]` for an invocation of a client. */
 function history(...events: [number, string?, Json?][]): Op[] {
@@ -79,7 +80,7 @@ describe('the report of a fault', () => {
     );
     const reports = faultReports(void_, { faults: ['kill'] });
     assert.equal(reports['kill']?.effective, false);
-    assert.deepEqual(faultWarnings(void_, reports), [
+    assert.deepEqual(english(faultWarnings(void_, reports)), [
       'the fault kill had no effect, although it was injected once',
       'no fault ever hit the leader',
     ]);
@@ -92,7 +93,7 @@ describe('the report of a fault', () => {
       [300, 'start-pause', { entry: 1, changed: true, leaderHit: true, problems: ['n3 is gone'] }],
       [400],
     );
-    assert.deepEqual(faultWarnings(ops, faultReports(ops, { faults: ['kill', 'pause'] })), [
+    assert.deepEqual(english(faultWarnings(ops, faultReports(ops, { faults: ['kill', 'pause'] }))), [
       'the fault kill was never injected: its targets did not exist',
       'node n2 exited on its own: exit code 1',
       'a fault could not be injected: n3 is gone',
@@ -104,7 +105,7 @@ describe('the report of a fault', () => {
       [100, 'unavailable-membership', { entry: 0, why: 'this cluster does not support membership changes' }],
       [200, 'members-given-up', { members: ['n1'] }],
     );
-    assert.deepEqual(faultWarnings(ops, faultReports(ops, { faults: ['membership'] })), [
+    assert.deepEqual(english(faultWarnings(ops, faultReports(ops, { faults: ['membership'] }))), [
       'the fault membership was never injected: this cluster does not support membership changes',
       'the original membership could not be restored',
     ]);

@@ -5,6 +5,7 @@ import type { NemesisEvent, Op } from '../../../harness/contract/event.ts';
 import { Nemesis } from '../../../harness/faults/nemesis.ts';
 import type { ClusterAction } from '../../../harness/contract/runtime.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
+import { english } from '../../english.ts';
 import { entry, n1, n2, nodes as five } from './toyCluster.ts';
 import type { ScheduleEntry } from '../../../harness/contract/schedule.ts';
 
@@ -110,7 +111,7 @@ describe('the nemesis and disks', () => {
     const withDamage = reported(eventsOf([n2]));
     assert.equal(faultReports(withDamage, config)['disk']?.effective, true);
     const withoutDamage = reported(eventsOf([]));
-    assert.deepEqual(faultWarnings(withoutDamage, faultReports(withoutDamage, config)), [
+    assert.deepEqual(english(faultWarnings(withoutDamage, faultReports(withoutDamage, config))), [
       'the fault disk had no effect, although it was injected once',
     ]);
   });

@@ -13,6 +13,7 @@ import { adapterProblems } from '../../../harness/targets/submission/adapter.ts'
 import { parseCommand } from '../../../harness/text/commandText.ts';
 import { runCommand, startCommand, type CommandResult } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
+import { english } from '../../english.ts';
 
 const program = `
   const values = new Map();
@@ -156,7 +157,7 @@ describe('ordeal init with a compose file', () => {
     assert.match(stderr, /no written value could be read back[^]*Fill in .*adapter-2\.mjs/);
     const { api, client } = JSON.parse(read('submission.json')) as Manifest;
     assert.deepEqual([api, client, read('adapter.mjs')], [undefined, 'adapter-2.mjs', 'mine']);
-    assert.deepEqual(adapterProblems(await importUserModule(join(folder(), 'adapter-2.mjs'))), []);
+    assert.deepEqual(english(adapterProblems(await importUserModule(join(folder(), 'adapter-2.mjs')))), []);
   });
 
   it('asks for a setup if the nodes stay apart', () => {

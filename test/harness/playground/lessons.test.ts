@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { localized } from '../../../harness/contract/messages/index.ts';
 import { parseSession } from '../../../harness/engine/sim/session/parse.ts';
 import type { Setup } from '../../../harness/engine/sim/session/session.ts';
 import { lessons, recordLesson } from '../../../harness/playground/lessons/index.ts';
@@ -135,7 +136,8 @@ for (const lesson of lessons)
       const violation = violationOf(broken.session, results);
       const stated = violation.explain(en)?.rows.find(({ label }) => label === en.labels.cause);
       assert.match(stated?.text ?? '', cause ?? /^$/);
-      const spanish = violation.explain(es)?.what ?? es.translate(results.internalFailure?.explanation ?? '');
+      const spanish =
+        violation.explain(es)?.what ?? localized(results, 'es').internalFailure?.explanation ?? '';
       assert.match(spanish, /^n\d /);
       assert.doesNotMatch(spanish, /\b(the|and|but|has|after|term|voted|committed)\b/);
     });

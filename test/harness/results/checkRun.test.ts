@@ -7,6 +7,7 @@ import type { FaultReport } from '../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import type { FaultKind } from '../../../harness/contract/system.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
+import { english } from '../../english.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 import type { Verdict } from '../../../harness/contract/verdict.ts';
 import { defaultConfig } from '../run/defaultConfig.ts';
@@ -278,7 +279,7 @@ describe('checking a run', () => {
     const runInput = { ...run, workload: { ...run.workload, entails } };
     const names = Object.keys(checkRun(runInput).checkers).sort();
     assert.deepEqual(names, ['linearizable', 'staleness', 'stats', 'tokens', 'written']);
-    const meanings = meaningsOf(runInput);
+    const meanings = english(meaningsOf(runInput));
     for (const name of names) assert(Object.hasOwn(meanings, name), name);
   });
 

@@ -11,6 +11,7 @@ import { defaultOptions } from '../../../harness/contract/options.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { roamingWarnings, sessionsFor, settlingFor } from '../../../harness/run/sessions.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
+import { english } from '../../english.ts';
 
 const sticky = { guarantees: ['ccv'], sessions: 'one-node' } satisfies Partial<Claim>;
 const anywhere = { guarantees: ['linearizable'] } satisfies Partial<Claim>;
@@ -19,21 +20,21 @@ describe('client sessions', () => {
   it('are sticky if the claim requires it and covers the checked level', () => {
     assert.equal(sessionsFor(sticky, null), 'one-node');
     assert.equal(sessionsFor(sticky, 'read-your-writes'), 'one-node');
-    assert.deepEqual(roamingWarnings(sticky, null), []);
-    assert.deepEqual(roamingWarnings(sticky, 'ccv'), []);
+    assert.deepEqual(english(roamingWarnings(sticky, null)), []);
+    assert.deepEqual(english(roamingWarnings(sticky, 'ccv')), []);
   });
 
   it('roam, with a warning, if the checked level is stronger than the claim', () => {
     assert.equal(sessionsFor(sticky, 'linearizable'), 'roaming');
     assert.match(
-      roamingWarnings(sticky, 'linearizable').join(),
+      english(roamingWarnings(sticky, 'linearizable')).join(),
       /^the claim \(ccv\) was not checked: .* these clients moved/,
     );
   });
 
   it('roam without a warning if the claim does not require sticky sessions', () => {
     assert.equal(sessionsFor(anywhere, 'strict-serializable'), 'roaming');
-    assert.deepEqual(roamingWarnings(anywhere, 'strict-serializable'), []);
+    assert.deepEqual(english(roamingWarnings(anywhere, 'strict-serializable')), []);
   });
 });
 

@@ -5,6 +5,7 @@ import type { Op } from '../../../harness/contract/event.ts';
 import { failureWarnings, type PrintedBy } from '../../../harness/results/failureWarnings.ts';
 import { profileOf } from '../../../harness/targets/maelstrom/asSystem.ts';
 import { dialects } from '../../../harness/targets/maelstrom/dialects.ts';
+import { english } from '../../english.ts';
 
 describe('warnings about operations that never succeeded', () => {
   const ended = (f: string, type: Op['type'], error?: string, process: Op['process'] = 0): Op => ({
@@ -18,7 +19,7 @@ describe('warnings about operations that never succeeded', () => {
   });
 
   const warningsOf = (history: readonly Op[], profile = profiles['key-value']): readonly string[] =>
-    failureWarnings(history, profile, ({ f }) => ({ kind: f, key: 'k1' }) as Action);
+    english(failureWarnings(history, profile, ({ f }) => ({ kind: f, key: 'k1' }) as Action));
 
   it('give the most common error for each kind of operation', () => {
     const history = [
@@ -60,13 +61,13 @@ describe('warnings about operations that never succeeded', () => {
     const printedBy: PrintedBy = (node, timeNs) =>
       node === 'n1' && timeNs === 7 ? { stdout: [], stderr } : undefined;
     const action = (): Action => ({ kind: 'write', key: 'k1', value: 1 });
-    assert.deepEqual(failureWarnings(history, profiles['key-value'], action, printedBy), [
+    assert.deepEqual(english(failureWarnings(history, profiles['key-value'], action, printedBy)), [
       `no write (POST /put) ever succeeded; n1: ${broken}; n2: 403 not the leader`,
       "n1 printed: TypeError: can't add",
     ]);
     // If every node redirects clients, that is the error to report.
     assert.match(
-      failureWarnings(history.slice(0, 3), profiles['key-value'], action)[0] ?? '',
+      english(failureWarnings(history.slice(0, 3), profiles['key-value'], action))[0] ?? '',
       /3 of 3 .*403/,
     );
   });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Results } from '../../../harness/contract/results.ts';
 import { missedThresholds, parseThreshold, trafficOf } from '../../../harness/results/traffic.ts';
+import { english } from '../../english.ts';
 
 const results = {
   operations: { ok: 198, fail: 1, info: 1 },
@@ -17,7 +18,7 @@ const results = {
 describe('challenge metrics', () => {
   const traffic = trafficOf(results);
   const missed = (...texts: readonly string[]): readonly string[] =>
-    missedThresholds(traffic, texts.map(parseThreshold));
+    english(missedThresholds(traffic, texts.map(parseThreshold)));
 
   it('are computed from the messages and the history', () => {
     assert.deepEqual(traffic, {
@@ -41,7 +42,9 @@ describe('challenge metrics', () => {
 
   it('meet a percentage threshold that they equal exactly', () => {
     assert.deepEqual(
-      missedThresholds({ ...traffic, availability: 999 / 1000 }, [parseThreshold('availability<99.9%')]),
+      english(
+        missedThresholds({ ...traffic, availability: 999 / 1000 }, [parseThreshold('availability<99.9%')]),
+      ),
       [],
     );
   });
@@ -52,7 +55,7 @@ describe('challenge metrics', () => {
 
   it('miss their threshold if they were not measured', () => {
     const nothing = trafficOf({ ...results, operations: { ok: 0, fail: 0, info: 0 }, checkers: {} });
-    assert.deepEqual(missedThresholds(nothing, [parseThreshold('msgs-per-op>30')]), [
+    assert.deepEqual(english(missedThresholds(nothing, [parseThreshold('msgs-per-op>30')])), [
       'msgs-per-op was not measured; required: at most 30',
     ]);
   });

@@ -5,6 +5,7 @@ import { faultWarnings } from '../../../harness/faults/faultReports.ts';
 import { modelNamed } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { register } from '../../../workloads/register.ts';
+import { english } from '../../english.ts';
 import { alteredRun, limitMs, type Alter, type AlteredRun, type Exchange } from './alteredRun.ts';
 
 const model = modelNamed('leader-follower') as NodeModel;
@@ -43,7 +44,7 @@ describe('the replicas behind a proxy', () => {
     const done = run();
     assert.deepEqual(replicasIn(done), { compared: all, hidden: [] });
     assert.equal(done.results.valid, true);
-    assert.deepEqual(faultWarnings(done.history, {}), []);
+    assert.deepEqual(english(faultWarnings(done.history, {})), []);
   });
 
   for (const [name, outcome] of Object.entries({
@@ -75,7 +76,7 @@ describe('the replicas behind a proxy', () => {
     it(`pass with a warning if they ${name}`, () => {
       const done = run(at(all, () => outcome));
       assert.equal(done.results.valid, true);
-      assert.match(faultWarnings(done.history, {}).join(), /^the replicas were not compared/);
+      assert.match(english(faultWarnings(done.history, {})).join(), /^the replicas were not compared/);
     });
 
   it('exclude a leader that lacks the route of its followers', () => {
@@ -85,7 +86,7 @@ describe('the replicas behind a proxy', () => {
       true,
     );
     assert.equal(done.results.valid, true);
-    assert.match(faultWarnings(done.history, {}).join(), /^some replicas were not compared.*: n1$/);
+    assert.match(english(faultWarnings(done.history, {})).join(), /^some replicas were not compared.*: n1$/);
   });
 
   it('include empty followers whose 404 differs from that of an unknown path', () => {

@@ -12,6 +12,7 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import type { Claim } from '../../../harness/contract/claim.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { register } from '../../../workloads/register.ts';
+import { english } from '../../english.ts';
 import { ToyRuntime, type ToyOptions } from './toyRuntime.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 
@@ -298,7 +299,7 @@ describe('a node that exits on its own', () => {
     assert.deepEqual(event?.value, { node: 'n2', why: 'exit code 7' });
     const warning = 'node n2 exited on its own: exit code 7';
     assert.deepEqual(runner.view(world.nowNs).warnings, [warning]);
-    assert.deepEqual(faultWarnings(world.history, {}), [warning]);
+    assert.deepEqual(english(faultWarnings(world.history, {})), [warning]);
   });
 });
 

@@ -10,6 +10,7 @@ import {
   type Values,
 } from '../../../harness/run/preflight/unreadValues.ts';
 import type { Json } from '../../../harness/base/json.ts';
+import { english } from '../../english.ts';
 
 const manifest = { name: 'x', model: 'raft', run: ['x'] };
 const op = (type: Op['type'], f: string, value: Json): Op => ({
@@ -54,9 +55,9 @@ describe('reads that are mapped wrongly', () => {
     const profile = { ...keyValueProfile, isForeign: true };
     assert.equal(keyNotSent(manifest, profile, reading(null), routesIn("@app.route('/get/<key>')")), null);
     assert.match(
-      unreadWarnings(historyOf(null), profile).join(),
+      english(unreadWarnings(historyOf(null), profile)).join(),
       /ever returned a value\. Check the read route \(GET \/get\/\{key\}\)/,
     );
-    assert.deepEqual(unreadWarnings(historyOf(null, 5), profile), []);
+    assert.deepEqual(english(unreadWarnings(historyOf(null, 5), profile)), []);
   });
 });

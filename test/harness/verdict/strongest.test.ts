@@ -113,7 +113,7 @@ describe('the strongest level that held', () => {
       budget: nodeBudget(100),
       known: new Map([['linearizable', unknownVerdict(memoryUsedUp)]]),
     });
-    assert.equal(verdicts.get('linearizable')?.reason, memoryUsedUp);
+    assert.equal(verdicts.get('linearizable')?.reason, memoryUsedUp.text);
   });
 
   it('stops when the budget runs out', () => {

@@ -22,6 +22,7 @@ import { covers, joined } from '../../../nodes/kernel/vector.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
 import { byText } from '../../../harness/base/byText.ts';
+import { english } from '../../english.ts';
 
 const model = eventual as unknown as NodeModel;
 const nodes: readonly NodeId[] = [1, 2, 3].map(nodeId);
@@ -99,7 +100,8 @@ export class Turmoil {
           const broken = watch(node, incarnation, status);
           // Independent programs may give the same clock two values.
           const isAllowed = strangers && broken?.name === 'one-value-per-version';
-          if (broken !== null && !isAllowed) this.problems.push(`${broken.name}: ${broken.explanation}`);
+          if (broken !== null && !isAllowed)
+            this.problems.push(`${broken.name}: ${english(broken.explanation)}`);
         },
         probe: (name) => this.probes.set(name, (this.probes.get(name) ?? 0) + 1),
         failed: (node, error) => this.problems.push(`${node} threw ${String(error)}`),

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { Log, type LogView, type Term } from '../../../nodes/log/log.ts';
 import { durableLog } from '../../../nodes/log/safety.ts';
+import { english } from '../../english.ts';
 
 interface Entry {
   readonly index: number;
@@ -22,7 +23,7 @@ function foundIn(before: LogView<Entry>, after: LogView<Entry>, term: Term): str
   const observe = durableLog<Entry>();
   const shown = { node: nodeId(1), isLeader: false, committedIndex: 0, term };
   assert.equal(observe({ ...shown, incarnation: 1, log: before }), null);
-  return observe({ ...shown, incarnation: 2, log: after });
+  return english(observe({ ...shown, incarnation: 2, log: after }));
 }
 
 describe('a log after a restart', () => {

@@ -13,6 +13,7 @@ import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
 import type { Status } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';
+import { english } from '../../english.ts';
 import { problemsOf, type ListOp } from './listHistory.ts';
 
 const model = raft as unknown as NodeModel;
@@ -54,7 +55,7 @@ export class Churn {
       stepping: () => undefined,
       released: (node, incarnation, status) => {
         const broken = watch(node, incarnation, status);
-        if (broken !== null) this.problems.push(`${broken.name}: ${broken.explanation}`);
+        if (broken !== null) this.problems.push(`${broken.name}: ${english(broken.explanation)}`);
       },
       probe: (name) => this.probes.set(name, (this.probes.get(name) ?? 0) + 1),
       failed: (node, error) => this.problems.push(`${node} threw ${String(error)}`),

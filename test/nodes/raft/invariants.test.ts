@@ -4,6 +4,7 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import { Log, type LogView } from '../../../nodes/log/log.ts';
 import type { Entry, Status } from '../../../nodes/raft/messages.ts';
 import { raft } from '../../../nodes/raft/model.ts';
+import { english } from '../../english.ts';
 
 /**
  * A status of node `node`. A log is written as a list of terms, where `!` marks an entry with a different command.
@@ -66,7 +67,7 @@ function violationOf(name: string, shown: readonly Shown[]): string | null {
   const observe = invariant.observer();
   for (const { node, incarnation = 1, status } of shown) {
     const violation = observe({ node: nodeId(node), incarnation, status: { ...idle, ...status } });
-    if (violation !== null) return violation;
+    if (violation !== null) return english(violation);
   }
   return null;
 }

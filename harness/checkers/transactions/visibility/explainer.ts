@@ -1,4 +1,5 @@
 /** Explains violations of read atomic and causal consistency. */
+import type { AnomalyKind } from '../../../contract/messages/anomalyKinds.ts';
 import type { Anomaly, Dependency } from '../../../contract/verdict.ts';
 import { readMicro } from '../../../history/columns/microScanner.ts';
 import type { Analysis } from '../analysis.ts';
@@ -77,7 +78,7 @@ export class Explainer {
   }
 
   /** Causal consistency has several named violations (Bouajjani et al., POPL 2017). Read atomic has only one. */
-  private kind(causal: string): string {
+  private kind(causal: AnomalyKind): AnomalyKind {
     return this.graph.isTransitive ? causal : 'fractured-read';
   }
 
@@ -122,7 +123,7 @@ export class Explainer {
     return describer.element(micro);
   }
 
-  private anomaly(kind: string, { txns, of }: TxnNames, text: string): Anomaly {
+  private anomaly(kind: AnomalyKind, { txns, of }: TxnNames, text: string): Anomaly {
     const rows = txns.map((txn) => this.footprints.row[txn] ?? 0);
     const who = txns.map((txn, at) => `${of(txn)} = ${this.analysis.describer.what(rows[at] ?? 0)}`);
     return {

@@ -1,4 +1,5 @@
 /** Replays a session from the playground. Its moves name particular messages, so it has no other timings. */
+import { withCoded } from '../../../contract/messages/index.ts';
 import { replayLine, writeRunFolder, type Storage } from '../failureFolder.ts';
 import { diagnosisOf, resultsIn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, summaryOf, type SimResult } from '../result.ts';
@@ -32,7 +33,7 @@ async function storeSession(
 ): Promise<SimResult> {
   const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
   const results = resultsIn(folder);
-  const { valid, reasons, warnings, repro, gaps = [] } = results;
+  const { valid, reasons, warnings, repro, coded, gaps = [] } = results;
   const diagnosis = valid === false ? diagnosisOf(run, folder, results, storage.describeIn) : undefined;
   const moves = run.scenario.moves?.length ?? 0;
   return {
@@ -40,6 +41,15 @@ async function storeSession(
     valid,
     gaps,
     failures: result.failures.map((failure) => ({ ...failure, repro, folder })),
-    playground: { valid, reasons, warnings, folder, moves, repro, ...(diagnosis && { diagnosis }) },
+    playground: withCoded({
+      valid,
+      reasons,
+      warnings,
+      coded,
+      folder,
+      moves,
+      repro,
+      ...(diagnosis && { diagnosis }),
+    }),
   };
 }

@@ -1,6 +1,7 @@
 /** `sim --replay` of one scenario, with the current code. It passes only if the failure cannot be brought back. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { message, withCoded } from '../../../contract/messages/index.ts';
 import type { CampaignOptions } from '../campaign.ts';
 import { originalSchedulePath, readScenario, replayLine, type ScenarioFile } from '../failureFolder.ts';
 import { storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
@@ -69,7 +70,7 @@ async function replayFailure(
   const form = failing.what === 'seed-timings' ? 'unshrunk' : 'shrunk';
   const stored =
     store && failing.failed
-      ? await storeRun(failing.failed, form, workers, options).catch(warn('the run was not stored', options))
+      ? await storeRun(failing.failed, form, workers, options).catch(warn(message('run-not-stored'), options))
       : undefined;
   return { ...result, failures: [{ ...result.failures[0]!, repro: replayLine(path), ...stored }] };
 }
@@ -94,9 +95,7 @@ function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): S
     unknown: firstUnknown === null ? 0 : 1,
     firstUnknown,
     notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
-    gaps: isStopped
-      ? [{ code: 'no-end', text: 'the replay was stopped before all its runs had ended' }]
-      : gaps,
+    gaps: isStopped ? [withCoded({ code: 'no-end', text: message('replay-stopped') })] : gaps,
   };
 }
 

@@ -1,6 +1,7 @@
 /** Plans a session, in a world that is slow and regular enough to watch. */
 import { createPrng } from '../../../base/prng.ts';
 import { UsageError } from '../../../contract/exit.ts';
+import { message } from '../../../contract/messages/index.ts';
 import { rosterOf } from '../../../contract/roster.ts';
 import type { System } from '../../../contract/system.ts';
 import { messageFault } from '../../../faults/triggered.ts';
@@ -48,11 +49,10 @@ export function planSession<Model extends System>(
   session: Session,
 ): TrialPlan<Model> {
   const { setup, moves, endUs } = session;
-  if (!target.isSimulatable)
-    throw new UsageError('only a reference model can replay the moves of a playground');
+  if (!target.isSimulatable) throw new UsageError(message('moves-need-model'));
   const unavailable = setup.set.map(optionName).find((name) => unavailableOptions.includes(name));
   if (unavailable !== undefined)
-    throw new UsageError(`the playground does not have the option ${unavailable}`);
+    throw new UsageError(message('playground-lacks-option', { option: unavailable }));
   const plan = planSeeded(target, { ...setup, rate: 0, timeLimit: endUs / 1e6, entries: [] }, simRuntime);
   const { model, config, workload } = plan;
   for (const pair of setup.set) choose('option', model.options, optionName(pair));
@@ -62,7 +62,7 @@ export function planSession<Model extends System>(
     .flatMap((move) => ('between' in move ? move.between.flat() : 'node' in move ? [move.node] : []))
     .find((node) => !all.includes(node));
   if (stranger !== undefined)
-    throw new UsageError(`a move names ${stranger}, but the nodes are ${all.join(', ')}`);
+    throw new UsageError(message('move-names-stranger', { stranger, nodes: all.join(', ') }));
   const faults = [...new Set(moves.flatMap(({ kind }) => faultOfMove[kind] ?? []))];
   return {
     ...plan,

@@ -1,5 +1,6 @@
 /** How the run folder of a session differs from that of a seed. */
 import type { Op } from '../../../contract/event.ts';
+import { inEnglish, message, type Phrase } from '../../../contract/messages/index.ts';
 import type { Results } from '../../../contract/results.ts';
 import { faultWarnings } from '../../../faults/faultReports.ts';
 import { claimScopeWarnings } from '../../../results/claimScope.ts';
@@ -20,17 +21,14 @@ export function sessionWarnings(
   { model, config, session }: TrialPlan,
   { valid, warnings, faults, guarantee }: Results,
   history: readonly Op[],
-): string[] {
+): Phrase[] {
   const mayMove =
     sessionLevels.has(config.guarantee ?? '') || session?.moves.some(({ kind }) => kind === 'start-load');
   const misleading = [
     ...faultWarnings([], faults),
     ...(mayMove ? [] : claimScopeWarnings(model.claim(config.options), config.guarantee, guarantee)),
-  ];
+  ].map(inEnglish);
   const kept = warnings.filter((warning) => !misleading.includes(warning));
   if (valid === false || history.at(-1)?.f !== unfinishedEvent) return kept;
-  return [
-    'the session was saved before its final reads, so divergence and lost writes may not show',
-    ...kept,
-  ];
+  return [message('session-unfinished'), ...kept];
 }

@@ -2,6 +2,14 @@
  * Summarizes the trials of a campaign. Trials may arrive in any order and from any number of jobs: the hash is
  * computed at the end, in seed order.
  */
+import {
+  message,
+  phraseOf,
+  withCoded,
+  type Coded,
+  type Message,
+  type Phrase,
+} from '../../../contract/messages/index.ts';
 import { TraceHash } from '../../../runtime/sim/traceHash.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../../contract/results.ts';
@@ -10,7 +18,7 @@ import { CampaignEvidence } from '../../../results/evidence/campaign.ts';
 import type { NeverRan } from '../../../contract/source.ts';
 import { StatementTally } from '../../../runtime/sim/statements.ts';
 
-export interface Summary {
+export interface Summary extends Coded {
   readonly seeds: number;
   /** In seed order. */
   readonly failures: readonly Trial[];
@@ -37,6 +45,7 @@ export interface Summary {
   readonly firstUnknown: {
     readonly seed: number;
     readonly reason: string;
+    readonly coded?: readonly Message[];
     readonly isAbandoned?: true;
     readonly folder?: string;
   } | null;
@@ -48,7 +57,7 @@ export class Tally {
   private readonly unknown: Trial[] = [];
   private readonly probes = new Map<string, number>();
   private readonly evidence = new CampaignEvidence();
-  private readonly caveats = new Set<string>();
+  private readonly caveats = new Map<string, Phrase>();
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
   private vacuous = 0;
@@ -58,7 +67,7 @@ export class Tally {
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
     this.evidence.add(trial);
-    for (const caveat of trial.caveats ?? []) this.caveats.add(caveat);
+    for (const caveat of trial.caveats ?? []) this.caveats.set(caveat, phraseOf(trial, caveat));
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
     this.operations += trial.operations;
@@ -83,9 +92,9 @@ export class Tally {
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
     const [first] = this.unknown.sort(bySeed);
-    const { seed, whyVacuous } = this.firstVacuous ?? {};
+    const vacuous = this.firstVacuous;
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
-    return {
+    return withCoded({
       seeds: this.hashes.size,
       failures: this.failures.sort(bySeed),
       unknown: this.unknown.length,
@@ -95,8 +104,10 @@ export class Tally {
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: this.evidence.notInjected,
       caveats: [
-        ...[...this.caveats].sort(),
-        ...(whyVacuous === undefined ? [] : [`seed ${seed} had nothing to check: ${whyVacuous}`]),
+        ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
+        ...(vacuous?.whyVacuous === undefined
+          ? []
+          : [message('seed-vacuous', { seed: vacuous.seed, why: phraseOf(vacuous, vacuous.whyVacuous) })]),
       ],
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
       ...(neverRan.length > 0 && { neverRan }),
@@ -104,12 +115,12 @@ export class Tally {
       firstUnknown:
         first === undefined
           ? null
-          : {
+          : withCoded({
               seed: first.seed,
-              reason: first.unknown ?? '',
+              reason: phraseOf(first, first.unknown ?? ''),
               ...(first.isAbandoned && { isAbandoned: true }),
-            },
-    };
+            }),
+    });
   }
 }
 

@@ -3,6 +3,14 @@ import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
 import { conflictWarnings } from '../../../checkers/objects/writeConflicts.ts';
 import { discardCaveats } from '../../../client/discarded.ts';
+import {
+  joined,
+  message,
+  phraseOf,
+  phrasesOf,
+  withCoded,
+  type Coded,
+} from '../../../contract/messages/index.ts';
 import { specOfWorkload } from '../../../generator/workload.ts';
 import { apiProfileOf } from '../../../client/profiles/index.ts';
 import { faultEventsIn } from '../../../contract/faultEvent.ts';
@@ -23,7 +31,7 @@ import { judge, type JudgedPlan } from '../../../results/judge.ts';
 import { decidingVerdicts, standingOf } from '../../../results/standing.ts';
 
 /** The outcome of one seed. */
-export interface Trial {
+export interface Trial extends Coded {
   readonly seed: number;
   readonly profile: string;
   /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
@@ -112,7 +120,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
     ...(sampled?.warnings ?? []),
   ];
-  return {
+  return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
     operations: history.filter(({ type }) => type === 'invoke').length,
@@ -126,33 +134,34 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     unknown: null,
     vacuous: false,
     ...findingOf(results),
-  };
+  });
 }
 
 /** The fields in which a trial differs from one that held. */
 function findingOf(results: Results): Partial<Trial> {
-  const { reasons } = results;
+  const reasons = phrasesOf(results, results.reasons);
   switch (standingOf(results)) {
     case 'held':
       return {};
     case 'violated':
       return violationOf(results);
     case 'vacuous':
-      return { vacuous: true, whyVacuous: reasons[0]! };
+      return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
     case 'abandoned':
-      return { unknown: reasons[0]!, isAbandoned: true };
+      return withCoded({ unknown: reasons[0]!, isAbandoned: true });
     default:
-      return { unknown: reasons.join('; ') };
+      return withCoded({ unknown: joined(reasons, '; ') });
   }
 }
 
-function violationOf(results: Results): Pick<Trial, 'kind' | 'explanation'> {
+function violationOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'coded'> {
   const { internalFailure: failure } = results;
   if (failure === undefined) {
     const [kind, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
-    return { kind, explanation: anomalies[0]?.explanation ?? '' };
+    const [first] = anomalies;
+    return withCoded({ kind, explanation: first === undefined ? '' : phraseOf(first, first.explanation) });
   }
-  const [first, ...more] = failure.explanation.split('\n');
-  const explanation = [`${first} (at ${Math.round(failure.timeNs / 1e6)} ms)`, ...more].join('\n');
-  return { kind: failure.kind, explanation };
+  const text = phraseOf(failure, failure.explanation);
+  const explanation = message('at-time', { text, ms: Math.round(failure.timeNs / 1e6) });
+  return withCoded({ kind: failure.kind, explanation });
 }

@@ -1,7 +1,9 @@
 /** A host (hostMain.ts), as the worker sees it. The first thing that it does wrong ends it. */
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { HarnessError, ProgramError } from '../../../contract/exit.ts';
+import { CodedError, HarnessError, ProgramError } from '../../../contract/exit.ts';
+import { message, withCoded } from '../../../contract/messages/index.ts';
+import { storedPhrase } from '../../../contract/messages/stored.ts';
 import type { Message } from '../effects.ts';
 import { Unsupported } from '../machine.ts';
 import { Garbled } from '../pipePair.ts';
@@ -15,7 +17,7 @@ import { hostLimits, watch, type Watch } from './warden.ts';
 const callLimits = { bytes: 128 * 2 ** 20, effects: 1_000_000 };
 
 /** The host's watchdog has ended it. */
-export class Overran extends Error {
+export class Overran extends CodedError {
   override name = 'Overran';
   readonly overrun: Overrun;
 
@@ -82,16 +84,16 @@ export class Host {
     await nextTurn();
     // None of the program's code has run yet, so it cannot be to blame.
     if (!this.watch.during(hostLimits.loadMs, () => pipes.receive() !== undefined && pipes.send(programs)))
-      throw new HarnessError(
-        `the process for an isolated program did not start: ${await this.spawned.stderr}`,
-      );
+      throw new HarnessError(message('host-not-started', { error: await this.spawned.stderr }));
     await nextTurn();
     const { unsupported, problem } = asLoaded(
       this.watch.during(hostLimits.loadMs, () => alive(pipes.receive())),
     );
     if (unsupported !== undefined) throw new Unsupported(unsupported.slice(0, 4000));
     if (problem !== undefined)
-      throw new ProgramError({ kind: problem[0], explanation: problem[1].slice(0, 8000) });
+      throw new ProgramError(
+        withCoded({ kind: problem[0], explanation: storedPhrase(problem[1].slice(0, 8000)) }),
+      );
   }
 
   private converse(call: Call, perform: (effect: Message) => unknown): CallEnd {
@@ -113,9 +115,9 @@ export class Host {
   /** Does not quote what was garbled, which the program may have written. */
   private refusal(error: Garbled): Unsupported {
     const { exceeded } = this.watch;
-    if (exceeded !== null) return new Unsupported(`a program that was stopped for ${exceeded}`);
-    const what = error.message === ended ? 'ends' : 'floods or garbles the messages of';
-    return new Unsupported(`a program that ${what} the process that simulates it`);
+    if (exceeded !== null)
+      return new Unsupported(message('host-over-limit', { exceeded: storedPhrase(exceeded) }));
+    return new Unsupported(message(error.message === ended ? 'host-ended' : 'host-garbled'));
   }
 }
 

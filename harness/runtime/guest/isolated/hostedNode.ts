@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../base/ids.ts';
 import { createPrng } from '../../../base/prng.ts';
 import { messageOf } from '../../../contract/exit.ts';
+import { inEnglish } from '../../../contract/messages/index.ts';
 import type { Message } from '../effects.ts';
 import { VirtualFiles } from '../files.ts';
 import { Unsupported, type Guest, type Machine } from '../machine.ts';
@@ -140,7 +141,7 @@ export class HostedNode {
       sockets: () => (incarnation.sockets ??= openSockets()),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: (why) => endWith('exit', why),
-      exceeded: (kind, why) => endWith('exceeded', kind, why),
+      exceeded: (kind, why) => endWith('exceeded', kind, inEnglish(why)),
       abort: (error) => this.abort(error),
       unsupported,
     };

@@ -9,6 +9,7 @@ import { orElse } from '../../../base/orElse.ts';
 import { guestProgram } from '../../../build/processes.ts';
 import { projectFile } from '../../../build/projectFile.ts';
 import { HarnessError } from '../../../contract/exit.ts';
+import { message } from '../../../contract/messages/index.ts';
 import {
   bubblewrapPrefix,
   isAlwaysExposed,
@@ -112,13 +113,10 @@ function sandboxed({ command }: Invocation, main: string, place: HostPlace): Inv
 function requireShowable(folder: string, shown: readonly string[]): void {
   const shared = [homedir(), tmpdir()].map((path) => orElse(() => realpathSync(path), path));
   if (shared.some((path) => contains(folder, path)))
-    throw new Unsupported(`a sandboxed program directly in ${folder} (move it to a folder of its own)`);
+    throw new Unsupported(message('sandboxed-in-shared-folder', { folder }));
   // A real node gets a copy of such a file, so the program would be blamed for its absence.
   const link = outsideLinkIn(folder, shown);
-  if (link !== undefined)
-    throw new Unsupported(
-      `a sandboxed program that links to a file outside its folder (${relative(folder, link)})`,
-    );
+  if (link !== undefined) throw new Unsupported(message('sandboxed-link', { link: relative(folder, link) }));
 }
 
 function ownFiles(main: string): readonly string[] {

@@ -8,6 +8,7 @@ import * as esbuild from 'esbuild';
 import type { BuildFailure, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
 import { ProgramError } from '../../../contract/exit.ts';
 import { orElse } from '../../../base/orElse.ts';
+import { joined, message, phrase, withCoded } from '../../../contract/messages/index.ts';
 import { Unsupported } from '../machine.ts';
 import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
 import { bundleName, ProbedCode } from './source/probedCode.ts';
@@ -164,20 +165,20 @@ function fileIdentity(entry: string): Plugin {
   return { name: 'file-identity', setup };
 }
 
-function compileError({ errors = [], message }: Partial<BuildFailure>): ProgramError {
+function compileError({ errors = [], message: complaint }: Partial<BuildFailure>): ProgramError {
   const lines = errors.slice(0, 5).map(({ location, text }) => {
     const isInFile = location !== null && location.file !== '<stdin>';
     return `  ${isInFile ? `${location.file}:${location.line}: ` : ''}${text}`;
   });
   const hint = errors.some(({ text }) => text.startsWith('Could not resolve'))
-    ? ['  hint: install the packages first, or add a "build" command to submission.json']
+    ? [phrase`  ${message('install-packages')}`]
     : [];
   const explanation = [
-    'the program does not compile:',
-    ...(lines.length > 0 ? lines : [`  ${message}`]),
+    message('does-not-compile'),
+    ...(lines.length > 0 ? lines : [`  ${complaint}`]),
     ...hint,
   ];
-  return new ProgramError({ kind: 'build', explanation: explanation.join('\n') });
+  return new ProgramError(withCoded({ kind: 'build', explanation: joined(explanation, '\n') }));
 }
 
 function framesIn(stack: string, probed: ProbedCode): readonly string[] {

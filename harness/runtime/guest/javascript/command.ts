@@ -2,6 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import { orElse } from '../../../base/orElse.ts';
+import { message } from '../../../contract/messages/index.ts';
 import { Unsupported, type Launch } from '../machine.ts';
 import { startOfFile } from '../startOfFile.ts';
 
@@ -21,7 +22,7 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   const [shebang = ''] = /^#!.*/.exec(startOfFile(path)) ?? [];
   const interpreters = shebang.split(/[\s/]+/);
   const other = interpreters.find((word) => word === 'deno' || word === 'bun');
-  if (other !== undefined) throw new Unsupported(`${other} (only Node's API is simulated)`);
+  if (other !== undefined) throw new Unsupported(message('only-node', { runtime: other }));
   const isJavaScript = scriptName.test(name) || interpreters.some((word) => runners.test(word));
   return isJavaScript ? launchOf(path, rest) : null;
 }

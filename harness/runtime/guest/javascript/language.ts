@@ -1,12 +1,13 @@
 /** JavaScript and TypeScript on Node's API. Each incarnation of a node gets a fresh `node:vm` context. */
 import { inspect } from 'node:util';
+import { message } from '../../../contract/messages/index.ts';
 import type { Guest, Language, Machine } from '../machine.ts';
 import { bundle, type Bundle } from './bundle.ts';
 import { parseCommand } from './command.ts';
 import { Environment } from './environment.ts';
 
 export const javascript: Language = {
-  name: 'JavaScript and TypeScript for Node',
+  name: message('javascript'),
   parse: parseCommand,
   async load(script) {
     const bundled = await bundle(script);

@@ -1,6 +1,7 @@
 /** Finds the interpreter and the script in the commands that people use to start a Python program. */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { message } from '../../../contract/messages/index.ts';
 import { Unsupported, type Launch } from '../machine.ts';
 import { startOfFile } from '../startOfFile.ts';
 
@@ -59,7 +60,7 @@ function parseOptions(interpreter: string, words: readonly string[], folder: str
       return { interpreter, flags, module: value, script: join(folder, `-m ${value}`), args };
     flags.push(`-${option}`, value);
   }
-  throw new Unsupported(`${basename(interpreter)} without a script`);
+  throw new Unsupported(message('no-script', { interpreter: basename(interpreter) }));
 }
 
 function scriptAt(word: string, folder: string): string {

@@ -1,6 +1,7 @@
 /** Explains why a life died without a word, from its signal and the stacks in its log (ordeal_guest/watchdog.py). */
 import { constants } from 'node:os';
 import { relative } from 'node:path';
+import { message } from '../../../contract/messages/index.ts';
 import { guestLimits, type WatchdogReport } from '../watchdog.ts';
 import type { Remains } from './forkServer.ts';
 import type { ServerSettings } from './protocol.ts';
@@ -19,17 +20,20 @@ export function explainDeath(remains: Remains, { folder, limits }: ServerSetting
   if (signal === 'SIGUSR1' || (signal === 'SIGPROF' && remains.peakBytes > 2 * guestLimits.stepBytes))
     return {
       kind: 'out-of-memory',
-      text: `used memory without bound (the limit is ${limits.memoryBytes / 2 ** 30} GiB)${place}. Look for a loop or a retry that keeps adding to a collection`,
+      text: message('python-memory', { limit: limits.memoryBytes / 2 ** 30, where: place }).text,
     };
   if (signal === 'SIGPROF')
     return {
       kind: 'endless-loop',
-      text: `computed for over ${limits.stepCpuSeconds} s without waiting for anything${place}. Look for a loop that never ends`,
+      text: message('python-loop', { limit: limits.stepCpuSeconds, where: place }).text,
     };
   // A real process might have been woken by one of its other threads, so the program is not blamed.
-  if (signal === 'SIGALRM') return { kind: 'unsupported', text: `a call that blocks in C code${place}` };
-  if (signal === 'SIGSYS') return { kind: 'unsupported', text: `C code that opens a socket${place}` };
-  if (signal !== undefined) return { kind: 'crash', text: `was ended by ${signal}${place}` };
+  if (signal === 'SIGALRM')
+    return { kind: 'unsupported', text: message('blocks-in-c', { where: place }).text };
+  if (signal === 'SIGSYS')
+    return { kind: 'unsupported', text: message('socket-in-c', { where: place }).text };
+  if (signal !== undefined)
+    return { kind: 'crash', text: message('ended-by', { signal, where: place }).text };
   return { kind: 'crash', text: `ended unexpectedly\n${log.slice(-2000)}`.trimEnd() };
 }
 
@@ -42,7 +46,7 @@ function placeIn(log: string, folder: string): string {
     line,
   }));
   const own = frames.find(({ path }) => !/^\.\.\/|^<|-packages\/|ordeal_guest\//.test(path));
-  return own === undefined ? '' : ` (at ${own.path}:${own.line})`;
+  return own === undefined ? '' : message('at-line', { path: own.path, line: own.line! }).text;
 }
 
 /** The stacks are in ASCII. */

@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { orElse } from '../../../base/orElse.ts';
+import { message } from '../../../contract/messages/index.ts';
 import { Unsupported, type Language } from '../machine.ts';
 import { parseCommand, type PythonLaunch } from './command.ts';
 import { ForkServer } from './forkServer.ts';
@@ -41,5 +42,5 @@ function folderOf({ script, module }: PythonLaunch, [first = '']: readonly strin
 function requireOwnFolder(folder: string): void {
   const shared = [homedir(), tmpdir()].map((path) => orElse(() => realpathSync(path), path));
   if (shared.some((path) => join(path, sep).startsWith(join(folder, sep))))
-    throw new Unsupported(`a Python program directly in ${folder} (move it to a folder of its own)`);
+    throw new Unsupported(message('python-in-shared-folder', { folder }));
 }

@@ -1,5 +1,6 @@
 /** The transport of programs that use sockets. A node is ready once it listens on its port. */
 import type { NodeId } from '../../../base/ids.ts';
+import { message } from '../../../contract/messages/index.ts';
 import type { SimNetwork } from '../../sim/network.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
@@ -23,7 +24,7 @@ export class SocketTransport implements GuestTransport {
   readonly network: SimNetwork;
   readonly ask: GuestTransport['ask'];
   readonly inspect: GuestTransport['ask'];
-  readonly readiness = 'listen on its port';
+  readonly readiness = message('listen-on-port');
   private readonly scheduler: Scheduler;
   private readonly nodes: ReadonlyMap<NodeId, NodeAddress>;
   private readonly socketNetwork: SocketNetwork;

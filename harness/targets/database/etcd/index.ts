@@ -1,4 +1,5 @@
 /** etcd: a key-value store on Raft. */
+import { message, withCoded } from '../../../contract/messages/index.ts';
 import type { Database } from '../database.ts';
 import { close, connect, type Connection } from './connection.ts';
 import { operations } from './operations.ts';
@@ -31,26 +32,23 @@ export const etcd: Database<Connection> = {
   workloads: ['register', 'append', 'list-append', 'bank', 'lock'],
   claim: ({ reads }, workload) => {
     if (workload === 'lock')
-      return {
+      return withCoded({
         guarantees: [],
         writeOrder: 'log',
-        because:
-          'its documentation says that “the lock APIs cannot be used as mutual exclusion mechanism by themselves”',
-      };
+        because: message('etcd-locks'),
+      });
     return reads === 'linearizable'
-      ? {
+      ? withCoded({
           guarantees: ['linearizable', 'strict-serializable'],
           writeOrder: 'log',
-          because:
-            'its documentation says that it “ensures durability and strict serializability for all KV api calls”',
-        }
-      : {
+          because: message('etcd-strict'),
+        })
+      : withCoded({
           guarantees: ['sequential', 'ccv', 'strong-session-serializable', 'no-lost-writes'],
           writeOrder: 'log',
-          because:
-            'its documentation says that serializable reads “may access stale data with respect to quorum”, and that “a client reads the same events in the same order”',
+          because: message('etcd-serializable'),
           sessions: 'one-node',
-        };
+        });
   },
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : null),
   immune: { clocks: 'etcd is written in Go, which bypasses libfaketime when it reads the clock' },

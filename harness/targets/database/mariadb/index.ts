@@ -1,5 +1,6 @@
 /** MariaDB: one server. */
 import type { Guarantee } from '../../../contract/guarantee.ts';
+import { message, withCoded, type Phrase } from '../../../contract/messages/index.ts';
 import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
 import { compareVersions, versionOf } from '../installed.ts';
@@ -9,16 +10,13 @@ import { command, port, prepare } from './server.ts';
 
 /** Each isolation level's guarantee, with a quotation from the documentation. */
 const levels = {
-  'read-committed': ['read-committed', 'a read “sets and reads its own fresh snapshot”'],
-  'repeatable-read': [
-    'read-committed',
-    '“all consistent reads within the same transaction read the snapshot established by the first read”, but nothing is promised about writes',
-  ],
+  'read-committed': ['read-committed', message('mariadb-read-committed')],
+  'repeatable-read': ['read-committed', message('mariadb-repeatable-read')],
   serializable: [
     'serializable',
     'InnoDB “implicitly converts all plain SELECT statements to SELECT ... LOCK IN SHARE MODE”',
   ],
-} as const satisfies Readonly<Record<string, readonly [Guarantee, string]>>;
+} as const satisfies Readonly<Record<string, readonly [Guarantee, Phrase]>>;
 
 const detectsConflicts = ({ isolation, snapshotIsolation }: OptionValues): boolean =>
   isolation === 'repeatable-read' && snapshotIsolation === 'on';
@@ -54,14 +52,13 @@ export const mariadb: Database<Connection> = {
   workloads: ['rw-register', 'list-append', 'bank', 'register'],
   claim: (options) => {
     if (detectsConflicts(options))
-      return {
+      return withCoded({
         guarantees: ['snapshot-isolation'],
         writeOrder: 'log',
-        because:
-          'innodb_snapshot_isolation is documented to “use snapshot isolation (write-write conflict detection)”',
-      };
+        because: message('mariadb-snapshot'),
+      });
     const [level, because] = levels[options['isolation'] as keyof typeof levels];
-    return { guarantees: [level], writeOrder: 'log', because };
+    return withCoded({ guarantees: [level], writeOrder: 'log', because });
   },
   // Applications that choose repeatable read expect read-modify-write to be safe.
   judged: (workload, { isolation }) =>

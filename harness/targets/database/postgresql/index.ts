@@ -1,5 +1,6 @@
 /** PostgreSQL: one server, or a primary with a standby. */
 import type { Guarantee } from '../../../contract/guarantee.ts';
+import { message, withCoded, type Phrase } from '../../../contract/messages/index.ts';
 import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
 import { operations, expectedGuarantees } from '../sql.ts';
@@ -18,18 +19,15 @@ const programs = ['postgres', 'initdb', 'pg_basebackup', 'pg_isready'];
 
 /** Each isolation level's guarantee, with a quotation from the manual. */
 const levels = {
-  'read-committed': ['read-committed', 'a query “sees only data committed before the query began”'],
+  'read-committed': ['read-committed', message('postgresql-read-committed')],
   'repeatable-read': [
     'snapshot-isolation',
     'repeatable read “prevents all of the phenomena … except for serialization anomalies”',
   ],
-  serializable: [
-    'serializable',
-    'transactions are “guaranteed to produce the same effect as running them one at a time in some order”',
-  ],
-} as const satisfies Readonly<Record<string, readonly [Guarantee, string]>>;
+  serializable: ['serializable', message('postgresql-serializable')],
+} as const satisfies Readonly<Record<string, readonly [Guarantee, Phrase]>>;
 
-const levelOf = ({ isolation }: OptionValues): readonly [Guarantee, string] =>
+const levelOf = ({ isolation }: OptionValues): readonly [Guarantee, Phrase] =>
   levels[isolation as keyof typeof levels];
 
 export const postgresql: Database<Connection> = {
@@ -65,7 +63,7 @@ export const postgresql: Database<Connection> = {
           '“some transactions that were committed may not have been replicated to the standby server, causing data loss”',
       };
     const [level, because] = levelOf(options);
-    return { guarantees: [level], writeOrder: 'log', because };
+    return withCoded({ guarantees: [level], writeOrder: 'log', because });
   },
   judged: (workload, options) => {
     const level = expectedGuarantees[workload];

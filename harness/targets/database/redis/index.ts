@@ -1,4 +1,5 @@
 /** Redis: a primary and its replicas, each with a Sentinel. */
+import { message, withCoded } from '../../../contract/messages/index.ts';
 import type { Database } from '../database.ts';
 import { close, connect, isOpen, status, type Connection } from './connection.ts';
 import { operations } from './operations.ts';
@@ -46,11 +47,12 @@ export const redis: Database<Connection> = {
       : `these options need ${required} replicas besides the primary: use --nodes ${required + 1} or more`;
   },
   workloads: ['register', 'set', 'counter', 'queue', 'lock'],
-  claim: () => ({
-    guarantees: [],
-    writeOrder: 'log',
-    because: 'its documentation says that “there is always a window for losing acknowledged writes”',
-  }),
+  claim: () =>
+    withCoded({
+      guarantees: [],
+      writeOrder: 'log',
+      because: message('redis-loses'),
+    }),
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : 'no-lost-writes'),
   prepare,
   command,

@@ -7,6 +7,7 @@ import { simResultOf, summaryOf, type SimResult } from '../../../../harness/engi
 import { simulate } from '../../../../harness/engine/sim/simulate.ts';
 import { Workers } from '../../../../harness/engine/sim/workers.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 
 const campaign = {
   model: 'crdt',
@@ -63,7 +64,7 @@ describe('the first failure of a campaign', function () {
         shrink: true,
         out: out(),
         onShrink: () => (workers.record = () => Promise.reject(new Error('the worker died'))),
-        onWarning: (warning) => warnings.push(warning),
+        onWarning: (warning) => warnings.push(english(warning)),
       }),
     );
     assertOneReport(result, 'unshrunk');

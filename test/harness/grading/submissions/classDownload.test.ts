@@ -8,6 +8,7 @@ import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
 import { platformName } from '../../../../harness/grading/submissions/platformNames.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 import { zipOf, type Contents } from './zipOf.ts';
 
 const manifest = JSON.stringify({ run: ['python3', 'node.py'] });
@@ -46,7 +47,9 @@ describe('a download of a class', () => {
       for (const source of submissions) {
         const prepared = await prepareSubmission(source, { title: '', items: [] }, at('out'));
         const inside = (): string[] => readdirSync(prepared.folder, { recursive: true, encoding: 'utf8' });
-        lines.push(`${source.name}: ${prepared.problem?.split(':')[0] ?? inside().sort().join(' ')}`);
+        lines.push(
+          `${source.name}: ${english(prepared.problem)?.split(':')[0] ?? inside().sort().join(' ')}`,
+        );
       }
       results.push(lines.sort());
     }

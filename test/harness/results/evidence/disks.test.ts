@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
+import { localized } from '../../../../harness/contract/messages/index.ts';
 import type { DiskWrites } from '../../../../harness/contract/runtime.ts';
 import { faultReports } from '../../../../harness/faults/faultReports.ts';
 import { diskAssumptions, diskGap } from '../../../../harness/results/evidence/disks.ts';
-import { gapInSpanish } from '../../../../reports/story/gapsEs.ts';
+import { english } from '../../../english.ts';
 
 type Count = Partial<DiskWrites> & { readonly node?: string };
 
@@ -72,14 +73,14 @@ describe('the evidence that power loss reached the data', () => {
     it(`${gap === undefined ? 'suffices' : 'is missing'} for ${title}`, () => {
       const events = faultEventsIn(historyOf(counts));
       assert.equal(diskGap(events)?.text, gap);
-      assert.deepEqual(diskAssumptions(events), assumption === undefined ? [] : [assumption]);
+      assert.deepEqual(english(diskAssumptions(events)), assumption === undefined ? [] : [assumption]);
     });
 
   it('lists every file in its gap, which does not blame the program', () => {
     const files = ['a', 'b', 'c', 'd'];
     const gap = diskGap(faultEventsIn(historyOf([{ spared: files }])))!;
-    assert.deepEqual(gap, { code: 'no-fault', text: gap.text, faults: ['disk'], files });
-    assert.match(gapInSpanish(gap), /no alcanzó los datos del programa \(a, b, c, d\)/);
+    assert.deepEqual(english(gap), { code: 'no-fault', text: gap.text, faults: ['disk'], files });
+    assert.match(localized(gap, 'es').text, /no alcanzó a a, b, c y otros archivos/);
   });
 
   it("is reported as the sum of each node's last counts", () => {

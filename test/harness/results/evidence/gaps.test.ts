@@ -12,6 +12,7 @@ import { kindGap, roleGap } from '../../../../harness/results/evidence/successes
 import { writeGap } from '../../../../harness/results/evidence/writes.ts';
 import { specs } from '../../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
+import { english } from '../../../english.ts';
 import { call, event, fault, heal, historyOf, read, times, write, type Step } from './runs.ts';
 
 const columns = (steps: readonly Step[]) => History.of(historyOf(steps));
@@ -395,7 +396,7 @@ describe('the gap in responses', () => {
     const answer = read(null, { node: 'n2' });
     const stopped = ['n2 stopped responding, and did not recover'];
     table(
-      (steps) => silenceWarnings(columns(steps)),
+      (steps) => english(silenceWarnings(columns(steps))),
       [
         ['after few requests', ['n2 never responded, but it got only a few requests'], miss()],
         ['but not after many', [], misses],

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../harness/base/json.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
+import { english } from '../../../english.ts';
 
 describe("a field of Raft's state", () => {
   /** A field, a value, and the ways in which programs write that value. */
@@ -34,7 +35,7 @@ describe("a field of Raft's state", () => {
   for (const [field, value, spellings] of understood)
     it(`is read as ${field} ${JSON.stringify(value)} in each spelling`, () => {
       for (const given of spellings) {
-        const { raft, problems } = readRaft({ [field]: given });
+        const { raft, problems } = english(readRaft({ [field]: given }));
         assert.deepEqual(
           { raft, problems },
           { raft: { [field]: value }, problems: [] },
@@ -67,21 +68,21 @@ describe("a field of Raft's state", () => {
   for (const [field, expected, values] of rejected)
     it(`is left out if ${field} is not ${expected}`, () => {
       for (const given of values)
-        assert.deepEqual(readRaft({ [field]: given }), {
+        assert.deepEqual(english(readRaft({ [field]: given })), {
           raft: {},
           problems: [`"${field}" is not ${expected}`],
         });
     });
 
   it('is missed if it was declared, unless it is the vote', () => {
-    const { problems } = readRaft({}, { term: 'raft.term', votedFor: 'vote', log: 'constructor' });
+    const { problems } = english(readRaft({}, { term: 'raft.term', votedFor: 'vote', log: 'constructor' }));
     assert.deepEqual(problems, ['it has no field "raft.term"', 'it has no field "constructor"']);
   });
 
   it('has a placeholder only at the start of a log', () => {
     const states: Json[] = [{ log: [0, 1] }, { log: [] }, { log: [1] }, { log: [1, 0] }];
     assert.deepEqual(
-      states.map((state) => readRaft(state).hasPlaceholder),
+      states.map((state) => english(readRaft(state)).hasPlaceholder),
       [true, undefined, undefined, undefined],
     );
   });

@@ -7,6 +7,7 @@ import type { RaftFieldNames } from '../../../../harness/contract/trace.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
 import { stateLimits, StateLog } from '../../../../harness/run/state/stateLog.ts';
 import { StateWatch } from '../../../../harness/run/state/stateWatch.ts';
+import { english } from '../../../english.ts';
 
 const ok = (body: Json): WireOutcome => ({ kind: 'answer', status: 200, body });
 
@@ -17,10 +18,10 @@ function watchOf(isDurable = true, names?: RaftFieldNames): StateWatch {
 }
 
 /** The nodes take turns. */
-function findingsOf(outcomes: readonly WireOutcome[], watch = watchOf()): StateFindings {
+function findingsOf(outcomes: readonly WireOutcome[], watch = watchOf()) {
   for (const [at, outcome] of outcomes.entries())
     watch.add({ node: nodeId(1 + (at % 2)), life: 0, askedNs: at, outcome, isAtomic: true }, at);
-  return watch.findings();
+  return english(watch.findings());
 }
 
 describe('the samples of a declared route', () => {
@@ -45,14 +46,14 @@ describe('the samples of a declared route', () => {
   const led = (commit: number, log: number[], role = 'leader'): Json => ({ role, term: 1, commit, log });
 
   /** One node's samples. A client's write is acknowledged at each `'write'`. */
-  function after(...steps: readonly Json[]): StateFindings {
+  function after(...steps: readonly Json[]) {
     const watch = watchOf();
     for (const [at, step] of steps.entries())
       if (step === 'write')
         for (const type of ['invoke', 'ok'] as const)
           watch.onOperation({ index: at, timeNs: at, process: 0, type, f: 'write', value: at }, at);
       else watch.add({ node: nodeId(1), life: 0, askedNs: at, outcome: ok(step), isAtomic: true }, at);
-    return watch.findings();
+    return english(watch.findings());
   }
 
   it('are no evidence without a leader, or if the commit index ignores most writes', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { linkProbes, linkWarnings } from '../../../../harness/runtime/process/linkReport.ts';
 import type { LinkTraffic } from '../../../../harness/runtime/process/links/link.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { english } from '../../../english.ts';
 
 const quiet: LinkTraffic = {
   from: nodeId(1),
@@ -25,11 +26,8 @@ describe('the link report', () => {
 
   it('warns only about network faults that affected no message', () => {
     const partitioned = (fault: string): number => (fault === 'partition' ? 1 : 0);
-    assert.match(linkWarnings(linkProbes([quiet]), partitioned).join(), /partition/);
-    assert.deepEqual(linkWarnings(linkProbes([{ ...quiet, held: 1 }]), partitioned), []);
-    assert.deepEqual(
-      linkWarnings(linkProbes([quiet]), () => 0),
-      [],
-    );
+    assert.match(english(linkWarnings(linkProbes([quiet]), partitioned)).join(), /partition/);
+    assert.deepEqual(english(linkWarnings(linkProbes([{ ...quiet, held: 1 }]), partitioned)), []);
+    assert.deepEqual(english(linkWarnings(linkProbes([quiet]), () => 0)), []);
   });
 });

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import { portHint, portProblem, WrongPortDetector } from '../../../../harness/runtime/process/portProblem.ts';
+import { english } from '../../../english.ts';
 
 const bindError = 'OSError: [Errno 98] Address already in use';
 
@@ -26,7 +27,7 @@ describe('a node that cannot bind its port', () => {
     await once(server, 'close');
     const problem = portProblem(bindError, port);
     assert.equal(problem, 'old-connections');
-    const text = portHint(problem, port) ?? '';
+    const text = english(portHint(problem, port)) ?? '';
     assert.match(text, /the node's own old connections \(TIME_WAIT/);
     assert.match(text, /SO_REUSEADDR/);
   });

@@ -13,6 +13,7 @@ import {
   type NeverReady,
 } from '../../../../harness/runtime/process/readiness.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { english } from '../../../english.ts';
 
 const host = '127.0.0.1';
 
@@ -76,16 +77,16 @@ describe('a program that listens on the wrong port', () => {
   };
 
   it('gets a hint about {port} if it was never given one', () => {
-    assert.match(describeNeverReady(failure), /never given its port: add \{port\} to "run"/);
+    assert.match(english(describeNeverReady(failure)), /never given its port: add \{port\} to "run"/);
     const crashed = { ...failure, listensOn: [], portProblem: 'another-port' } as const;
-    assert.match(describeNeverReady(crashed), /never given its port/);
+    assert.match(english(describeNeverReady(crashed)), /never given its port/);
     for (const program of [
       { command: ['node', 'x.mjs', '--port=5001'] },
       { command: ['node', 'x.mjs'], env: { PORT: '5001' } },
       { command: ['node', 'x.mjs'], stdin: '5001\n' },
     ])
       assert.match(
-        describeNeverReady({ ...failure, program }),
+        english(describeNeverReady({ ...failure, program })),
         /must use the port that it is given .*, not 8080/,
       );
   });

@@ -6,18 +6,21 @@ import { listeningPorts } from '../../../../harness/runtime/process/portProblem.
 import { startHint, type StartEvidence } from '../../../../harness/runtime/process/startHint.ts';
 import { spawnHint } from '../../../../harness/runtime/process/spawnHint.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { english } from '../../../english.ts';
 import { needs } from '../../../programs.ts';
 
 const place = { node: nodeId(1), number: 1, host: '127.0.0.1', port: 5001, dataDirectory: '/', peers: [] };
 const failed = (how: Partial<StartEvidence>): string =>
-  startHint({
-    place,
-    exit: null,
-    printed: { text: '', file: '' },
-    portProblem: 'none',
-    listensOn: [],
-    ...how,
-  });
+  english(
+    startHint({
+      place,
+      exit: null,
+      printed: { text: '', file: '' },
+      portProblem: 'none',
+      listensOn: [],
+      ...how,
+    }),
+  );
 const crashed = (text: string): string =>
   failed({
     exit: {
@@ -34,12 +37,12 @@ const crashed = (text: string): string =>
 
 describe('the hint for a program that does not start', () => {
   it('explains why it cannot be spawned', () => {
-    assert.match(spawnHint('no-such-program'), /installed and on the PATH/);
-    assert.match(spawnHint('test'), /is a folder/);
-    assert.match(spawnHint('./no-such-program'), /there is no file/);
-    assert.match(spawnHint('node', 'spawn node EMFILE'), /ulimit -n/);
-    assert.match(spawnHint('./run.ts', '', 'test'), /chmod \+x/);
-    assert.match(spawnHint('package.json'), /chmod \+x package.json/);
+    assert.match(english(spawnHint('no-such-program')), /installed and on the PATH/);
+    assert.match(english(spawnHint('test')), /is a folder/);
+    assert.match(english(spawnHint('./no-such-program')), /there is no file/);
+    assert.match(english(spawnHint('node', 'spawn node EMFILE')), /ulimit -n/);
+    assert.match(english(spawnHint('./run.ts', '', 'test')), /chmod \+x/);
+    assert.match(english(spawnHint('package.json')), /chmod \+x package.json/);
   });
 
   it('names a package that is not installed', () => {

@@ -10,6 +10,7 @@ import { loadedTarget } from '../../../../harness/targets/custom/target.ts';
 import { withGrace } from '../../../../harness/targets/deployment/hooks.ts';
 import type { RunningSystem } from '../../../../harness/targets/systemUnderTest.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 import { eventually } from '../../../eventually.ts';
 
 const node = nodeId(1);
@@ -70,7 +71,7 @@ describe('starting a deployment', () => {
         const system = await start(definitionWith({ prepare: hook('prepare'), started: hook('started') }));
         assert.equal(await restart(system), '');
         assert.deepEqual(calls, ['prepare', 'started', 'prepare', 'started']);
-        assert.deepEqual([existsSync(data('started')), await system.warnings?.()], [true, []]);
+        assert.deepEqual([existsSync(data('started')), english(await system.warnings?.())], [true, []]);
         await system.close();
         assert.ok(!existsSync(data()));
       });
@@ -221,7 +222,7 @@ describe('starting a deployment', () => {
   it('warns if background administration fails to stop', async () => {
     const system = await start(systemWith({ operate: () => () => assert.fail('still busy') }));
     (await system.connect()).close();
-    assert.match((await system.warnings?.())?.join() ?? '', /stops operate threw: still busy/);
+    assert.match(english(await system.warnings?.())?.join() ?? '', /stops operate threw: still busy/);
   });
 
   describe('whose node fails', () => {
@@ -240,7 +241,7 @@ describe('starting a deployment', () => {
       const system = await start(testWith({}));
       writeFileSync(data('early'), '');
       assert.match(await restart(system), /^start: node n1 exited with code 1[^]*fatal: the log is corrupt/);
-      assert.deepEqual(await system.warnings?.(), [`n1 did not come back up. ${kept()}`]);
+      assert.deepEqual(english(await system.warnings?.()), [`n1 did not come back up. ${kept()}`]);
       await system.close();
       assert.ok(existsSync(data('early')));
     });
@@ -261,7 +262,7 @@ describe('starting a deployment', () => {
       writeFileSync(data('early'), '');
       assert.notEqual(await restart(system), '');
       rmSync(data('early'));
-      assert.deepEqual([await restart(system), await system.warnings?.()], ['', []]);
+      assert.deepEqual([await restart(system), english(await system.warnings?.())], ['', []]);
       await system.close();
       assert.ok(!existsSync(data()));
     });

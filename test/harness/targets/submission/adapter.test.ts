@@ -14,6 +14,7 @@ import { adapterFile, requireGradable } from '../../../../harness/targets/submis
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 
 /** A node whose gRPC method /Store/Get always has this outcome. */
 function nodeWith(outcome: WireOutcome): AdapterNode {
@@ -62,12 +63,12 @@ describe('a client adapter', () => {
   });
 
   it('has all its errors listed', () => {
-    assert.deepEqual(adapterProblems({ setUp() {}, operations: { read: 1, wirte() {} } }), [
+    assert.deepEqual(english(adapterProblems({ setUp() {}, operations: { read: 1, wirte() {} } })), [
       'setUp is unknown; did you mean setup?',
       'operations.read must be a function',
       'operations.wirte is unknown; did you mean write?',
     ]);
-    assert.match(adapterProblems(undefined).join(), /default export must be an object/);
+    assert.match(english(adapterProblems(undefined)).join(), /default export must be an object/);
   });
 
   it('gets no key where the model has a single counter', () => {

@@ -15,6 +15,7 @@ import { defaultOptions } from '../../../../harness/contract/options.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { apiProblems, effectiveProfile } from '../../../../harness/targets/submission/api.ts';
 import { counter } from '../../../../workloads/counter.ts';
+import { english } from '../../../english.ts';
 import { simulateGenerator } from '../../generator/simulate.ts';
 import type { ApiProfile } from '../../../../harness/contract/apiProfile.ts';
 import type { ApiOverrides, Manifest } from '../../../../harness/contract/submission.ts';
@@ -133,13 +134,13 @@ describe('a submission as a model', () => {
   });
 
   it('warns about what a run cannot test', () => {
-    assert.deepEqual(submissionWarnings(manifestOf('eventual'), ['kill']), []);
+    assert.deepEqual(english(submissionWarnings(manifestOf('eventual'), ['kill'])), []);
     assert.match(
-      submissionWarnings(manifestOf('eventual', { durable: false }), ['kill'])[0] ?? '',
+      english(submissionWarnings(manifestOf('eventual', { durable: false }), ['kill']))[0] ?? '',
       /durable: false/,
     );
     assert.match(
-      submissionWarnings(manifestOf('eventual', { run: ['./node'] }), [])[0] ?? '',
+      english(submissionWarnings(manifestOf('eventual', { run: ['./node'] }), []))[0] ?? '',
       /no network faults were injected/,
     );
   });
@@ -217,7 +218,7 @@ describe('the API of a submission', () => {
     assert.equal(operationsOf({ acquire: { ...acquire, result: 'token' } }).acquire?.result, 'token');
     assert.equal(operationsOf({ acquire: {} }).acquire?.result, 'txn.2.2');
     assert.match(
-      apiProblems(named('raft'), { api: { operations: { dequeue } } }).join(),
+      english(apiProblems(named('raft'), { api: { operations: { dequeue } } })).join(),
       /dequeue needs "result"/,
     );
   });

@@ -6,6 +6,7 @@ import { manifestProblems, readSubmission } from '../../../../harness/targets/su
 import { models } from '../../../../nodes/index.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
+import { english } from '../../../english.ts';
 
 describe('submission.json', () => {
   const folder = temporaryFolder();
@@ -114,7 +115,7 @@ describe('submission.json', () => {
     ];
     for (const { model, operations, options = {} } of good) {
       const manifest = { ...needed, model, options, api: { operations } } as unknown as Manifest;
-      assert.deepEqual(manifestProblems(manifest, models), []);
+      assert.deepEqual(english(manifestProblems(manifest, models)), []);
     }
   });
 
@@ -274,7 +275,7 @@ describe('submission.json', () => {
     const storage = { ...needed, model: 'leader-follower' };
     const nearly = { profile: 'escribir', operations: { read: { path: '/valor/{key}' } } };
     for (const api of ['escribir', 'quorum', nearly] as const)
-      assert.deepEqual(manifestProblems({ ...storage, api }, models), []);
+      assert.deepEqual(english(manifestProblems({ ...storage, api }, models)), []);
     assert.match(
       rejectionOf({ ...storage, api: 'escriber' }),
       /api escriber is unknown; did you mean escribir\?/,

@@ -13,6 +13,7 @@ import { unusedLinkWarnings } from '../../../../harness/targets/submission/diagn
 import { rejectDerivedPorts } from '../../../../harness/targets/submission/network.ts';
 import { startWaves, topologyProblems } from '../../../../harness/targets/submission/topology.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { english } from '../../../english.ts';
 
 const base: Manifest = { name: 'x', model: 'raft', run: ['x'] };
 const proxy = { run: ['proxy'] };
@@ -54,7 +55,7 @@ describe('the topology of a submission', () => {
 
   it('reports invalid hosts and an invalid start order', () => {
     assert.deepEqual(
-      topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] }),
+      english(topologyProblems({ ...base, hosts: ['10.77.0.1', '300.1.1.1'], startOrder: ['proxy'] })),
       [
         'hosts has length 2, but needs one entry for each of 3 nodes',
         'hosts needs "ports", with one port for each host',
@@ -77,10 +78,10 @@ describe('the topology of a submission', () => {
       reset: 0,
     };
     assert.match(
-      unusedLinkWarnings(base, [idle]).join(),
+      english(unusedLinkWarnings(base, [idle])).join(),
       /no node ever connected to another.*\{peerUrlList\}/,
     );
-    assert.deepEqual(unusedLinkWarnings(base, [idle, { ...idle, reset: 1 }]), []);
+    assert.deepEqual(english(unusedLinkWarnings(base, [idle, { ...idle, reset: 1 }])), []);
   });
 
   it('never lets hard-coded hosts run outside namespaces', () => {

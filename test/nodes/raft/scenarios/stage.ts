@@ -7,6 +7,7 @@ import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import type { OptionValues } from '../../../../harness/contract/system.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
+import { english } from '../../../english.ts';
 import { describeMessage, describeResponse } from '../describe.ts';
 import type { Message, Request, Response, Status } from '../../../../nodes/raft/messages.ts';
 import { raft } from '../../../../nodes/raft/model.ts';
@@ -198,7 +199,7 @@ export class Stage {
     const broken = this.watch(node, incarnation, status);
     if (broken === null || this.violated) return;
     this.violated = true;
-    this.say(`INVARIANT ${broken.name}: ${broken.explanation}`);
+    this.say(`INVARIANT ${broken.name}: ${english(broken.explanation)}`);
   }
 
   private takeWaiting(from?: string, to?: string): readonly Envelope[] {

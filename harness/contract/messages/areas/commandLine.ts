@@ -1,5 +1,5 @@
 /** Mistakes in the arguments of a command. */
-import { entry } from './message.ts';
+import { entry } from '../message.ts';
 
 export const commandLineMessages = {
   'cli.two-targets': entry<{ path: string; other: string }>({

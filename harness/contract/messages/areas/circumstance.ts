@@ -1,0 +1,53 @@
+/** Why a directed test expects an outcome. Each completes "although…", and histories record its English. */
+import { entry } from '../message.ts';
+
+export const circumstanceMessages = {
+  'all-up': entry({
+    en: () => 'all nodes were up',
+    es: () => 'todos los nodos estaban activos',
+  }),
+  'all-up-again': entry({
+    en: () => 'all nodes were up again',
+    es: () => 'todos los nodos volvían a estar activos',
+  }),
+  reconnected: entry({
+    en: () => 'it had been reconnected for long enough to get the write that it missed',
+    es: () => 'llevaba reconectado el tiempo suficiente para recibir la escritura que se perdió',
+  }),
+  'peer-reconnected': entry({
+    en: () => 'its peer had been reconnected for long enough to get the write that it missed',
+    es: () => 'el otro nodo llevaba reconectado el tiempo suficiente para recibir la escritura que se perdió',
+  }),
+  'needs-three': entry({
+    en: () => 'writes need all three nodes (w=3), and one was partitioned',
+    es: () => 'las escrituras necesitan los tres nodos (w=3), y uno estaba aislado',
+  }),
+  'level-one': entry({
+    en: () => 'consistency level ONE needs only one node',
+    es: () => 'el nivel de consistencia ONE solo necesita un nodo',
+  }),
+  'level-all': entry({
+    en: () => 'consistency level ALL needs every node, and one was partitioned',
+    es: () => 'el nivel de consistencia ALL necesita todos los nodos, y uno estaba aislado',
+  }),
+  'all-connected': entry({
+    en: () => 'all nodes were connected again',
+    es: () => 'todos los nodos volvían a estar conectados',
+  }),
+  'responds-alone': entry({
+    en: () => 'a replica should respond on its own',
+    es: () => 'una réplica debe responder por sí sola',
+  }),
+  'majority-up': entry({
+    en: () => 'a majority of nodes was up and connected',
+    es: () => 'una mayoría de los nodos estaba activa y conectada',
+  }),
+  'in-minority': entry({
+    en: () => 'the node that received the request was partitioned from the majority',
+    es: () => 'el nodo que recibió la solicitud estaba aislado de la mayoría',
+  }),
+  unhindered: entry({
+    en: () => 'no fault was preventing the node from responding',
+    es: () => 'ningún fallo impedía que el nodo respondiera',
+  }),
+};

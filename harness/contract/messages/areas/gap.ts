@@ -1,0 +1,149 @@
+/** The evidence that a run or a campaign lacks for a pass. */
+import { entry, type Texts } from '../message.ts';
+
+export const gapMessages = {
+  'no-seed-ended': entry({
+    en: () => 'the campaign was stopped before any seed had ended',
+    es: () => 'la campaña se detuvo antes de que terminara alguna semilla',
+  }),
+  'only-calm-seeds': entry({
+    en: () => 'only seeds without a fault had enough to check',
+    es: () => 'solo las semillas sin fallos dieron datos suficientes',
+  }),
+  'every-seed-vacuous': entry({
+    en: () => 'in every seed, some kind of operation never succeeded',
+    es: () => 'en todas las semillas hubo un tipo de operación que nunca tuvo éxito',
+  }),
+  'no-seed-injected': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`,
+    es: ({ faults }) =>
+      `ninguna semilla inyectó ${faults}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían. Prueba con un --time-limit mayor`,
+  }),
+  'no-fault-claimed': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `no fault was injected: the system does not claim to survive ${faults}, or has too few nodes. Choose other faults with --faults`,
+    es: ({ faults }) =>
+      `no se inyectó ningún fallo: el sistema no declara tolerar ${faults}, o tiene muy pocos nodos. Elige otros fallos con --faults`,
+  }),
+  'unsynced-survived': entry({
+    en: () => 'unsynced writes survived there, and were read afterwards',
+    es: () => 'allí sobrevivieron escrituras sin sincronizar, y después se leyeron',
+  }),
+  'nothing-synced': entry({
+    en: () => 'the program wrote there, and synced nothing that Ordeal could follow',
+    es: () => 'el programa escribió allí, y no sincronizó nada que Ordeal pudiera seguir',
+  }),
+  'files-spared': entry<Texts<'files'>>({
+    en: ({ files }) =>
+      `power loss could not reach ${files}; a pass assumes that the program keeps no data there`,
+    es: ({ files }) =>
+      `el corte de energía no alcanzó a ${files}; un resultado válido supone que el programa no guarda datos allí`,
+  }),
+  'keep-data-inside': entry({
+    en: () =>
+      "Keep the data in the node's data folder, outside .cache, and write it without mmap or O_DIRECT",
+    es: () =>
+      'Guarda los datos en la carpeta de datos del nodo, fuera de .cache, y escríbelos sin mmap ni O_DIRECT',
+  }),
+  'data-unreached': entry<Texts<'files' | 'evidence' | 'advice'>>({
+    en: ({ files, evidence, advice }) => `power loss could not reach ${files}: ${evidence}. ${advice}`,
+    es: ({ files, evidence, advice }) => `el corte de energía no alcanzó a ${files}: ${evidence}. ${advice}`,
+  }),
+  'other-files': entry({
+    en: () => 'other files',
+    es: () => 'otros archivos',
+  }),
+  'with-cause': entry<Texts<'error'>>({
+    en: ({ error }) => `; error: ${error}`,
+    es: ({ error }) => `; error: ${error}`,
+  }),
+  'with-cause-at': entry<Texts<'nodes' | 'error'>>({
+    en: ({ nodes, error }) => `; error at ${nodes}: ${error}`,
+    es: ({ nodes, error }) => `; error en ${nodes}: ${error}`,
+  }),
+  'no-fault-due': entry<Texts<'faults'>>({
+    en: ({ faults }) => `no fault was injected: the run ended before any ${faults} fault was due`,
+    es: ({ faults }) => `no se inyectó ningún fallo: la ejecución terminó antes del primero (${faults})`,
+  }),
+  'no-fault-injectable': entry<Texts<'error'>>({
+    en: ({ error }) => `none of the scheduled faults could be injected (${error})`,
+    es: ({ error }) => `no se pudo inyectar ninguno de los fallos previstos (${error})`,
+  }),
+  'no-final': entry<Texts<'name'>>({
+    en: ({ name }) => `no final ${name} succeeded`,
+    es: ({ name }) => `ninguna operación ${name} final tuvo éxito`,
+  }),
+  'some-keys': entry({
+    en: () => 'some keys',
+    es: () => 'algunas claves',
+  }),
+  'finals-failed': entry<Texts<'name' | 'keys'>>({
+    en: ({ name, keys }) => `every final ${name} of ${keys} failed`,
+    es: ({ name, keys }) => `fallaron todas las operaciones ${name} finales sobre ${keys}`,
+  }),
+  'writes-may-be-lost': entry<Texts<'what' | 'cause'>>({
+    en: ({ what, cause }) => `${what}, so acknowledged writes may be lost${cause}`,
+    es: ({ what, cause }) => `${what}, así que pueden haberse perdido escrituras confirmadas${cause}`,
+  }),
+  'no-restart': entry<Texts<'nodes' | 'error'>>({
+    en: ({ nodes, error }) => `${nodes} could not restart: ${error}`,
+    es: ({ nodes, error }) => `no se pudo reiniciar ${nodes}: ${error}`,
+  }),
+  'never-responded': entry<Texts<'nodes' | 'detail'>>({
+    en: ({ nodes, detail }) => `${nodes} never responded${detail}`,
+    es: ({ nodes, detail }) => `nunca hubo respuesta de ${nodes}${detail}`,
+  }),
+  'hardly-asked': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} never responded, but it got only a few requests`,
+    es: ({ node }) => `${node} nunca respondió, pero recibió pocas solicitudes`,
+  }),
+  'fell-silent': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} stopped responding, and did not recover`,
+    es: ({ node }) => `${node} dejó de responder y no se recuperó`,
+  }),
+  'leader-missed': entry({
+    en: () => 'no attempt is known to have hit the leader, since the other nodes went on at once',
+    es: () => 'no consta que algún intento alcanzara al líder, pues los demás nodos siguieron de inmediato',
+  }),
+  'preparation-stalled': entry({
+    en: () => 'an operation that prepares it did not succeed in time',
+    es: () => 'una operación que la prepara no tuvo éxito a tiempo',
+  }),
+  'test-unfinished': entry({
+    en: () => 'the run ended before the test did',
+    es: () => 'la ejecución terminó antes que la prueba',
+  }),
+  'no-failover': entry({
+    en: () =>
+      'the test needs a new leader, but in two attempts the majority served nothing without the old one',
+    es: () =>
+      'la prueba necesita un nuevo líder, pero en dos intentos la mayoría no atendió ninguna solicitud sin el anterior',
+  }),
+  'no-situation': entry<Texts<'error'>>({
+    en: ({ error }) => `the test's situation did not arise, so it is no evidence: ${error}`,
+    es: ({ error }) => `la situación de la prueba no llegó a darse, así que no demuestra nada: ${error}`,
+  }),
+  'empty-history': entry({
+    en: () => 'nothing to check: the history has no operations',
+    es: () => 'nada que comprobar: el historial no tiene operaciones',
+  }),
+  'operation-counts': entry<Texts<'f' | 'fail' | 'info'>>({
+    en: ({ f, fail, info }) => `${f} (${fail} failed, ${info} unknown)`,
+    es: ({ f, fail, info }) => `${f} (${fail} fallidas, ${info} desconocidas)`,
+  }),
+  'no-success': entry<Texts<'tried' | 'cause'>>({
+    en: ({ tried, cause }) => `too little to check: no ${tried} ever succeeded${cause}`,
+    es: ({ tried, cause }) =>
+      `datos insuficientes: ninguna operación de estos tipos tuvo éxito: ${tried}${cause}`,
+  }),
+  'no-transaction': entry<Texts<'role' | 'cause'>>({
+    en: ({ role, cause }) => `too little to check: no transaction that ${role}s ever succeeded${cause}`,
+    es: ({ role, cause }) =>
+      `datos insuficientes: ninguna transacción que ${role === 'read' ? 'lee' : 'escribe'} tuvo éxito${cause}`,
+  }),
+  'no-write': entry<Texts<'cause'>>({
+    en: ({ cause }) => `no write succeeded after the faults were healed${cause}`,
+    es: ({ cause }) => `ninguna escritura tuvo éxito después de reparar los fallos${cause}`,
+  }),
+};

@@ -1,0 +1,178 @@
+/** Sentences that histories record as text. Their English is part of a run's hash, and stored.ts reads it back. */
+import { entry, type Texts } from '../message.ts';
+
+export const historyMessages = {
+  timeout: entry({
+    en: () => 'timeout',
+    es: () => 'tiempo de espera agotado',
+  }),
+  'connection-refused': entry({
+    en: () => 'connection refused',
+    es: () => 'conexión rechazada',
+  }),
+  'cannot-connect': entry<Texts<'why'>>({
+    en: ({ why }) => `cannot connect: ${why}`,
+    es: ({ why }) => `no se puede conectar: ${why}`,
+  }),
+  'connection-broken': entry<Texts<'why'>>({
+    en: ({ why }) => `connection broken: ${why}`,
+    es: ({ why }) => `conexión interrumpida: ${why}`,
+  }),
+  'client-error': entry<Texts<'error'>>({
+    en: ({ error }) => `client error: ${error}`,
+    es: ({ error }) => `error del cliente: ${error}`,
+  }),
+  'unusable-response': entry<Texts<'why'>>({
+    en: ({ why }) => `unusable response: ${why}`,
+    es: ({ why }) => `respuesta inutilizable: ${why}`,
+  }),
+  'connection-closed': entry({
+    en: () => 'the connection closed before a complete response',
+    es: () => 'la conexión se cerró antes de completar la respuesta',
+  }),
+  'not-http': entry({
+    en: () => 'not an HTTP response',
+    es: () => 'no es una respuesta HTTP',
+  }),
+  'http2-response': entry({
+    en: () => 'an HTTP/2 response',
+    es: () => 'una respuesta HTTP/2',
+  }),
+  'not-http2': entry({
+    en: () => 'the response was not HTTP/2, which gRPC requires',
+    es: () => 'la respuesta no usa HTTP/2, que gRPC necesita',
+  }),
+  'exited-saying': entry<Texts<'code' | 'error'>>({
+    en: ({ code, error }) => `exited with code ${code}: ${error}`,
+    es: ({ code, error }) => `terminó con el código ${code}: ${error}`,
+  }),
+  'crashed-with': entry<Texts<'error'>>({
+    en: ({ error }) => `crashed with ${error}`,
+    es: ({ error }) => `falló con ${error}`,
+  }),
+  'node-crashed': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} crashed`,
+    es: ({ node }) => `${node} cayó`,
+  }),
+  'no-body': entry<Texts<'status'>>({
+    en: ({ status }) => `${status} without a body`,
+    es: ({ status }) => `${status} sin cuerpo`,
+  }),
+  'no-json-object': entry<Texts<'status'>>({
+    en: ({ status }) => `${status} without a JSON object`,
+    es: ({ status }) => `${status} sin un objeto JSON`,
+  }),
+  'no-result': entry<Texts<'status' | 'detail'>>({
+    en: ({ status, detail }) => `${status} without the result${detail}`,
+    es: ({ status, detail }) => `${status} sin el resultado${detail}`,
+  }),
+  'with-error': entry<Texts<'status' | 'error'>>({
+    en: ({ status, error }) => `${status} with error: ${error}`,
+    es: ({ status, error }) => `${status} con el error: ${error}`,
+  }),
+  'with-status': entry<Texts<'status' | 'text'>>({
+    en: ({ status, text }) => `${status} with status ${text}`,
+    es: ({ status, text }) => `${status} con el estado ${text}`,
+  }),
+  'with-body': entry<Texts<'status' | 'body'>>({
+    en: ({ status, body }) => `${status} with ${body}`,
+    es: ({ status, body }) => `${status} con ${body}`,
+  }),
+  'still-starting': entry<Texts<'node'>>({
+    en: ({ node }) => `node ${node} was still starting when the run was interrupted`,
+    es: ({ node }) => `el nodo ${node} aún estaba arrancando cuando se interrumpió la ejecución`,
+  }),
+  'not-ready': entry<Texts<'node' | 'ms'>>({
+    en: ({ node, ms }) => `node ${node} was not ready within ${ms} ms`,
+    es: ({ node, ms }) => `el nodo ${node} no estuvo listo en ${ms} ms`,
+  }),
+  'over-disk': entry<Texts<'limit'>>({
+    en: ({ limit }) => `writing more than ${limit} MiB to disk`,
+    es: ({ limit }) => `escribir más de ${limit} MiB en el disco`,
+  }),
+  'over-processes': entry<Texts<'limit'>>({
+    en: ({ limit }) => `having more than ${limit} processes`,
+    es: ({ limit }) => `tener más de ${limit} procesos`,
+  }),
+  'over-cpu': entry<Texts<'limit'>>({
+    en: ({ limit }) => `using more than ${limit} s of CPU time`,
+    es: ({ limit }) => `usar más de ${limit} s de CPU`,
+  }),
+  'over-memory': entry<Texts<'limit'>>({
+    en: ({ limit }) => `using more than ${limit} MiB of memory`,
+    es: ({ limit }) => `usar más de ${limit} MiB de memoria`,
+  }),
+  'over-file-size': entry<Texts<'limit'>>({
+    en: ({ limit }) => `writing a file of more than ${limit} MiB`,
+    es: ({ limit }) => `escribir un archivo de más de ${limit} MiB`,
+  }),
+  'not-performed': entry<Texts<'ms'>>({
+    en: ({ ms }) => `not performed within ${ms} ms`,
+    es: ({ ms }) => `no se realizó en ${ms} ms`,
+  }),
+  'read-again': entry<Texts<'seen' | 'newest'>>({
+    en: ({ seen, newest }) => `returned ${seen} before ${newest} had appeared, so the test read again`,
+    es: ({ seen, newest }) =>
+      `devolvió ${seen} antes de que apareciera ${newest}, así que la prueba volvió a leer`,
+  }),
+  'killed-before-ready': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} was killed before it was ready`,
+    es: ({ node }) => `${node} cayó antes de estar listo`,
+  }),
+  'no-clock-faults': entry({
+    en: () => 'this program does not support clock faults',
+    es: () => 'este programa no admite fallos de reloj',
+  }),
+  'python-memory': entry<Texts<'limit' | 'where'>>({
+    en: ({ limit, where }) =>
+      `used memory without bound (the limit is ${limit} GiB)${where}. Look for a loop or a retry that keeps adding to a collection`,
+    es: ({ limit, where }) =>
+      `usó memoria sin límite (el máximo es ${limit} GiB)${where}. Busca un bucle o un reintento que no deje de añadir elementos a una colección`,
+  }),
+  'python-loop': entry<Texts<'limit' | 'where'>>({
+    en: ({ limit, where }) =>
+      `computed for over ${limit} s without waiting for anything${where}. Look for a loop that never ends`,
+    es: ({ limit, where }) =>
+      `calculó durante más de ${limit} s sin esperar nada${where}. Busca un bucle que nunca termina`,
+  }),
+  'blocks-in-c': entry<Texts<'where'>>({
+    en: ({ where }) => `a call that blocks in C code${where}`,
+    es: ({ where }) => `una llamada que se bloquea en código C${where}`,
+  }),
+  'socket-in-c': entry<Texts<'where'>>({
+    en: ({ where }) => `C code that opens a socket${where}`,
+    es: ({ where }) => `código C que abre un socket${where}`,
+  }),
+  'ended-by': entry<Texts<'signal' | 'where'>>({
+    en: ({ signal, where }) => `was ended by ${signal}${where}`,
+    es: ({ signal, where }) => `terminó por la señal ${signal}${where}`,
+  }),
+  'at-line': entry<Texts<'path' | 'line'>>({
+    en: ({ path, line }) => ` (at ${path}:${line})`,
+    es: ({ path, line }) => ` (en ${path}:${line})`,
+  }),
+  'unjudged-ack': entry({
+    en: () => 'acknowledged, but the test does not rely on that',
+    es: () => 'confirmada, pero la prueba no depende de ello',
+  }),
+  'no-targets': entry({
+    en: () => 'its targets did not exist',
+    es: () => 'sus objetivos no existían',
+  }),
+  'killed-for': entry<Texts<'why'>>({
+    en: ({ why }) => `was killed for ${why}`,
+    es: ({ why }) => `se detuvo por ${why}`,
+  }),
+  exited: entry<Texts<'code'>>({
+    en: ({ code }) => `exited with code ${code}`,
+    es: ({ code }) => `terminó con el código ${code}`,
+  }),
+  'killed-by': entry<Texts<'signal'>>({
+    en: ({ signal }) => `was killed by ${signal}`,
+    es: ({ signal }) => `terminó por la señal ${signal}`,
+  }),
+  'disk-unchanged': entry({
+    en: () => 'the disk was left unchanged, because Ordeal cannot tell which data this program has synced',
+    es: () => 'el disco no se alteró, porque Ordeal no puede saber qué datos ha sincronizado este programa',
+  }),
+};

@@ -1,0 +1,176 @@
+/** What the simulator refuses, gives up on, or notes about a campaign. */
+import { entry, type Texts } from '../message.ts';
+
+export const simulatorMessages = {
+  'core-threw': entry<Texts<'node' | 'why'>>({
+    en: ({ node, why }) => `the core of ${node} threw ${why}`,
+    es: ({ node, why }) => `el núcleo de ${node} lanzó ${why}`,
+  }),
+  'memory-grew': entry<Texts<'limit' | 'node' | 'hint'>>({
+    en: ({ limit, node, hint }) => `memory grew without bound ${limit}; ${node} ran last. ${hint}`,
+    es: ({ limit, node, hint }) =>
+      `la memoria creció sin límite ${limit}; el último en ejecutarse fue ${node}. ${hint}`,
+  }),
+  'memory-limit': entry<Texts<'limit'>>({
+    en: ({ limit }) => `(the limit is ${limit} GiB)`,
+    es: ({ limit }) => `(el máximo es ${limit} GiB)`,
+  }),
+  'find-growth': entry({
+    en: () => 'Look for a loop or a retry that keeps adding to a collection',
+    es: () => 'Busca un bucle o un reintento que no deje de añadir elementos a una colección',
+  }),
+  'memory-unbounded': entry<Texts<'limit' | 'hint'>>({
+    en: ({ limit, hint }) => `used memory without bound ${limit}. ${hint}`,
+    es: ({ limit, hint }) => `usó memoria sin límite ${limit}. ${hint}`,
+  }),
+  'event-loop-blocked': entry<Texts<'seconds'>>({
+    en: ({ seconds }) =>
+      `ran for ${seconds} s without returning to the event loop. Look for a loop that waits for a message or a timer without await`,
+    es: ({ seconds }) =>
+      `se ejecutó durante ${seconds} s sin volver al bucle de eventos. Busca un bucle que espere un mensaje o un temporizador sin await`,
+  }),
+  'listen-on-port': entry({
+    en: () => 'listen on its port',
+    es: () => 'escuchar en su puerto',
+  }),
+  'respond-to-init': entry({
+    en: () => 'respond to init',
+    es: () => 'responder a init',
+  }),
+  'disk-with-shared-folder': entry({
+    en: () => 'the disk fault with a shared folder',
+    es: () => 'el fallo disk con una carpeta compartida',
+  }),
+  'too-many-events': entry<Texts<'count'>>({
+    en: ({ count }) =>
+      `stopped after ${count} events. Look for a timer or a retry that repeats without a delay`,
+    es: ({ count }) =>
+      `se detuvo tras ${count} eventos. Busca un temporizador o un reintento que se repita sin pausa`,
+  }),
+  'guest-not-ready': entry<Texts<'node' | 'readiness' | 'seconds'>>({
+    en: ({ node, readiness, seconds }) => `${node} did not ${readiness} within ${seconds} s`,
+    es: ({ node, readiness, seconds }) => `${node} no llegó a ${readiness} en ${seconds} s`,
+  }),
+  'adapter-changes-files': entry({
+    en: () => "an adapter that changes a node's files",
+    es: () => 'un adaptador que modifica los archivos de un nodo',
+  }),
+  'other-language': entry<Texts<'program' | 'names'>>({
+    en: ({ program, names }) => `${program} (it runs only ${names})`,
+    es: ({ program, names }) => `${program} (solo ejecuta ${names})`,
+  }),
+  javascript: entry({
+    en: () => 'JavaScript and TypeScript for Node',
+    es: () => 'JavaScript y TypeScript para Node',
+  }),
+  'message-loop': entry<Texts<'limit'>>({
+    en: ({ limit }) => `a message loop: more than ${limit} messages in one second, most of them like`,
+    es: ({ limit }) => `un bucle de mensajes: más de ${limit} mensajes en un segundo, la mayoría como`,
+  }),
+  'find-message-loop': entry({
+    en: () =>
+      'Look for nodes that reply to replies, forward messages that they have already seen, or retry without a delay',
+    es: () =>
+      'Busca nodos que respondan a las respuestas, reenvíen mensajes que ya han visto o reintenten sin pausa',
+  }),
+  'shared-folder-in-javascript': entry({
+    en: () => 'a shared folder in JavaScript',
+    es: () => 'una carpeta compartida en JavaScript',
+  }),
+  'sockets-in-maelstrom': entry({
+    en: () => 'sockets in a Maelstrom program',
+    es: () => 'sockets en un programa de Maelstrom',
+  }),
+  'host-ended': entry({
+    en: () => 'a program that ends the process that simulates it',
+    es: () => 'un programa que termina el proceso que lo simula',
+  }),
+  'host-garbled': entry({
+    en: () => 'a program that floods or garbles the messages of the process that simulates it',
+    es: () => 'un programa que satura o corrompe los mensajes del proceso que lo simula',
+  }),
+  'host-not-started': entry<Texts<'error'>>({
+    en: ({ error }) => `the process for an isolated program did not start: ${error}`,
+    es: ({ error }) => `no arrancó el proceso para un programa aislado: ${error}`,
+  }),
+  'host-over-limit': entry<Texts<'exceeded'>>({
+    en: ({ exceeded }) => `a program that was stopped for ${exceeded}`,
+    es: ({ exceeded }) => `un programa que se detuvo por ${exceeded}`,
+  }),
+  'sandboxed-in-shared-folder': entry<Texts<'folder'>>({
+    en: ({ folder }) => `a sandboxed program directly in ${folder} (move it to a folder of its own)`,
+    es: ({ folder }) =>
+      `un programa aislado que está directamente en ${folder} (muévelo a una carpeta propia)`,
+  }),
+  'sandboxed-link': entry<Texts<'link'>>({
+    en: ({ link }) => `a sandboxed program that links to a file outside its folder (${link})`,
+    es: ({ link }) => `un programa aislado con un enlace a un archivo fuera de su carpeta (${link})`,
+  }),
+  'only-node': entry<Texts<'runtime'>>({
+    en: ({ runtime }) => `${runtime} (only Node's API is simulated)`,
+    es: ({ runtime }) => `${runtime} (solo se simula la API de Node)`,
+  }),
+  'no-script': entry<Texts<'interpreter'>>({
+    en: ({ interpreter }) => `${interpreter} without a script`,
+    es: ({ interpreter }) => `${interpreter} sin un script`,
+  }),
+  'python-in-shared-folder': entry<Texts<'folder'>>({
+    en: ({ folder }) => `a Python program directly in ${folder} (move it to a folder of its own)`,
+    es: ({ folder }) =>
+      `un programa de Python que está directamente en ${folder} (muévelo a una carpeta propia)`,
+  }),
+  'not-simulated': entry<Texts<'feature' | 'command'>>({
+    en: ({ feature, command }) =>
+      `sim does not support ${feature}. Test the program as real processes:\n  ${command}`,
+    es: ({ feature, command }) =>
+      `sim no admite ${feature}. Prueba el programa con procesos reales:\n  ${command}`,
+  }),
+  'not-simulatable': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} cannot be simulated`,
+    es: ({ name }) => `${name} no se puede simular`,
+  }),
+  nondeterminism: entry<Texts<'kind' | 'explanation'>>({
+    en: ({ kind, explanation }) =>
+      `two runs of this seed differed, so it cannot be replayed: the program depends on something that is not simulated\nThe first run failed (${kind}): ${explanation}`,
+    es: ({ kind, explanation }) =>
+      `dos ejecuciones de esta semilla difirieron, así que no se puede reproducir: el programa depende de algo que no se simula\nLa primera ejecución falló (${kind}): ${explanation}`,
+  }),
+  'seed-vacuous': entry<Texts<'seed' | 'why'>>({
+    en: ({ seed, why }) => `seed ${seed} had nothing to check: ${why}`,
+    es: ({ seed, why }) => `la semilla ${seed} no tenía nada que comprobar: ${why}`,
+  }),
+  'seed-not-stored': entry<Texts<'seed'>>({
+    en: ({ seed }) => `seed ${seed} was not stored`,
+    es: ({ seed }) => `no se guardó la semilla ${seed}`,
+  }),
+  'seed-not-shrunk': entry<Texts<'seed'>>({
+    en: ({ seed }) => `seed ${seed} was not shrunk`,
+    es: ({ seed }) => `no se redujo la semilla ${seed}`,
+  }),
+  'unshrunk-kept': entry({
+    en: () => 'the unshrunk run was not removed',
+    es: () => 'no se eliminó la ejecución sin reducir',
+  }),
+  'failure-not-repeated': entry({
+    en: () => 'its scenario does not repeat the failure',
+    es: () => 'su escenario no repite el fallo',
+  }),
+  'enough-failures': entry<Texts<'failures' | 'seeds'>>({
+    en: ({ failures, seeds }) => `stopped after ${failures} failures; --seeds ${seeds} runs every seed`,
+    es: ({ failures, seeds }) =>
+      `se detuvo tras ${failures} fallos; --seeds ${seeds} ejecuta todas las semillas`,
+  }),
+  'run-not-stored': entry({
+    en: () => 'the run was not stored',
+    es: () => 'no se guardó la ejecución',
+  }),
+  'replay-stopped': entry({
+    en: () => 'the replay was stopped before all its runs had ended',
+    es: () => 'la reproducción se detuvo antes de que terminaran todas sus ejecuciones',
+  }),
+  'session-unfinished': entry({
+    en: () => 'the session was saved before its final reads, so divergence and lost writes may not show',
+    es: () =>
+      'la sesión se guardó antes de sus lecturas finales, así que pueden no verse la divergencia ni las escrituras perdidas',
+  }),
+};

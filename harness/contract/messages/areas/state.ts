@@ -1,0 +1,128 @@
+/** What the nodes' sampled states show or lack, and stalls. */
+import { entry, type Texts } from '../message.ts';
+
+export const stateMessages = {
+  'adapter-state': entry({
+    en: () => "the adapter's state function",
+    es: () => 'la función state del adaptador',
+  }),
+  'needs-no-peer': entry({
+    en: () => 'it needs no other node',
+    es: () => 'no necesita a ningún otro nodo',
+  }),
+  'were-connected': entry({
+    en: () => 'they were connected to each other',
+    es: () => 'estaban conectados entre sí',
+  }),
+  stall: entry<Texts<'group' | 'seconds' | 'although'>>({
+    en: ({ group, seconds, although }) => `${group} accepted no write for ${seconds} s, although ${although}`,
+    es: ({ group, seconds, although }) =>
+      `no se aceptó ninguna escritura en ${group} durante ${seconds} s, aunque ${although}`,
+  }),
+  'outside-group': entry({
+    en: () => 'outside the group',
+    es: () => 'fuera del grupo',
+  }),
+  'last-write': entry<Texts<'error'>>({
+    en: ({ error }) => `last write: ${error}`,
+    es: ({ error }) => `última escritura: ${error}`,
+  }),
+  'no-more-messages': entry({
+    en: () => 'no more messages arrived',
+    es: () => 'no llegaron más mensajes',
+  }),
+  'repeating-messages': entry({
+    en: () => 'messages that kept repeating:',
+    es: () => 'mensajes que se repetían:',
+  }),
+  'never-changed': entry({
+    en: () => 'never changed',
+    es: () => 'nunca cambió',
+  }),
+  'never-led': entry({
+    en: () => 'never showed a leader',
+    es: () => 'nunca mostró un líder',
+  }),
+  'commit-stuck': entry({
+    en: () => 'kept its commit index while writes were acknowledged',
+    es: () => 'mantuvo su índice de commit mientras se confirmaban escrituras',
+  }),
+  'a-role': entry({
+    en: () => 'leader, candidate or follower',
+    es: () => 'leader, candidate o follower',
+  }),
+  'a-vote': entry({
+    en: () => "a node's id or null",
+    es: () => 'el id de un nodo o null',
+  }),
+  'a-log': entry({
+    en: () => 'a list of terms, or of objects with a "term"',
+    es: () => 'una lista de términos, o de objetos con "term"',
+  }),
+  'state-lacks-field': entry<Texts<'name'>>({
+    en: ({ name }) => `it has no field "${name}"`,
+    es: ({ name }) => `no tiene el campo "${name}"`,
+  }),
+  'state-field-type': entry<Texts<'name' | 'expected'>>({
+    en: ({ name, expected }) => `"${name}" is not ${expected}`,
+    es: ({ name, expected }) => `"${name}" no es ${expected}`,
+  }),
+  'no-request-completed': entry({
+    en: () => 'no request completed',
+    es: () => 'no se completó ninguna solicitud',
+  }),
+  'so-no-invariant': entry({
+    en: () => ', so no Raft invariant was checked',
+    es: () => ', así que no se comprobó ningún invariante de Raft',
+  }),
+  'no-state': entry<Texts<'name' | 'loss' | 'problem'>>({
+    en: ({ name, loss, problem }) => `${name} returned no state${loss}: ${problem}`,
+    es: ({ name, loss, problem }) => `${name} no devolvió ningún estado${loss}: ${problem}`,
+  }),
+  'state-partly-unusable': entry<Texts<'name' | 'problem'>>({
+    en: ({ name, problem }) => `the state from ${name} is unusable in part: ${problem}`,
+    es: ({ name, problem }) => `parte del estado de ${name} es inutilizable: ${problem}`,
+  }),
+  'invariants-unchecked': entry<Texts<'why'>>({
+    en: ({ why }) => `no Raft invariant was checked, because ${why}`,
+    es: ({ why }) => `no se comprobó ningún invariante de Raft, porque ${why}`,
+  }),
+  'no-raft-fields': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} returns neither "role" with "term", nor "commit" with "log"`,
+    es: ({ name }) => `${name} no devuelve ni "role" con "term", ni "commit" con "log"`,
+  }),
+  'state-from': entry<Texts<'name' | 'why'>>({
+    en: ({ name, why }) => `the state from ${name} ${why}`,
+    es: ({ name, why }) => `el estado de ${name} ${why}`,
+  }),
+  'state-timed-out': entry({
+    en: () => 'it timed out',
+    es: () => 'se agotó el tiempo de espera',
+  }),
+  'state-status': entry<Texts<'status'>>({
+    en: ({ status }) => `a response had status ${status}`,
+    es: ({ status }) => `una respuesta tuvo el estado ${status}`,
+  }),
+  'state-not-object': entry({
+    en: () => 'a response was not a JSON object',
+    es: () => 'una respuesta no era un objeto JSON',
+  }),
+  'log-compacted': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
+    es: ({ name }) =>
+      `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit. Tras una instantánea, indica el índice de su primera entrada en "logFrom"`,
+  }),
+  'commit-decreased': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `a commit index from ${name} decreased without a restart. That is harmless unless an entry is then applied twice`,
+    es: ({ name }) =>
+      `un índice de commit de ${name} disminuyó sin un reinicio. Es inofensivo, salvo que después una entrada se aplique dos veces`,
+  }),
+  'own-numbering': entry<Texts<'name' | 'commitOffset' | 'logOffset'>>({
+    en: ({ name, commitOffset, logOffset }) =>
+      `${name} numbers entries in its own way. Explanations give the first entry the index 1, adding ${commitOffset} to "commit" and ${logOffset} to "logFrom"`,
+    es: ({ name, commitOffset, logOffset }) =>
+      `${name} numera las entradas a su manera. Las explicaciones dan el índice 1 a la primera entrada, sumando ${commitOffset} a "commit" y ${logOffset} a "logFrom"`,
+  }),
+};

@@ -1,0 +1,180 @@
+/** Findings that do not affect a verdict. */
+import { entry, type Texts } from '../message.ts';
+
+export const warningMessages = {
+  'late-write': entry({
+    en: () => 'an acknowledged write could not be read at once, so the test waited for it',
+    es: () => 'una escritura confirmada no se pudo leer de inmediato, así que la prueba la esperó',
+  }),
+  'fillers-left-out': entry({
+    en: () => 'some updates of this test were left out, because the program failed one or was too slow',
+    es: () =>
+      'se omitieron algunas actualizaciones de esta prueba, porque el programa falló en una o fue demasiado lento',
+  }),
+  'sweep-stopped': entry<Texts<'swept' | 'total'>>({
+    en: ({ swept, total }) =>
+      `the fault sweep stopped early: it tried only ${swept} of ${total} injection points in the operation`,
+    es: ({ swept, total }) =>
+      `el barrido de fallos terminó antes de tiempo: solo probó ${swept} de los ${total} puntos de inyección de la operación`,
+  }),
+  'final-reads-timed-out': entry({
+    en: () => 'the final reads timed out',
+    es: () => 'se agotó el tiempo de las lecturas finales',
+  }),
+  'claim-not-checked': entry<Texts<'guarantees'>>({
+    en: ({ guarantees }) =>
+      `the claim (${guarantees}) was not checked: it applies only to clients that stay on one node, and these clients moved`,
+    es: ({ guarantees }) =>
+      `no se comprobó lo declarado (${guarantees}): solo vale para clientes que permanecen en un nodo, y estos clientes cambiaron de nodo`,
+  }),
+  'claim-excused': entry<Texts<'excused'>>({
+    en: ({ excused }) =>
+      `violating ${excused} does not break the system's claim: it applies only to clients that stay on one node, and these clients moved`,
+    es: ({ excused }) =>
+      `incumplir ${excused} no contradice lo que declara el sistema: solo vale para clientes que permanecen en un nodo, y estos clientes cambiaron de nodo`,
+  }),
+  once: entry({
+    en: () => 'once',
+    es: () => 'una vez',
+  }),
+  'fault-ineffective': entry<Texts<'fault' | 'times'>>({
+    en: ({ fault, times }) => `the fault ${fault} had no effect, although it was injected ${times}`,
+    es: ({ fault, times }) => `el fallo ${fault} no tuvo efecto, aunque se inyectó ${times}`,
+  }),
+  'fault-never-injected': entry<Texts<'fault' | 'detail'>>({
+    en: ({ fault, detail }) => `the fault ${fault} was never injected${detail}`,
+    es: ({ fault, detail }) => `el fallo ${fault} nunca se inyectó${detail}`,
+  }),
+  'leader-never-hit': entry({
+    en: () => 'no fault ever hit the leader',
+    es: () => 'ningún fallo alcanzó al líder',
+  }),
+  'members-not-restored': entry({
+    en: () => 'the original membership could not be restored',
+    es: () => 'no se pudieron restaurar los miembros originales',
+  }),
+  'silent-after-heal': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `no response after the faults were healed: ${nodes}`,
+    es: ({ nodes }) => `sin respuesta después de reparar los fallos: ${nodes}`,
+  }),
+  'each-node-tried': entry({
+    en: () => 'the leader was unknown, so the test tried each node in its place',
+    es: () => 'no se conocía al líder, así que la prueba probó cada nodo en su lugar',
+  }),
+  'leader-unknown': entry({
+    en: () => 'the leader was unknown, so the faults may have missed it',
+    es: () => 'no se conocía al líder, así que los fallos pueden no haberlo alcanzado',
+  }),
+  'replicas-hidden': entry({
+    en: () =>
+      'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy',
+    es: () =>
+      'no se compararon las réplicas, porque no se pudieron leer directamente. La convergencia solo se comprobó a través del proxy',
+  }),
+  'some-replicas-hidden': entry<Texts<'hidden'>>({
+    en: ({ hidden }) => `some replicas were not compared, because they could not be read directly: ${hidden}`,
+    es: ({ hidden }) =>
+      `algunas réplicas no se compararon, porque no se pudieron leer directamente: ${hidden}`,
+  }),
+  'node-exited': entry<Texts<'node' | 'why'>>({
+    en: ({ node, why }) => `node ${node} exited on its own: ${why}`,
+    es: ({ node, why }) => `el nodo ${node} se detuvo por sí solo: ${why}`,
+  }),
+  'restart-failed': entry<Texts<'problem'>>({
+    en: ({ problem }) => `a restart failed: ${problem}`,
+    es: ({ problem }) => `falló un reinicio: ${problem}`,
+  }),
+  'fault-failed': entry<Texts<'problem'>>({
+    en: ({ problem }) => `a fault could not be injected: ${problem}`,
+    es: ({ problem }) => `no se pudo inyectar un fallo: ${problem}`,
+  }),
+  times: entry<Texts<'count'>>({
+    en: ({ count }) => `${count} times`,
+    es: ({ count }) => `${count} veces`,
+  }),
+  'node-printed': entry<Texts<'node' | 'output'>>({
+    en: ({ node, output }) => `${node} printed: ${output}`,
+    es: ({ node, output }) => `${node} escribió: ${output}`,
+  }),
+  'ended-with': entry<Texts<'failed' | 'count' | 'why'>>({
+    en: ({ failed, count, why }) => `${failed} of ${count} ended with: ${why}`,
+    es: ({ failed, count, why }) => `${failed} de ${count} acabaron con: ${why}`,
+  }),
+  'raise-timeout': entry({
+    en: () => '. If the operation needs more time, raise timeoutMs',
+    es: () => '. Si la operación necesita más tiempo, aumenta timeoutMs',
+  }),
+  'never-succeeded': entry<Texts<'operation' | 'why' | 'advice'>>({
+    en: ({ operation, why, advice }) => `no ${operation} ever succeeded; ${why}${advice}`,
+    es: ({ operation, why, advice }) => `ninguna operación ${operation} tuvo éxito; ${why}${advice}`,
+  }),
+  'only-200': entry<Texts<'status'>>({
+    en: ({ status }) =>
+      `HTTP ${status}; only 200 counts as success, unless "statuses" in submission.json says otherwise`,
+    es: ({ status }) =>
+      `HTTP ${status}; solo 200 cuenta como éxito, salvo que "statuses" en submission.json indique otra cosa`,
+  }),
+  'discarded-responses': entry<Texts<'count' | 'responses' | 'index' | 'error'>>({
+    en: ({ count, responses, index, error }) =>
+      `${count} of ${responses}. The first is op ${index}: ${error}`,
+    es: ({ count, responses, index, error }) =>
+      `${count} de ${responses}. La primera es la op. ${index}: ${error}`,
+  }),
+  'some-discarded': entry<Texts<'responses'>>({
+    en: ({ responses }) => `some of ${responses}. The jepsen command quotes such responses`,
+    es: ({ responses }) => `algunas de ${responses}. El comando jepsen cita esas respuestas`,
+  }),
+  'unchecked-responses': entry<Texts<'f'>>({
+    en: ({ f }) => `the responses to ${f} had a success status but no usable result, and went unchecked`,
+    es: ({ f }) =>
+      `las respuestas a ${f} tenían un estado de éxito, pero ningún resultado utilizable, y no se comprobaron`,
+  }),
+  'assumes-leaderless': entry({
+    en: () =>
+      'no-lost-writes assumes a leaderless system here: an acknowledged write lost to one that had ended before it started. If the system has a leader or a single log, that write was lost',
+    es: () =>
+      'no-lost-writes supone aquí un sistema sin líder: una escritura confirmada perdió frente a otra que había terminado antes de que empezara. Si el sistema tiene un líder o un único log, esa escritura se perdió',
+  }),
+  'links-unaffected': entry<Texts<'faults'>>({
+    en: ({ faults }) => `the network faults (${faults}) never affected a message between nodes`,
+    es: ({ faults }) => `los fallos de red (${faults}) nunca afectaron a un mensaje entre nodos`,
+  }),
+  'or-netns': entry({
+    en: () => ', or use --network netns',
+    es: () => ', o usa --network netns',
+  }),
+  'peers-not-given': entry<Texts<'name' | 'detail'>>({
+    en: ({ name, detail }) =>
+      `no network faults were injected, because ${name} is not given the addresses of its peers. Pass {peerPorts}, {peerUrls} or {peers} in "run"${detail}`,
+    es: ({ name, detail }) =>
+      `no se inyectaron fallos de red, porque ${name} no recibe las direcciones de los otros nodos. Pasa {peerPorts}, {peerUrls} o {peers} en "run"${detail}`,
+  }),
+  'shared-folder': entry({
+    en: () => 'the nodes share one folder, so network faults did not affect what they exchange through files',
+    es: () =>
+      'los nodos comparten una carpeta, así que los fallos de red no afectaron a lo que intercambian mediante archivos',
+  }),
+  'not-durable': entry<Texts<'name' | 'faults'>>({
+    en: ({ name, faults }) =>
+      `${name} declares that it loses its data in a crash (durable: false), but the faults of this run include ${faults}`,
+    es: ({ name, faults }) =>
+      `${name} declara que pierde sus datos al caer (durable: false), pero los fallos de esta ejecución incluyen ${faults}`,
+  }),
+  'also-stalled': entry<Texts<'explanation'>>({
+    en: ({ explanation }) => `the system also stalled: ${explanation}`,
+    es: ({ explanation }) => `además, el sistema se estancó: ${explanation}`,
+  }),
+  'run-interrupted': entry({
+    en: () => 'interrupted: the run ended early, and only the history so far was checked',
+    es: () =>
+      'interrumpida: la ejecución terminó antes de tiempo, y solo se comprobó el historial hasta ese momento',
+  }),
+  'state-also-violates': entry<Texts<'kind' | 'explanation'>>({
+    en: ({ kind, explanation }) => `the nodes' state also violates ${kind}: ${explanation}`,
+    es: ({ kind, explanation }) => `el estado de los nodos también incumple ${kind}: ${explanation}`,
+  }),
+  'unclaimed-fault': entry<Texts<'model' | 'fault'>>({
+    en: ({ model, fault }) => `with these options, ${model} does not claim to survive ${fault} faults`,
+    es: ({ model, fault }) => `con estas opciones, ${model} no declara tolerar fallos ${fault}`,
+  }),
+};

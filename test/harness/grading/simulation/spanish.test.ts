@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { decidingTrial, type Gradebook } from '../../../../harness/contract/grading.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
+import { grade } from '../../../../harness/grading/grade.ts';
+import { commandIn } from '../../../../harness/text/commandIn.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { englishWord } from '../../../english.ts';
+
+const raft = readFileSync('test/harness/runtime/guest/programs/raft.mjs', 'utf8');
+const refusing = `import { createServer } from 'node:http';
+createServer((_, response) => response.writeHead(405).end('no')).listen(process.argv[3]);`;
+
+const students = {
+  api: { source: refusing, manifest: {}, told: /esta ruta no acepta/ },
+  arranque: { source: 'process.exit(3);', manifest: {}, told: /terminó con el código 3/ },
+  manifiesto: { source: raft, manifest: { nodes: '3', durabel: true }, told: /campo desconocido 'durabel'/ },
+  memoria: { source: raft, manifest: { env: { TRAITS: 'in-memory' } }, told: /ya había confirmado/ },
+  termino: {
+    source: raft,
+    manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
+    told: /retrocedió del término/,
+  },
+};
+
+const rubric = {
+  title: 'Práctica',
+  model: 'raft',
+  runtime: 'auto',
+  items: [
+    { id: 'arranca', title: 'Arranca', points: 1, tests: ['write-and-read'] },
+    { id: 'persiste', title: 'Persiste', points: 1, tests: ['forgets-after-kill'], requires: ['arranca'] },
+  ],
+};
+
+function englishIn(text: string): readonly string[] {
+  // The program's own source lines and responses stay as they are.
+  const lines = text
+    .replaceAll(/not found|not the leader|not leader/g, '')
+    .split('\n')
+    .map((line) => line.trim());
+  return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line.slice(-30))))];
+}
+
+function textOfPage(file: string): string {
+  const html = readFileSync(file, 'utf8').replaceAll(/<(script|style|code)\b[^]*?<\/\1>/g, '');
+  return html.replaceAll(/<[^>]*>/g, '\n').replaceAll('&quot;', '"');
+}
+
+describe('a Spanish grading', () => {
+  const folder = temporaryFolder();
+  const at = (...names: string[]): string => join(folder(), ...names);
+
+  function gradeClass(): Promise<Gradebook> {
+    const run = ['node', 'raft.mjs', '{id}', '{port}', '{peerPorts}', '{dataDir}'];
+    for (const [name, { source, manifest }] of Object.entries(students)) {
+      mkdirSync(at(name));
+      writeFileSync(at(name, 'raft.mjs'), source);
+      writeFileSync(at(name, 'submission.json'), JSON.stringify({ name, model: 'raft', run, ...manifest }));
+    }
+    writeFileSync(at('rubric.json'), JSON.stringify(rubric));
+    const submissions = Object.keys(students).map((name) => at(name));
+    return grade({
+      submissions,
+      rubric: at('rubric.json'),
+      out: at('out'),
+      language: 'es',
+      jobs: 1,
+      unsafeNoSandbox: true,
+    });
+  }
+
+  function outputOf(repeat: string, cwd: string): string {
+    const command = commandIn(repeat, 'es').replace(/^.*?\b(sim|jepsen)( --)? /, '"$@" $1 ');
+    const { status, stdout, stderr } = spawnSync(
+      'sh',
+      ['-c', command, 'sh', process.execPath, resolve('harness/cli/start.js')],
+      { cwd, encoding: 'utf8' },
+    );
+    assert(status === 1 || status === 3, `${repeat}\n${stdout}${stderr}`);
+    return stdout + stderr;
+  }
+
+  it('has no English in its pages, its evidence or the output of its repeat commands', async () => {
+    const book = await gradeClass();
+    assert.deepEqual(schemaProblems('gradebook', book), []);
+    const texts = [textOfPage(at('out', 'index.html')), readFileSync(at('out', 'grades.csv'), 'utf8')];
+    for (const [name, { told }] of Object.entries(students)) {
+      const submission = book.submissions.find((one) => one.name === name)!;
+      assert.match(feedbackOf(submission, 'es'), told);
+      assert.match(feedbackOf(submission, 'en'), englishWord);
+      texts.push(textOfPage(at('out', 'submissions', name, 'report.html')));
+      const trial = decidingTrial(
+        submission.items.flatMap(({ trials }) => trials),
+        false,
+      );
+      if (name === 'manifiesto') continue;
+      texts.push(textOfPage(at('out', trial!.evidence!, 'report.html')), outputOf(trial!.repeat, at(name)));
+    }
+    assert.deepEqual(englishIn(texts.join('\n')), []);
+  });
+});
