@@ -87,12 +87,12 @@ button svg{width:.9em;height:.9em;margin-right:.35em;vertical-align:-.1em;fill:c
 .states li.blamed{outline:2px solid var(--bad);border-radius:6px}
 .states button{flex:none;font-weight:700}
 .states .down>button{text-decoration:line-through;color:var(--bad);border-style:dashed}
-.states .down>:not(button){filter:grayscale(1);font-style:italic}
-.states .down .raft b{text-decoration:line-through}
+.states .down>:not(button){font-style:italic}
+.states .down .raft b{text-decoration:line-through;color:var(--muted)}
 .states .raft{flex:1;font-size:.92rem;display:flex;flex-wrap:wrap;align-items:baseline;white-space:pre;min-width:0}
 .states .raft>div{color:var(--muted);font-size:.8rem}
 .states .log{order:1;flex:1 0 100%;min-height:1.4rem}
-.states .log i{min-width:1.4rem;font-size:.8rem;line-height:1.25rem}
+.states .log i{min-width:1.4rem;font-size:.86rem;line-height:1.4rem}
 .states .fields{display:flex;flex-wrap:wrap;gap:0 1.4rem;font-size:1.2rem;line-height:1.25;white-space:pre-wrap;min-width:0}
 .states .fields>div{display:flex}
 .states .fields dt{flex:none}

@@ -13,6 +13,7 @@ const english = {
   title: 'Environment and configuration',
   environment: 'Environment',
   configuration: 'Configuration',
+  option: '',
   schedule: (faults: number) => `Fault schedule: ${plural(faults, 'planned fault')}`,
   showing: (shown: number, all: number) => `Showing ${shown} of ${all}.`,
   columns: ['entry', 'fault', 'start', 'duration', 'parameters'],
@@ -24,6 +25,7 @@ const texts: ByLanguage<typeof english> = {
     title: 'Entorno y configuración',
     environment: 'Entorno',
     configuration: 'Configuración',
+    option: 'opción ',
     schedule: (faults) => `Calendario: ${pluralEs(faults, 'fallo previsto', 'fallos previstos')}`,
     showing: (shown, all) => `Se muestran ${shown} de ${all}.`,
     columns: ['entrada', 'fallo', 'inicio', 'duración', 'parámetros'],
@@ -45,7 +47,7 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
         />
         <Facts
           name={words.configuration}
-          facts={Object.entries(config).flatMap(([name, value]) => factsOf(name, value))}
+          facts={Object.entries(config).flatMap(([name, value]) => factsOf(name, value, words.option))}
         />
       </div>
       {schedule.length > 0 && <Schedule view={view} />}
@@ -54,13 +56,17 @@ export function EnvironmentPanel({ view }: { readonly view: ReportView }): JSX.E
 }
 
 /** A field of config.json as rows. A list takes one row; an object takes a row per field, as `options.reads` does. */
-function factsOf(name: string, value: unknown): (readonly [name: string, value: string])[] {
+function factsOf(
+  name: string,
+  value: unknown,
+  optionPrefix: string,
+): (readonly [name: string, value: string])[] {
   const text = (item: unknown): string => (typeof item === 'string' ? item : visibleJson(item as Json, 400));
   if (value === null) return [[name, '–']];
   if (Array.isArray(value)) return [[name, value.map(text).join(', ') || '–']];
   if (typeof value !== 'object') return [[name, text(value)]];
   return Object.entries(value).map(([field, setting]) => [
-    name === 'options' ? field : `${name} ${field}`,
+    name === 'options' ? optionPrefix + field : `${name} ${field}`,
     text(setting),
   ]);
 }

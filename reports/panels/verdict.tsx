@@ -19,6 +19,7 @@ import { ProblemText } from './problem.tsx';
 
 const english = {
   tested: 'What was tested',
+  warnings: (number: number) => plural(number, 'warning'),
   reproduce: 'Reproduce',
   copy: 'Copy',
   copied: 'Copied',
@@ -35,6 +36,7 @@ const texts: ByLanguage<typeof english> = {
   en: english,
   es: {
     tested: 'Qué se probó',
+    warnings: (number) => pluralEs(number, 'aviso'),
     reproduce: 'Para reproducirlo',
     copy: 'Copiar',
     copied: 'Copiado',
@@ -77,6 +79,11 @@ export function VerdictHeader({
 }: HeaderProps): JSX.Element {
   const { results } = view;
   const words = useWords(texts);
+  const warnings = results.warnings.map((warning) => (
+    <p key={warning} class="warning">
+      {paragraphs(warning).join(' ')}
+    </p>
+  ));
   const tested = (
     <>
       <dl class="facts">
@@ -110,11 +117,15 @@ export function VerdictHeader({
       ) : (
         tested
       )}
-      {results.warnings.map((warning) => (
-        <p key={warning} class="warning">
-          {paragraphs(warning).join(' ')}
-        </p>
-      ))}
+      {/* The warnings of a run mostly say what it did not test, which matters little once it has failed. */}
+      {isRun && results.valid === false && warnings.length > 0 ? (
+        <details>
+          <summary>⚠ {words.warnings(warnings.length)}</summary>
+          {warnings}
+        </details>
+      ) : (
+        warnings
+      )}
       {results.repro !== undefined && (
         <div class="repro">
           <span>{words.reproduce}</span>
