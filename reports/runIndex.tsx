@@ -153,7 +153,7 @@ function Row({ run, language }: { readonly run: RunSummary; readonly language: L
       <td>{visible(run.faults.join(', ') || words.none, 60)}</td>
       <td data-value={run.seed}>{run.seed}</td>
       <td title={visible(reason, 400)}>
-        {truncated(reason.replaceAll(/ \((?:process|proceso|cliente) [^)]*\)/g, ''), 90)}
+        {truncated(reason.replaceAll(/ \((?:process|cliente) [^)]*\)/g, ''), 90)}
       </td>
     </tr>
   );

@@ -1,6 +1,7 @@
 /** A session as the fragment of a link: its JSON, deflated, in base64url. A fragment is never sent to a server. */
 import { fieldsOf } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import { parseSession } from '../engine/sim/session/parse.ts';
 import type { Session } from '../engine/sim/session/session.ts';
 
@@ -20,17 +21,15 @@ export async function encodeSession(session: Session): Promise<string> {
 
 /** The text is untrusted. Rejects with UsageError. */
 export async function decodeSession(text: string): Promise<Session> {
-  if (text.length > linkLengthMax) throw new UsageError(`it has more than ${linkLengthMax} characters`);
+  if (text.length > linkLengthMax) throw new UsageError(message('link-too-long', { max: linkLengthMax }));
   let json: unknown;
   try {
     const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
     json = JSON.parse(await inflated(new Blob([Uint8Array.from(binary, (char) => char.charCodeAt(0))])));
   } catch (error) {
-    throw error instanceof UsageError
-      ? error
-      : new UsageError('it is damaged, or was cut short when it was copied');
+    throw error instanceof UsageError ? error : new UsageError(message('link-damaged'));
   }
-  if (fieldsOf(json)['version'] !== version) throw new UsageError('it is from another version of Ordeal');
+  if (fieldsOf(json)['version'] !== version) throw new UsageError(message('link-of-other-version'));
   return parseSession(json);
 }
 
@@ -54,7 +53,7 @@ async function inflated(deflated: Blob): Promise<string> {
     text += part.value;
     if (text.length <= jsonLengthMax) continue;
     await reader.cancel();
-    throw new UsageError(`it unpacks to more than ${jsonLengthMax} characters`);
+    throw new UsageError(message('link-unpacks-too-long', { max: jsonLengthMax }));
   }
   return text;
 }

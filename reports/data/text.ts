@@ -11,7 +11,7 @@ export const proseLengthMax = 4000;
 /** Stands for a value that is nested too deeply to be shown. */
 export const tooDeep = '[[[…]]]';
 
-export const processWord: ByLanguage<string> = { en: 'process', es: 'proceso' };
+export const processWord: ByLanguage<string> = { en: 'process', es: 'cliente' };
 
 /** Controls, format characters (bidi marks, zero width), line and paragraph separators, lone surrogates, unassigned. */
 const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Cn}\p{Co}]/gu;

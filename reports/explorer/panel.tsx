@@ -58,7 +58,7 @@ const texts: ByLanguage<typeof english> = {
       ['Inicio Fin', 'primera o última'],
       ['Esc', 'quitar filtros'],
     ],
-    filters: { key: 'clave', process: 'proceso', outcome: 'resultado', violation: 'violación' },
+    filters: { key: 'clave', process: 'cliente', outcome: 'resultado', violation: 'violación' },
     find: 'Buscar texto',
     toScale: 'tiempo a escala',
     zoomOut: 'Reducir',

@@ -81,7 +81,7 @@ export const scriptWords: ByLanguage<typeof english> = {
     steps: 'pasos',
     operation: 'operación',
     operations: 'operaciones',
-    process: 'proceso',
+    process: 'cliente',
     outcome: 'resultado',
     stateAfter: 'estado posterior',
     impossible: 'imposible',
@@ -91,7 +91,7 @@ export const scriptWords: ByLanguage<typeof english> = {
     unknownOrder: 'Linealización parcial{0}: {1} (la búsqueda de este orden se interrumpió)',
 
     events: 'eventos',
-    client: 'cliente',
+    client: 'origen',
     key: 'clave',
     keys: 'claves',
     linearization: 'linealización',

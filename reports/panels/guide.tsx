@@ -74,11 +74,11 @@ const spanish: readonly Entry[] = [
   ],
   [
     'incierta (info)',
-    'El resultado se desconoce, por ejemplo al agotarse el plazo. La operación puede tener efecto en cualquier momento posterior, o nunca, así que el cliente continúa con otro número de proceso.',
+    'El resultado se desconoce, por ejemplo al agotarse el plazo. La operación puede tener efecto en cualquier momento posterior, o nunca, así que el cliente continúa con otro número.',
   ],
   [
-    'proceso',
-    'Un cliente que hace una operación cada vez. En los diagramas, el nombre que sigue a una operación es el nodo que la recibió.',
+    'cliente (process)',
+    'Hace una operación cada vez. En los diagramas, el nombre que sigue a una operación es el nodo que la recibió.',
   ],
   ['ops 12–15', 'Una operación, invocada en el índice 12 del historial y completada en el 15.'],
   [

@@ -25,7 +25,7 @@ export const nodeStateStyle = `${fieldsStyle}${termColors}
 
 export const logLegend: ByLanguage<string> = {
   en: 'Each box is a log entry, coloured by its term (t2). It is solid once the node knows that it is committed.',
-  es: 'Cada caja es una entrada del log, con el color de su término (t2). Es sólida cuando el nodo sabe que está confirmada.',
+  es: 'Cada casilla es una entrada del log, con el color de su término (t2). Es sólida cuando el nodo sabe que está confirmada.',
 };
 
 type Drawn = Pick<NodeState, 'state' | 'raft'>;

@@ -12,6 +12,7 @@ import { manifestMessages } from './areas/manifest.ts';
 import { measureMessages } from './areas/measure.ts';
 import { mistakeMessages } from './areas/mistake.ts';
 import { planMessages } from './areas/plan.ts';
+import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
 import { simulatorMessages } from './areas/simulator.ts';
 import { startupMessages } from './areas/startup.ts';
@@ -34,6 +35,7 @@ export const catalogue = {
   ...measureMessages,
   ...mistakeMessages,
   ...planMessages,
+  ...playgroundMessages,
   ...preflightMessages,
   ...simulatorMessages,
   ...startupMessages,
