@@ -1,5 +1,6 @@
 /** The worker process: executes the one run that it is sent, reports back, and exits. See engine/worker.ts. */
 import { HookOverdue, UsageError } from './contract/exit.ts';
+import { message } from './contract/messages/index.ts';
 import type { RunProgress, RunResult } from './contract/runOptions.ts';
 import { runOnHost, serveHostJobs } from './runtime/netns/hostJobs.ts';
 import { isolatedCommand } from './runtime/netns/isolation.ts';
@@ -39,7 +40,7 @@ async function serve({
   const why = settings.sandbox === true ? whyNoSandbox() : whyNoNamespaces();
   if (why !== null)
     throw new UsageError(
-      `--network netns${settings.sandbox === true ? ' --sandbox' : ''} is unavailable: ${why}`,
+      message('netns-unavailable', { sandbox: settings.sandbox === true ? ' --sandbox' : '', why }),
     );
   const isolation = { wrap: isolatedCommand, serve: serveHostJobs };
   try {

@@ -59,8 +59,9 @@ export function isSupportedBy({ needs }: Workload, profile: ApiProfile): boolean
 }
 
 /** The required actions as text: `read and write and delete`, `transfer and balances, or txn`. */
-export function needsOf({ needs }: Workload): string {
-  return needs.map((kinds) => kinds.join(' and ')).join(', or ');
+export function needsOf({ needs }: Workload): Phrase {
+  const choices = needs.map((kinds) => message('and', { parts: kinds }));
+  return message('joined', { parts: choices, separator: message('or-else') });
 }
 
 function workloadOptions(model: System, { name }: Workload): OptionValues {

@@ -7,6 +7,7 @@
  * (harness/faults/nemesis.ts takes the union). Ending one entry therefore undoes only its own effect.
  */
 import type { NodeId } from '../base/ids.ts';
+import { message } from '../contract/messages/index.ts';
 import type { FaultKind } from '../contract/system.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
@@ -75,7 +76,7 @@ export interface Unavailable {
   readonly isTransient?: boolean;
 }
 
-export const noLeaderKnown: Unavailable = { unavailable: 'no leader is known', isTransient: true };
+export const noLeaderKnown: Unavailable = { unavailable: message('no-leader-known').text, isTransient: true };
 
 /** Inputs for generating an entry's parameters. */
 export interface GenerateOptions {

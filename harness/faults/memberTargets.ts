@@ -1,6 +1,7 @@
 /** Code shared by `membership` and `rejoin-empty`: choosing the member to remove. */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
 import {
   type ClusterView,
   MalformedEntry,
@@ -21,10 +22,10 @@ export interface Removal {
 }
 
 export const fixedMembership: Unavailable = {
-  unavailable: 'this cluster does not support membership changes',
+  unavailable: message('no-membership').text,
 };
 export const noNameLeft: Unavailable = {
-  unavailable: 'no more nodes can be added: all node names have been used once',
+  unavailable: message('no-name-left').text,
 };
 
 export function randomMemberTarget(prng: Prng, aim: 'leader' | undefined): (typeof targets)[number] {
@@ -46,8 +47,8 @@ export function resolveMember(
   if (membership === undefined) return fixedMembership;
   if (target === 'leader' && leader === null) return noLeaderKnown;
   const { free } = membership;
-  if (free.length === 0) return { unavailable: 'every member is involved in another membership fault' };
+  if (free.length === 0) return { unavailable: message('all-members-busy').text };
   const node = named?.[0] ?? (target === 'leader' && leader !== null ? leader : prng.pick(free));
-  if (!free.includes(node)) return { unavailable: `${node} is involved in another membership fault` };
+  if (!free.includes(node)) return { unavailable: message('member-busy', { node }).text };
   return { target, node, membership };
 }

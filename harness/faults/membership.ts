@@ -2,6 +2,7 @@
  * Membership changes under load: a node is added temporarily, removed temporarily, or replaced permanently. Removing
  * the leader is the most demanding change.
  */
+import { message } from '../contract/messages/index.ts';
 import type { ClusterView, Fault, FaultEffect, Unavailable } from './fault.ts';
 import {
   randomMemberTarget,
@@ -48,7 +49,7 @@ function added(params: ScheduleEntry['params'], view: ClusterView): FaultEffect 
 }
 
 function removed({ target, node, membership }: Removal): FaultEffect | Unavailable {
-  if (!membership.mayShrink) return { unavailable: 'too few members would be left' };
+  if (!membership.mayShrink) return { unavailable: message('too-few-members').text };
   return {
     members: { leaves: node, joins: null, isPermanent: false, isLost: false },
     resolved: { target, nodes: [node], mode: 'remove' },

@@ -11,6 +11,7 @@
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
 import {
   healthy,
   nodesHitBy,
@@ -343,7 +344,7 @@ export class Nemesis {
     if (late !== undefined) {
       // An unscheduled entry must not start after its `stop`.
       if (this.blocked !== null || entry.durationMs === Infinity)
-        return this.skip(entry, `${late} was still starting`);
+        return this.skip(entry, message('target-starting', { node: late }).text);
       this.blocked = entry;
       return 'wait';
     }

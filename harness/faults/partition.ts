@@ -4,6 +4,7 @@
  * message in that direction, including responses to requests from `to`.
  */
 import type { Prng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { ClusterView, Fault, FaultEffect, Unavailable } from './fault.ts';
 import { namedLinks, namesLinks, withinRole } from './roles.ts';
@@ -77,6 +78,6 @@ function aimedCut(params: ScheduleEntry['params'], view: ClusterView, prng: Prng
     namedNodes(params, candidates) ?? resolveTarget(choiceOf(params, 'target', targets), candidates, prng);
   if ('unavailable' in nodes) return nodes;
   if (nodes.length === view.nodes.length && !('nodes' in params))
-    return { unavailable: 'the target is the whole cluster, so there is nothing to cut it off from' };
+    return { unavailable: message('whole-cluster').text };
   return cutOff(view.nodes, nodes);
 }

@@ -2,6 +2,7 @@
  * Destroys a node and its disk. The node has forgotten its promises, so it must never rejoin under the same name.
  * When the fault ends, a new member with an empty disk replaces it, as an operator would arrange.
  */
+import { message } from '../contract/messages/index.ts';
 import type { Fault } from './fault.ts';
 import { randomMemberTarget, resolveMember, noNameLeft } from './memberTargets.ts';
 
@@ -20,7 +21,7 @@ export const rejoinEmpty: Fault = {
     const { fresh, mayLoseDisk } = membership;
     if (!mayLoseDisk)
       return {
-        unavailable: 'erasing another disk could lose the majority',
+        unavailable: message('majority-at-risk').text,
         isTransient: true,
       };
     if (fresh === null) return noNameLeft;

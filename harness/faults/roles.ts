@@ -5,6 +5,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
 import type { Prng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Unavailable } from './fault.ts';
 import type { Cut, DirectedLink } from './shapes.ts';
@@ -47,7 +48,7 @@ export function namedLinks(params: Params, view: ClusterView, prng: Prng): Cut |
     receivers.filter((to) => to !== from).map((to): DirectedLink => [from, to]),
   );
   const hasRole = typeof first === 'string' || typeof second === 'string';
-  if (hasRole && all.length === 0) return { unavailable: 'both ends of the link are the same node' };
+  if (hasRole && all.length === 0) return { unavailable: message('link-to-itself').text };
   const isOne = hasRole && choiceOf({ target: 'all', ...params }, 'target', ['one', 'all']) === 'one';
   const links = isOne ? [prng.pick(all)] : all;
   const from = senders.filter((node) => links.some(([sender]) => sender === node));

@@ -13,6 +13,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
+import { message } from '../contract/messages/index.ts';
 import { noLeaderKnown, type ClusterView, type Unavailable } from './fault.ts';
 import { randomSubset } from './targets.ts';
 
@@ -47,7 +48,7 @@ export function shapesFor(nodeCount: number): readonly Shape[] {
 export function cutOf(shape: Shape, view: ClusterView, prng: Prng): Cut | Unavailable {
   const { nodes, leader } = view;
   if (!shapesFor(nodes.length).includes(shape))
-    return { unavailable: `a cluster of ${nodes.length} cannot be partitioned into the shape ${shape}` };
+    return { unavailable: message('no-such-shape', { count: nodes.length, shape }).text };
   switch (shape) {
     case 'halves':
       return cutOff(nodes, randomSubset(nodes, Math.floor(nodes.length / 2), prng));

@@ -5,6 +5,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import type { Json } from '../base/json.ts';
+import { message } from '../contract/messages/index.ts';
 import { type ClusterView, MalformedEntry, noLeaderKnown, type Unavailable } from './fault.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 
@@ -25,8 +26,7 @@ export function resolveTarget(
       return [prng.pick(nodes)];
     case 'minority': {
       const sizeMax = nodes.length - majority;
-      if (sizeMax < 1)
-        return { unavailable: `a ${nodes.length}-node cluster is too small to have a minority` };
+      if (sizeMax < 1) return { unavailable: message('no-minority', { count: nodes.length }).text };
       return randomSubset(nodes, prng.int(1, sizeMax + 1), prng);
     }
     case 'majority':

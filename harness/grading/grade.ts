@@ -5,6 +5,7 @@ import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
 import { isLanguage } from '../contract/language.ts';
+import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
@@ -77,8 +78,7 @@ export function setUp(options: GradeOptions): {
   readonly sandbox: Sandbox;
 } {
   requirePosix('grading');
-  if (options.submissions.length === 0)
-    throw new UsageError('no submissions given. Example: npm run grade -- submissions/*');
+  if (options.submissions.length === 0) throw new UsageError(message('no-submissions-given'));
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   requirePaths(options.submissions);
   return { rubric, sandbox: chooseSandbox(options) };
@@ -134,11 +134,10 @@ export async function surveyClass(
 function nothingToGrade({ leftOver }: FoundClass): UsageError {
   const [first] = leftOver;
   const found =
-    first === undefined ? 'no submissions found' : `${visible(first.name, 200)} is not a submission`;
-  return new UsageError(
-    `nothing to grade: ${found}. A submission is a folder or archive with a program and its submission.json. ` +
-      "To write that file, run ordeal init in the program's folder, then grade the folder",
-  );
+    first === undefined
+      ? message('no-submissions-found')
+      : message('not-handed-in', { name: visible(first.name, 200) });
+  return new UsageError(message('nothing-to-grade', { found }));
 }
 
 /** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
@@ -204,10 +203,7 @@ function chooseSandbox({ unsafeNoSandbox }: GradeOptions): Sandbox {
   if (unsafeNoSandbox === true) return { name: 'none', options: {} };
   const why = whyNoSandbox();
   if (why === null) return { name: sandboxName, options: { network: 'netns', sandbox: true } };
-  throw new UsageError(
-    `the sandbox is unavailable: ${why}. ` +
-      'If you trust the submissions, add --unsafe-no-sandbox to run them with your own permissions',
-  );
+  throw new UsageError(message('no-sandbox', { why }));
 }
 
 function applyBudget(

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook } from '../contract/grading.ts';
+import { message } from '../contract/messages/index.ts';
 import {
   loadRoster,
   readGradebook,
@@ -48,8 +49,8 @@ function shardIn(folder: string): Gradebook {
   if (book !== undefined) return book;
   throw new UsageError(
     existsSync(join(folder, 'journal.jsonl'))
-      ? `the grading in ${folder} is unfinished: it has no gradebook.json. Run its command again to resume it`
-      : `${folder} has no gradebook.json. Pass the --out folder of each shard`,
+      ? message('shard-without-book', { folder })
+      : message('no-gradebook', { folder }),
   );
 }
 

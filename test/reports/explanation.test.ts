@@ -56,7 +56,7 @@ describe('the explanation of a stale read', () => {
     `;
     assert.equal(
       explain(twice, { language: es }).what,
-      'El resultado de «cas 1 → 3» en n2 es incompatible con «cas 1 → 2» en n1. Detalle de la comprobación (en inglés): as the checker says.',
+      'El resultado de «cas 1 → 3» en n2 es incompatible con «cas 1 → 2» en n1. As the checker says.',
     );
   });
 

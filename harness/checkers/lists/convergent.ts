@@ -7,7 +7,7 @@
  * is in its causal past by definition, so only the converse needs checking. The order then exists if the union of
  * causality and the list orders is acyclic.
  */
-import type { Phrase } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { firstNotBelow } from '../../history/columns/sorted.ts';
 import type { Budget } from '../checker.ts';
 import { Digraph } from '../graph/cycles.ts';
@@ -33,8 +33,7 @@ export function refuteConvergent(lists: Lists, budget: Budget): Finding | undefi
   const co = new Digraph(causality, lists.length);
   if (co.unordered.length > 0) return findingOfCycle(lists, co, 'CyclicCO');
   const entries = lists.length * lists.sessionCount;
-  if (entries > clockEntriesMax)
-    return `the vector clocks of ${lists.sessionCount} sessions exceed the memory limit`;
+  if (entries > clockEntriesMax) return message('clocks-too-large', { sessionCount: lists.sessionCount });
   if (!budget.spend(entries)) return budgetUsedUp;
   const incomplete = firstIncomplete(lists, clocksOf(lists, co.order));
   if (incomplete) return incomplete;

@@ -6,7 +6,7 @@
  * response whose element was never read.
  */
 import type { Json } from '../../base/json.ts';
-import { isPhrase, type Phrase } from '../../contract/messages/index.ts';
+import { isPhrase, message, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { Numbers } from '../../history/columns/numbers.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
@@ -47,7 +47,7 @@ export function listsOf(history: History, budget: Budget): Lists | Phrase {
   const resolver = new ReadResolver(history, ids, appends);
   for (let row = 0; row < length; row++) {
     const rows = resolver.shown(row);
-    if (rows === null) return 'a read returned something other than a list';
+    if (rows === null) return message('read-not-list');
     shown.push(rows);
     if (!budget.spend(1 + (rows?.length ?? 0))) return budgetUsedUp;
     for (const append of rows ?? []) if (append !== none) wasRead[append] = 1;
@@ -66,9 +66,9 @@ function appendsOf(history: History, ids: ElementIds): Map<number, number> | Phr
   for (let row = 0; row < length; row++) {
     const f = nameOf(history, row);
     if (f === 'read') continue;
-    if (f !== 'append') return `a list has no operation '${f}'`;
+    if (f !== 'append') return message('list-lacks-operation', { f });
     const id = ids.of(key[row] ?? 0, input[row] ?? 0);
-    if (appends.has(id)) return 'this check needs unique elements, but one was appended twice';
+    if (appends.has(id)) return message('appended-twice');
     appends.set(id, row);
   }
   return appends;

@@ -9,6 +9,7 @@
  * Sources: Adya, "Weak Consistency" (1999), §4; Cerone & Gotsman (PODC 2016); Elle (VLDB 2020), §6.
  */
 import type { Json } from '../../base/json.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import {
@@ -137,7 +138,7 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec, initial: 
     meaning,
     check: (history, budget) =>
       dialect === undefined
-        ? unknownVerdict(`${spec.name} histories have no transactions`)
+        ? unknownVerdict(message('no-transactions', { name: spec.name }))
         : checkTransactions(history, { dialect, initial }, budget, (analysis) =>
             decide(levels[level], analysis, budget),
           ),

@@ -5,6 +5,7 @@ import { commandLineMessages } from './areas/commandLine.ts';
 import { gapMessages } from './areas/gap.ts';
 import { generalMessages } from './areas/general.ts';
 import { gradingMessages } from './areas/grading.ts';
+import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
@@ -28,6 +29,7 @@ export const catalogue = {
   ...gapMessages,
   ...generalMessages,
   ...gradingMessages,
+  ...guestMessages,
   ...historyMessages,
   ...invariantMessages,
   ...jsonMessages,

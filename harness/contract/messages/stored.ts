@@ -3,6 +3,7 @@
  * and so do the replies of a simulated program, which is not trusted. Everything else passes its messages on.
  */
 import { circumstanceMessages } from './areas/circumstance.ts';
+import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { startupMessages } from './areas/startup.ts';
 import { catalogue } from './catalogue.ts';
@@ -76,6 +77,7 @@ function patternOf(code: Code): Pattern {
 /** A history has the whole description of a failed restart. */
 export const storedCodes = Object.keys({
   ...historyMessages,
+  ...guestMessages,
   ...circumstanceMessages,
   ...startupMessages,
 }) as readonly Code[];

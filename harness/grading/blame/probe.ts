@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, UsageError } from '../../contract/exit.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { diskFull, machineFailed, unusableFolder, type Withholding } from './causes.ts';
 import { freeBytesIn, freeBytesMin, isFull } from '../../runtime/process/diskSpace.ts';
 
@@ -22,14 +23,18 @@ export function requireWorkingMachine(out: string, { executes = false } = {}): v
   const fault = faultIn(out, executes) ?? faultIn(tmpdir(), false);
   if (fault === undefined) return;
   const { step, folder, error } = fault;
-  const another =
-    folder === out ? 'choose another folder with --out' : 'name another temporary folder in TMPDIR';
+  const another = folder === out ? message('choose-out') : message('choose-tmpdir');
   const mebibytes = (bytes: number): string => `${Math.floor(bytes / 2 ** 20)} MiB`;
-  const messages: Readonly<Record<Fault['step'], string>> = {
-    space: `the disk of ${folder} is full: ${mebibytes(freeBytesIn(folder))} can be written, and grading needs at least ${mebibytes(freeBytesMin)}. Free some space, or ${another}`,
-    write: `cannot write to ${folder} (${error}). Make it writable, or ${another}`,
-    execute: `programs cannot be executed in ${folder} (${error}), probably because it is mounted with noexec. Mount it without, or ${another}`,
-    spawn: `cannot start a process (${error}). Stop other programs, or raise the limits that ulimit -a shows`,
+  const messages: Readonly<Record<Fault['step'], Phrase>> = {
+    space: message('disk-full', {
+      folder,
+      free: mebibytes(freeBytesIn(folder)),
+      needed: mebibytes(freeBytesMin),
+      another,
+    }),
+    write: message('folder-unwritable', { folder, error, another }),
+    execute: message('folder-noexec', { folder, error, another }),
+    spawn: message('cannot-fork', { error }),
   };
   throw new UsageError(messages[step]);
 }

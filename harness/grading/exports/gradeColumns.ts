@@ -1,6 +1,7 @@
 /** Finds the columns of a roster that receive the grades. */
 import { UsageError } from '../../contract/exit.ts';
 import type { RosterScale } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import { isMaximumName, maximumColumn, maximumInHeading, possibleGradeColumns } from './columnMaximum.ts';
 import {
   assignmentId,
@@ -110,13 +111,8 @@ function chooseColumn(
     [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
   const [only, other] = chosen === undefined ? candidates : candidates.filter(matches);
   if (only !== undefined && other === undefined) return names.indexOf(only);
-  if (candidates.length === 0)
-    throw new UsageError(
-      'the roster has no assignment. Create and publish it in Canvas, then export the gradebook again',
-    );
+  if (candidates.length === 0) throw new UsageError(message('no-assignment'));
   const problem =
-    chosen === undefined
-      ? 'the roster has several assignments'
-      : `--column ${chosen} does not match exactly one assignment in the roster`;
-  throw new UsageError(`${problem}. Choose one with --column: ${candidates.join('; ')}`);
+    chosen === undefined ? message('several-assignments') : message('ambiguous-column', { chosen });
+  throw new UsageError(message('choose-column', { problem, candidates: candidates.join('; ') }));
 }

@@ -2,10 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { withheldGroups } from '../../../reports/grade/withheld.ts';
+import { joined, message, phraseOfError } from '../../contract/messages/index.ts';
+import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { textOf } from '../../text/encoding.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/grading.ts';
-import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { makeFolder } from '../../store/makeFolder.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { withFolderLock } from '../../runtime/process/folderLock.ts';
@@ -137,10 +138,11 @@ export function readGradebook(folder: string): Gradebook | undefined {
   try {
     gradebook = JSON.parse(textOf(readFileSync(file)));
   } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${messageOf(error)}`);
+    throw new UsageError(message('cannot-read', { file, error: phraseOfError(error) }));
   }
-  const problems = schemaProblems('gradebook', gradebook);
-  if (problems.length > 0) throw new UsageError(`${file} is not a valid gradebook: ${problems.join('; ')}`);
+  const problems = schemaMessages('gradebook', gradebook);
+  if (problems.length > 0)
+    throw new UsageError(message('invalid-gradebook', { file, problems: joined(problems, '; ') }));
   return withEarlierSentences(gradebook as Gradebook);
 }
 
@@ -168,7 +170,7 @@ export function loadRoster(
   try {
     text = textOf(readFileSync(file));
   } catch (error) {
-    throw new UsageError(`cannot read the roster ${file}: ${messageOf(error)}`);
+    throw new UsageError(message('unreadable-roster', { file, error: phraseOfError(error) }));
   }
   const roster = readRoster(text, file);
   const columns = gradeColumns(roster, { column, outOf });

@@ -4,6 +4,7 @@
  */
 import Papa from 'papaparse';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 
 export type Row = readonly string[];
 
@@ -34,17 +35,16 @@ export function readRoster(text: string, file: string): ClassRoster {
   });
   const quoteError = errors.find(({ type }) => type === 'Quotes');
   if (quoteError !== undefined)
-    throw new UsageError(`the roster ${file}, line ${(quoteError.row ?? 0) + 1}: ${quoteError.message}`);
+    throw new UsageError(
+      message('roster-syntax', { file, line: (quoteError.row ?? 0) + 1, error: quoteError.message }),
+    );
   const widths = data.map((row) => row.filter((cell) => cell.trim() !== '').length);
   const width = Math.max(0, ...widths.slice(0, titleRowsMax));
   const header = widths.findIndex((filled) => filled >= Math.max(width > 1 ? 2 : 1, width / 2));
   const columns = data[header];
   const rest = data.slice(header + 1);
   const rows = rest.filter((row) => !isMetadataRow(row));
-  if (columns === undefined || rows.length === 0)
-    throw new UsageError(
-      `the roster ${file} has no students: expected a header row, then one row per student`,
-    );
+  if (columns === undefined || rows.length === 0) throw new UsageError(message('empty-roster', { file }));
   const below = rest.filter(isMetadataRow);
   // A teacher's notes may stand in a column without a heading.
   const length = rows.reduce(

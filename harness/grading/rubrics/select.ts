@@ -4,8 +4,9 @@ import { models } from '../../../nodes/index.ts';
 import { guarantees } from '../../contract/guarantee.ts';
 import { workloads } from '../../../workloads/index.ts';
 import type { NetworkKind } from '../../contract/config.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { textOf } from '../../text/encoding.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';
 import { faults } from '../../faults/index.ts';
@@ -27,7 +28,7 @@ export function loadRubric(given: string): Rubric {
     text = textOf(readFileSync(given));
   } catch (error) {
     const names = Object.keys(rubrics).join(', ');
-    throw new UsageError(`cannot read the rubric ${given}: ${messageOf(error)}. Built-in rubrics: ${names}`);
+    throw new UsageError(message('unreadable-rubric', { given, error: phraseOfError(error), names }));
   }
   return readRubric(text, given, {
     models: namesOf(models),
@@ -42,8 +43,7 @@ export function loadRubric(given: string): Rubric {
 export function defaultRubric(folder: string, network: NetworkKind): AdaptedRubric {
   const { manifest } = readSubmission(folder, models);
   const rubric = rubrics[manifest.model];
-  if (rubric === undefined)
-    throw new UsageError(`there is no built-in rubric for ${manifest.model}. Pass one with --rubric FILE`);
+  if (rubric === undefined) throw new UsageError(message('no-rubric', { model: manifest.model }));
   // The simulator can partition hard-coded ports, as namespaces can.
   const isSimulated = simulatedLanguage(manifest.run) !== undefined;
   return adaptRubric(rubric, declaredProgram(manifest, isSimulated ? 'netns' : network));

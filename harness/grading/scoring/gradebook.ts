@@ -1,6 +1,7 @@
 /** Assembles gradebooks from shards and from earlier grading runs. */
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import { rubricHash } from '../rubrics/identity.ts';
 
 export function sortedByName<T extends { readonly name: string }>(submissions: readonly T[]): readonly T[] {
@@ -10,17 +11,17 @@ export function sortedByName<T extends { readonly name: string }>(submissions: r
 /** Throws UsageError if the shards contradict each other. */
 export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
   const [first, ...others] = books;
-  if (first === undefined) throw new UsageError('there is no gradebook to merge');
+  if (first === undefined) throw new UsageError(message('nothing-to-merge'));
   const differing = others.find(({ release }) => release !== first.release);
   if (differing !== undefined)
     throw new UsageError(
-      `these gradebooks come from different releases (${first.release}, ${differing.release}), whose verdicts may differ. Grade all shards with one release`,
+      message('releases-differ', { release: first.release, otherRelease: differing.release }),
     );
   const submissions = new Map<string, SubmissionGrade>();
   for (const grade of books.flatMap((book) => book.submissions)) {
     const known = submissions.get(grade.name);
     if (known !== undefined && (known.hash !== grade.hash || known.rubric.hash !== grade.rubric.hash))
-      throw new UsageError(`${grade.name} was graded twice, with different files or rubrics`);
+      throw new UsageError(message('graded-twice', { name: grade.name }));
     submissions.set(grade.name, known ?? grade);
   }
   const sandboxes = [...new Set(books.map(({ sandbox }) => sandbox))];

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { FoundClass } from '../submissions/classDownload.ts';
 import { sortedByName } from './gradebook.ts';
 
@@ -99,9 +100,7 @@ export function reconcileMerged(
 export function requireAllShards(books: ReadonlyMap<string, Gradebook>): void {
   for (const [folder, { unfinished = [] }] of books)
     if (unfinished.length > 0)
-      throw new UsageError(
-        `the grading in ${folder} is unfinished: it lacks ${unfinished.join(', ')}. Run its command again to resume it`,
-      );
+      throw new UsageError(message('shard-unfinished', { folder, unfinished: unfinished.join(', ') }));
   const all = [...books.values()];
   // Earlier releases did not record the shard, so each of their gradebooks may be any one.
   const unknown = all.filter(({ reconciliation }) => reconciliation === undefined).length;
@@ -115,8 +114,12 @@ export function requireAllShards(books: ReadonlyMap<string, Gradebook>): void {
     const more = shard.of - numbers.size - 1;
     throw new UsageError(
       all.some((book) => book.shard !== undefined && !siblings.includes(book))
-        ? `${folder} and another shard were graded with different submissions or numbers of shards, so students may be left out. Run the command of each shard again; finished trials are reused`
-        : `shard ${absent}/${shard.of} is missing${more > 0 ? `, and ${more} more` : ''}. Pass the --out folder of each shard`,
+        ? message('shards-differ', { folder })
+        : message('shard-missing', {
+            absent,
+            count: shard.of,
+            more: more > 0 ? message('more-shards', { more }) : '',
+          }),
     );
   }
 }

@@ -5,8 +5,9 @@
 import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { HarnessError, messageOf, UsageError } from '../../contract/exit.ts';
+import { HarnessError, UsageError } from '../../contract/exit.ts';
 import type { LeftOver } from '../../contract/grading.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { isMachineError } from '../machineFailure.ts';
 import { stemOf } from './archives.ts';
 import { discoverSubmissions, isClass, withUniqueNames, type SubmissionSource } from './discover.ts';
@@ -148,7 +149,7 @@ async function downloadAt(
   if (!isWrappedExport && !isDownload(paths, layout)) return undefined;
   return unpackClass(path, scratch).catch((error: unknown) => {
     if (!(error instanceof BadArchive)) throw error;
-    throw new UsageError(`${path}: ${error.message}. Unpack it yourself and pass its folder`);
+    throw new UsageError(message('unpack-yourself', { path, error: phraseOfError(error) }));
   });
 }
 
@@ -178,7 +179,9 @@ async function unpackClass(path: string, scratch: string): Promise<string> {
   rmSync(folder, { recursive: true, force: true });
   await unpack(path, folder).catch((error: unknown) => {
     rmSync(folder, { recursive: true, force: true });
-    throw isMachineError(error) ? new HarnessError(`cannot unpack ${path}: ${messageOf(error)}`) : error;
+    throw isMachineError(error)
+      ? new HarnessError(message('cannot-unpack-class', { path, error: phraseOfError(error) }))
+      : error;
   });
   return folder;
 }

@@ -6,6 +6,7 @@ import { lstatSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import type { Submitter } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import { archiveExtension, archivesIn, foldersIn, isFolder, namesIn } from './folders.ts';
 import { isExported } from './gradescopeExport.ts';
 import {
@@ -51,7 +52,7 @@ export interface DiscoveryOptions {
 /** Throws UsageError. */
 export function requirePaths(paths: readonly string[]): void {
   const absent = paths.find((path) => lstatSync(path, { throwIfNoEntry: false }) === undefined);
-  if (absent !== undefined) throw new UsageError(`no such file or folder: ${resolve(absent)}`);
+  if (absent !== undefined) throw new UsageError(message('no-such-path', { path: resolve(absent) }));
 }
 
 /** A platform's download is returned as if it were one submission. Throws UsageError for a missing path. */

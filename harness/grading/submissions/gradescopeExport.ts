@@ -7,8 +7,9 @@ import { basename, dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
-import { messageOf, UsageError } from '../../contract/exit.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { SubmissionGrade, Submitter } from '../../contract/grading.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
 import { textOf } from '../../text/encoding.ts';
 
@@ -52,7 +53,7 @@ function readMetadata(file: string): ReadonlyMap<string, readonly Submitter[]> {
   try {
     text = textOf(readFileSync(file)).replaceAll('\r\n', '\n');
   } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${messageOf(error)}`);
+    throw new UsageError(message('cannot-read', { file, error: phraseOfError(error) }));
   }
   const submitters = new Map<string, readonly Submitter[]>();
   for (const entry of text.split(/\n(?=submission_\d+:)/)) {

@@ -1,9 +1,10 @@
 /** The journal stores each trial durably before the next one starts, so grading into the same folder repeats no work. */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, writeSync } from 'node:fs';
-import { HarnessError, messageOf } from '../../contract/exit.ts';
+import { HarnessError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { recoverLines } from '../../store/runFolder.ts';
 
 interface Entry {
@@ -61,7 +62,7 @@ export class Journal {
     try {
       return write();
     } catch (error) {
-      throw new HarnessError(`cannot write ${this.file}: ${messageOf(error)}. Earlier results are saved`);
+      throw new HarnessError(message('journal-unwritable', { file: this.file, error: phraseOfError(error) }));
     }
   }
 }

@@ -78,5 +78,5 @@ export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> 
   /** Like `ask`, but the request and its response take no time. */
   readonly inspect?: VirtualCluster['ask'];
   /** Protocol errors of the program. */
-  problems?(): readonly string[];
+  problems?(): readonly Phrase[];
 }

@@ -12,6 +12,7 @@ import { STATUS_CODES } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { boundsProblem } from '../../../nodes/host/jsonBounds.ts';
 import type { Json } from '../../base/json.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { exactText, parseResponse } from '../../text/exactJson.ts';
 import type { RawResponse, WireOutcome } from '../../contract/runtime.ts';
@@ -126,7 +127,7 @@ class Connection {
     this.socket.on('data', (chunk: Buffer) => this.onData(chunk));
     this.socket.on('end', () => this.onEnd());
     this.socket.on('error', (error: NodeJS.ErrnoException) => this.onError(error));
-    this.socket.on('close', () => this.break('the connection was closed'));
+    this.socket.on('close', () => this.break(message('connection-was-closed').text));
   }
 
   send(request: string, timeoutMs: number, resolve: (outcome: WireOutcome) => void): void {
@@ -145,7 +146,7 @@ class Connection {
 
   private onData(chunk: Buffer): void {
     // Unsolicited bytes could be mistaken for the next response.
-    if (this.pending === null) return this.break('unexpected bytes');
+    if (this.pending === null) return this.break(message('unexpected-bytes').text);
     const parsed = this.parser.push(chunk);
     if (parsed === null) return;
     if ('malformed' in parsed) this.break(parsed.malformed);
@@ -156,7 +157,7 @@ class Connection {
     const parsed = this.parser.end();
     if (parsed !== null && !('malformed' in parsed))
       this.finish(outcomeOf(parsed, this.parser.head), 'close');
-    else this.break(parsed?.malformed ?? 'the connection ended');
+    else this.break(parsed?.malformed ?? message('connection-ended').text);
   }
 
   /** A request that fails before the connection opens cannot have reached the node. */

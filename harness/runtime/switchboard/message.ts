@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
+import { message } from '../../contract/messages/index.ts';
 import { exactText, mayBeRounded, parseExactly } from '../../text/exactJson.ts';
 
 export interface Message {
@@ -27,12 +28,12 @@ export function messageIn(line: string): Message | string {
   try {
     value = JSON.parse(line) as Json;
   } catch {
-    return 'output on stdout is not JSON; write logs to stderr';
+    return message('stdout-not-json').text;
   }
-  if (!isObject(value)) return 'a message is not an object of the form {"src": …, "dest": …, "body": {…}}';
+  if (!isObject(value)) return message('message-not-object').text;
   const { dest, body } = value;
-  if (typeof dest !== 'string') return 'a message has no "dest" string';
-  return isObject(body) ? { dest, body } : 'a message has no "body" object';
+  if (typeof dest !== 'string') return message('message-without-dest').text;
+  return isObject(body) ? { dest, body } : message('message-without-body').text;
 }
 
 /** The body with large numbers parsed exactly. */

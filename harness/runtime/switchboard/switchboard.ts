@@ -9,6 +9,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import type { LinkTraffic } from '../process/links/link.ts';
@@ -133,9 +134,9 @@ export class Switchboard {
 
   /** Routes a line that a node has printed. */
   receive(node: NodeId, line: string): void {
-    const message = messageIn(line);
-    if (typeof message === 'string') return this.reportProblem(message, `${node} printed ${line}`);
-    const { dest } = message;
+    const parsed = messageIn(line);
+    if (typeof parsed === 'string') return this.reportProblem(parsed, `${node} printed ${line}`);
+    const { dest } = parsed;
     const envelope = this.envelope(node, dest, line);
     if (this.pipes.has(dest)) {
       this.between += 1;
@@ -145,9 +146,9 @@ export class Switchboard {
       return this.parts.time.now();
     }
     const service = this.services.get(dest);
-    if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, message));
-    if (/^c\d+$/.test(dest)) return this.completeRequest(envelope, exactBody(line, message));
-    this.reportProblem('a message has an unknown "dest"', `${node} printed ${line}`);
+    if (service !== undefined) return this.serve(service, envelope, node, exactBody(line, parsed));
+    if (/^c\d+$/.test(dest)) return this.completeRequest(envelope, exactBody(line, parsed));
+    this.reportProblem(message('unknown-dest').text, `${node} printed ${line}`);
   }
 
   setRule(from: NodeId, to: NodeId, rule: LinkRule): void {
@@ -214,13 +215,12 @@ export class Switchboard {
     this.journal?.note('arrived', envelope);
     const { in_reply_to: id = null } = body;
     const example = `${envelope.from} printed ${envelope.line}`;
-    if (id === null) return this.reportProblem('a response to a client has no "in_reply_to"', example);
+    if (id === null) return this.reportProblem(message('no-in-reply-to').text, example);
     // Some programs send the id as a string.
     const request = this.requests.get(envelope.to);
     if (Number(id) === request?.id) return request.end?.(body);
     const isLate = request !== undefined && Number(id) < request.id;
-    if (!isLate)
-      this.reportProblem('the "in_reply_to" of a response matches no request from that client', example);
+    if (!isLate) this.reportProblem(message('stray-reply').text, example);
   }
 
   /** Returns whether the message was written or queued. */
@@ -230,8 +230,7 @@ export class Switchboard {
     if (pipe === undefined) return false;
     const isAccepted = pipe.held === null ? pipe.write(line) : pipe.held.length < unreadMax;
     this.journal?.note(isAccepted === true ? 'arrived' : 'dropped', envelope);
-    if (isAccepted === false)
-      this.reportProblem('messages were dropped because a node does not read its stdin', `to ${to}: ${line}`);
+    if (isAccepted === false) this.reportProblem(message('stdin-unread').text, `to ${to}: ${line}`);
     if (isAccepted === true) pipe.held?.push(line);
     return isAccepted === true;
   }
@@ -239,7 +238,7 @@ export class Switchboard {
   private detectStorm(): void {
     const threshold = stormRatio * this.pipes.size ** 2 * this.requestCount;
     if (this.between < stormMin || this.between < threshold) return;
-    const what = 'message storm: check whether nodes forward values that they have already seen';
+    const what = message('message-storm').text;
     this.problems.set(what, {
       count: this.between,
       first: (this.firstInternalLine ?? '').slice(0, exampleLength),

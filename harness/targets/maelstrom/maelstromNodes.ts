@@ -1,6 +1,8 @@
 /** The wiring and the client for Maelstrom nodes. Both go through the supervisor's switchboard. */
 import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
@@ -65,7 +67,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
     return this.supervisor.order({ kind: 'messages' });
   }
 
-  async problems(): Promise<readonly string[]> {
+  async problems(): Promise<readonly Phrase[]> {
     return problemsIn(await this.report());
   }
 
@@ -118,9 +120,8 @@ export class MaelstromNodes implements Wiring, NodeClient {
 }
 
 /** One warning for each kind of protocol error. */
-export function problemsIn({ problems }: SwitchboardReport): readonly string[] {
-  return Object.entries(problems).map(
-    ([what, { count, first }]) =>
-      `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
+export function problemsIn({ problems }: SwitchboardReport): readonly Phrase[] {
+  return Object.entries(problems).map(([what, { count, first }]) =>
+    message('bad-messages', { what: storedPhrase(what), count, first: storedPhrase(first) }),
   );
 }

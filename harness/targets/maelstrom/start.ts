@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import { ProgramError } from '../../contract/exit.ts';
-import { joined, phraseOfError, withCoded } from '../../contract/messages/index.ts';
+import { joined, phraseOfError, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import type { Deployment, Role, StreamPeering } from '../deployment/deployment.ts';
 import { startDeployment, type RunningDeployment, type StartConfig } from '../deployment/start.ts';
@@ -44,7 +44,7 @@ export async function startMaelstrom(
   /** Set when the cluster opens. */
   let client!: MaelstromNodes;
   /** The protocol errors at the last failed handshake. They cannot be asked for once the cluster has closed. */
-  let problems: readonly string[] = [];
+  let problems: readonly Phrase[] = [];
   const deployment = deploymentOf(command, names, {
     wiring: (supervisor) => (client = new MaelstromNodes(supervisor, dialect, journal, clientsPerNode)),
     async handshake({ node }, waitMs, isOver) {

@@ -4,7 +4,7 @@ import { nodeId, type NodeId } from '../../base/ids.ts';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Prng } from '../../base/prng.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type {
@@ -123,7 +123,7 @@ class StdioTransport implements GuestTransport {
     });
   }
 
-  problems(): readonly string[] {
+  problems(): readonly Phrase[] {
     return problemsIn(this.switchboard.report());
   }
 

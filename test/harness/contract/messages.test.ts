@@ -71,7 +71,7 @@ describe('the catalogue', () => {
     const source = readdirSync(folder)
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8'))
       .join('\n');
-    const codes = [...source.matchAll(/^ {2}'?([\w-]+)'?: (?:entry|wordless)\b/gm)].map(([, code]) => code!);
+    const codes = [...source.matchAll(/^ {2}'?([\w.-]+)'?: (?:entry|wordless)\b/gm)].map(([, code]) => code!);
     assert.deepEqual(codes.sort(), Object.keys(catalogue).sort());
   });
 });

@@ -7,6 +7,7 @@ import {
   parseOptions,
 } from '../../../harness/contract/options.ts';
 import type { OptionSpec } from '../../../harness/contract/system.ts';
+import { english } from '../../english.ts';
 
 const options: readonly OptionSpec[] = [
   {
@@ -26,7 +27,7 @@ function problemsOf(attempt: () => unknown): readonly string[] {
     attempt();
   } catch (error) {
     assert(error instanceof OptionsError);
-    return error.problems;
+    return english(error.problems);
   }
   return assert.fail('no problem was found');
 }

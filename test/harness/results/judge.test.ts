@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
+import { withCoded } from '../../../harness/contract/messages/index.ts';
 import type { GapCode, Results } from '../../../harness/contract/results.ts';
 import { claimsToSurvive } from '../../../harness/faults/survival.ts';
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
@@ -145,7 +146,7 @@ describe('the verdict on the history alone', () => {
     for (const run of [runs.correct, runs.stale, runs.stuck, runs.noWrite]) {
       const plain = judged(run);
       const restored = withoutFailure(judged({ ...run, failure: twoLeaders }));
-      assert.deepEqual(restored, plain.valid === 'unknown' ? { ...plain, reasons: [] } : plain);
+      assert.deepEqual(restored, plain.valid === 'unknown' ? withCoded({ ...plain, reasons: [] }) : plain);
       assert.deepEqual(withoutFailure(plain), plain);
     }
   });

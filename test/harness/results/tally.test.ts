@@ -5,6 +5,7 @@ import { Tally, validityOf, type Summary } from '../../../harness/engine/sim/tri
 import { trialOf, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
 import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
 import type { Simulated } from '../../../harness/runtime/sim/simulation.ts';
+import { english } from '../../english.ts';
 import { runs, sampled, seedPlan } from './recordedRuns.ts';
 
 const { correct, stale, crashed, abandoned, noFault, noWrite, stuck, neverWorked } = runs;
@@ -103,12 +104,12 @@ describe('the summary of a campaign', () => {
 
   it('gives the reasons of the first seed without a verdict', () => {
     assert.equal(summaryOf([correct]).firstUnknown, null);
-    assert.deepEqual(summaryOf([correct, abandoned, stuck]).firstUnknown, {
+    assert.deepEqual(english(summaryOf([correct, abandoned, stuck]).firstUnknown), {
       seed: 2,
       reason: 'a message loop',
       isAbandoned: true,
     });
-    const { reason, ...rest } = summaryOf([neverWorked, abandoned]).firstUnknown!;
+    const { reason, ...rest } = english(summaryOf([neverWorked, abandoned]).firstUnknown!);
     assert.deepEqual(rest, { seed: 1 });
     assert.match(reason, /^too little to check: .*; no final read succeeded/);
   });

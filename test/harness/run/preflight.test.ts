@@ -13,6 +13,7 @@ import type { Manifest } from '../../../harness/contract/submission.ts';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import type { WireRequest } from '../../../harness/contract/wire.ts';
+import { english } from '../../english.ts';
 
 type Responder = (request: WireRequest, node: NodeId, atMs: number) => WireOutcome;
 
@@ -106,7 +107,7 @@ function runPreflight(
 }
 
 function whys({ mismatches }: Preflight): Record<string, string> {
-  return Object.fromEntries(mismatches.map(({ action, reading }) => [action.kind, reading.why]));
+  return Object.fromEntries(mismatches.map(({ action, reading }) => [action.kind, english(reading.why)]));
 }
 
 /** A correct store, except where `odd` returns another response. */

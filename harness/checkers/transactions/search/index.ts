@@ -1,4 +1,5 @@
 /** Searches, within the budget, for a verdict on transactions whose reads do not determine the write order. */
+import { message } from '../../../contract/messages/index.ts';
 import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import { okOutcome } from '../../../history/columns/operations.ts';
 import { shareOf } from '../../budget.ts';
@@ -54,5 +55,4 @@ export function searchVerdict(
 /** The share of the remaining budget that is spent on shrinking a refutation. */
 const shrinkShare = 0.2;
 
-const unfinishedReason =
-  'the check ran out of budget: the reads show no anomaly, but the search for a valid order of the writes did not finish';
+const unfinishedReason = message('search-unfinished');

@@ -3,6 +3,7 @@
  * atomic (Bailis et al., SIGMOD 2014) and causal consistency.
  */
 import type { Json } from '../../../base/json.ts';
+import { message } from '../../../contract/messages/index.ts';
 import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import type { Budget, Checker } from '../../checker.ts';
@@ -67,7 +68,7 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec, initial
             const verdict = phenomenaIn(phenomena, analysis, budget);
             return verdict.valid === true ? decide(level, analysis, verdict, budget) : verdict;
           })
-        : unknownVerdict(`${spec.name} histories have no transactions`),
+        : unknownVerdict(message('no-transactions', { name: spec.name })),
   };
 }
 
@@ -87,9 +88,7 @@ function decide(level: VisibilityLevel, analysis: Analysis, seen: Verdict, budge
 }
 
 /** By the definition of Bailis et al., a superseded version is not read. A list, however, still shows its element. */
-const disputedReason =
-  'a transaction saw only some of another transaction’s appends, but none of those it saw was the last element of its list; ' +
-  'only some definitions of read atomic count this as a violation';
+const disputedReason = message('disputed-read-atomic');
 
 interface VisibilityCheck {
   readonly analysis: Analysis;

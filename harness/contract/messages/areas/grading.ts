@@ -73,4 +73,171 @@ export const gradingMessages = {
     es: ({ nodes, model, named, problems }) =>
       `la rúbrica ejecuta ${nodes} nodos del modelo ${model}${named}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
   }),
+  'no-submissions-given': entry({
+    en: () => 'no submissions given. Example: npm run grade -- submissions/*',
+    es: () => 'no se indicó ninguna entrega. Ejemplo: npm run grade -- submissions/*',
+  }),
+  'no-submissions-found': entry({
+    en: () => 'no submissions found',
+    es: () => 'no se encontraron entregas',
+  }),
+  'not-handed-in': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} is not a submission`,
+    es: ({ name }) => `${name} no es una entrega`,
+  }),
+  'nothing-to-grade': entry<Texts<'found'>>({
+    en: ({ found }) =>
+      `nothing to grade: ${found}. A submission is a folder or archive with a program and its submission.json. To write that file, run ordeal init in the program's folder, then grade the folder`,
+    es: ({ found }) =>
+      `nada que calificar: ${found}. Una entrega es una carpeta o un archivo comprimido con un programa y su submission.json. Para crear ese archivo, ejecuta ordeal init en la carpeta del programa, y después califica la carpeta`,
+  }),
+  'no-sandbox': entry<Texts<'why'>>({
+    en: ({ why }) =>
+      `the sandbox is unavailable: ${why}. If you trust the submissions, add --unsafe-no-sandbox to run them with your own permissions`,
+    es: ({ why }) =>
+      `el aislamiento no está disponible: ${why}. Si confías en las entregas, añade --unsafe-no-sandbox para ejecutarlas con tus propios permisos`,
+  }),
+  'cannot-read': entry<Texts<'file' | 'error'>>({
+    en: ({ file, error }) => `cannot read ${file}: ${error}`,
+    es: ({ file, error }) => `no se puede leer ${file}: ${error}`,
+  }),
+  'invalid-gradebook': entry<Texts<'file' | 'problems'>>({
+    en: ({ file, problems }) => `${file} is not a valid gradebook: ${problems}`,
+    es: ({ file, problems }) => `${file} no es un libro de notas válido: ${problems}`,
+  }),
+  'unreadable-roster': entry<Texts<'file' | 'error'>>({
+    en: ({ file, error }) => `cannot read the roster ${file}: ${error}`,
+    es: ({ file, error }) => `no se puede leer la lista de clase ${file}: ${error}`,
+  }),
+  'roster-syntax': entry<Texts<'file' | 'line' | 'error'>>({
+    en: ({ file, line, error }) => `the roster ${file}, line ${line}: ${error}`,
+    es: ({ file, line, error }) => `la lista de clase ${file}, línea ${line}: ${error}`,
+  }),
+  'empty-roster': entry<Texts<'file'>>({
+    en: ({ file }) => `the roster ${file} has no students: expected a header row, then one row per student`,
+    es: ({ file }) =>
+      `la lista de clase ${file} no tiene estudiantes: se esperaba una fila de encabezado, y después una fila por estudiante`,
+  }),
+  'no-assignment': entry({
+    en: () =>
+      'the roster has no assignment. Create and publish it in Canvas, then export the gradebook again',
+    es: () =>
+      'la lista de clase no tiene ninguna tarea. Créala y publícala en Canvas, y vuelve a exportar las calificaciones',
+  }),
+  'several-assignments': entry({
+    en: () => 'the roster has several assignments',
+    es: () => 'la lista de clase tiene varias tareas',
+  }),
+  'ambiguous-column': entry<Texts<'chosen'>>({
+    en: ({ chosen }) => `--column ${chosen} does not match exactly one assignment in the roster`,
+    es: ({ chosen }) => `--column ${chosen} no corresponde a una única tarea de la lista de clase`,
+  }),
+  'choose-column': entry<Texts<'problem' | 'candidates'>>({
+    en: ({ problem, candidates }) => `${problem}. Choose one with --column: ${candidates}`,
+    es: ({ problem, candidates }) => `${problem}. Elige una con --column: ${candidates}`,
+  }),
+  'shard-without-book': entry<Texts<'folder'>>({
+    en: ({ folder }) =>
+      `the grading in ${folder} is unfinished: it has no gradebook.json. Run its command again to resume it`,
+    es: ({ folder }) =>
+      `la evaluación en ${folder} no ha terminado: no tiene gradebook.json. Repite su comando para reanudarla`,
+  }),
+  'no-gradebook': entry<Texts<'folder'>>({
+    en: ({ folder }) => `${folder} has no gradebook.json. Pass the --out folder of each shard`,
+    es: ({ folder }) => `${folder} no tiene gradebook.json. Indica la carpeta --out de cada parte`,
+  }),
+  'unreadable-rubric': entry<Texts<'given' | 'error' | 'names'>>({
+    en: ({ given, error, names }) => `cannot read the rubric ${given}: ${error}. Built-in rubrics: ${names}`,
+    es: ({ given, error, names }) =>
+      `no se puede leer la rúbrica ${given}: ${error}. Rúbricas incluidas: ${names}`,
+  }),
+  'no-rubric': entry<Texts<'model'>>({
+    en: ({ model }) => `there is no built-in rubric for ${model}. Pass one with --rubric FILE`,
+    es: ({ model }) => `no hay una rúbrica incluida para ${model}. Indica una con --rubric FILE`,
+  }),
+  'nothing-to-merge': entry({
+    en: () => 'there is no gradebook to merge',
+    es: () => 'no hay ningún libro de notas que combinar',
+  }),
+  'releases-differ': entry<Texts<'release' | 'otherRelease'>>({
+    en: ({ release, otherRelease }) =>
+      `these gradebooks come from different releases (${release}, ${otherRelease}), whose verdicts may differ. Grade all shards with one release`,
+    es: ({ release, otherRelease }) =>
+      `estos libros de notas vienen de versiones distintas (${release}, ${otherRelease}), cuyos veredictos pueden diferir. Califica todas las partes con la misma versión`,
+  }),
+  'graded-twice': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} was graded twice, with different files or rubrics`,
+    es: ({ name }) => `${name} se calificó dos veces, con archivos o rúbricas distintos`,
+  }),
+  'shard-unfinished': entry<Texts<'folder' | 'unfinished'>>({
+    en: ({ folder, unfinished }) =>
+      `the grading in ${folder} is unfinished: it lacks ${unfinished}. Run its command again to resume it`,
+    es: ({ folder, unfinished }) =>
+      `la evaluación en ${folder} no ha terminado: le falta ${unfinished}. Repite su comando para reanudarla`,
+  }),
+  'shards-differ': entry<Texts<'folder'>>({
+    en: ({ folder }) =>
+      `${folder} and another shard were graded with different submissions or numbers of shards, so students may be left out. Run the command of each shard again; finished trials are reused`,
+    es: ({ folder }) =>
+      `${folder} y otra parte se calificaron con entregas o números de partes distintos, así que pueden faltar estudiantes. Repite el comando de cada parte; las pruebas terminadas se reutilizan`,
+  }),
+  'more-shards': entry<Texts<'more'>>({
+    en: ({ more }) => `, and ${more} more`,
+    es: ({ more }) => `, y ${more} más`,
+  }),
+  'shard-missing': entry<Texts<'absent' | 'count' | 'more'>>({
+    en: ({ absent, count, more }) =>
+      `shard ${absent}/${count} is missing${more}. Pass the --out folder of each shard`,
+    es: ({ absent, count, more }) =>
+      `falta la parte ${absent}/${count}${more}. Indica la carpeta --out de cada parte`,
+  }),
+  'no-such-path': entry<Texts<'path'>>({
+    en: ({ path }) => `no such file or folder: ${path}`,
+    es: ({ path }) => `no existe el archivo o la carpeta: ${path}`,
+  }),
+  'unpack-yourself': entry<Texts<'path' | 'error'>>({
+    en: ({ path, error }) => `${path}: ${error}. Unpack it yourself and pass its folder`,
+    es: ({ path, error }) => `${path}: ${error}. Descomprímelo tú e indica su carpeta`,
+  }),
+  'cannot-unpack-class': entry<Texts<'path' | 'error'>>({
+    en: ({ path, error }) => `cannot unpack ${path}: ${error}`,
+    es: ({ path, error }) => `no se puede descomprimir ${path}: ${error}`,
+  }),
+  'journal-unwritable': entry<Texts<'file' | 'error'>>({
+    en: ({ file, error }) => `cannot write ${file}: ${error}. Earlier results are saved`,
+    es: ({ file, error }) =>
+      `no se puede escribir ${file}: ${error}. Los resultados anteriores están guardados`,
+  }),
+  'choose-out': entry({
+    en: () => 'choose another folder with --out',
+    es: () => 'elige otra carpeta con --out',
+  }),
+  'choose-tmpdir': entry({
+    en: () => 'name another temporary folder in TMPDIR',
+    es: () => 'indica otra carpeta temporal en TMPDIR',
+  }),
+  'disk-full': entry<Texts<'folder' | 'free' | 'needed' | 'another'>>({
+    en: ({ folder, free, needed, another }) =>
+      `the disk of ${folder} is full: ${free} can be written, and grading needs at least ${needed}. Free some space, or ${another}`,
+    es: ({ folder, free, needed, another }) =>
+      `el disco de ${folder} está lleno: se pueden escribir ${free}, y la evaluación necesita al menos ${needed}. Libera espacio, o ${another}`,
+  }),
+  'folder-unwritable': entry<Texts<'folder' | 'error' | 'another'>>({
+    en: ({ folder, error, another }) =>
+      `cannot write to ${folder} (${error}). Make it writable, or ${another}`,
+    es: ({ folder, error, another }) =>
+      `no se puede escribir en ${folder} (${error}). Dale permiso de escritura, o ${another}`,
+  }),
+  'folder-noexec': entry<Texts<'folder' | 'error' | 'another'>>({
+    en: ({ folder, error, another }) =>
+      `programs cannot be executed in ${folder} (${error}), probably because it is mounted with noexec. Mount it without, or ${another}`,
+    es: ({ folder, error, another }) =>
+      `no se pueden ejecutar programas en ${folder} (${error}), probablemente porque está montada con noexec. Móntala sin esa opción, o ${another}`,
+  }),
+  'cannot-fork': entry<Texts<'error'>>({
+    en: ({ error }) =>
+      `cannot start a process (${error}). Stop other programs, or raise the limits that ulimit -a shows`,
+    es: ({ error }) =>
+      `no se puede iniciar un proceso (${error}). Detén otros programas, o aumenta los límites que muestra ulimit -a`,
+  }),
 };

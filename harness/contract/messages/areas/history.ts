@@ -175,4 +175,68 @@ export const historyMessages = {
     en: () => 'the disk was left unchanged, because Ordeal cannot tell which data this program has synced',
     es: () => 'el disco no se alteró, porque Ordeal no puede saber qué datos ha sincronizado este programa',
   }),
+  'no-minority': entry<Texts<'count'>>({
+    en: ({ count }) => `a ${count}-node cluster is too small to have a minority`,
+    es: ({ count }) => `un clúster de tamaño ${count} es demasiado pequeño para tener una minoría`,
+  }),
+  'link-to-itself': entry({
+    en: () => 'both ends of the link are the same node',
+    es: () => 'los dos extremos del enlace son el mismo nodo',
+  }),
+  'no-such-shape': entry<Texts<'count' | 'shape'>>({
+    en: ({ count, shape }) => `a cluster of ${count} cannot be partitioned into the shape ${shape}`,
+    es: ({ count, shape }) => `un clúster de tamaño ${count} no se puede particionar con la forma ${shape}`,
+  }),
+  'whole-cluster': entry({
+    en: () => 'the target is the whole cluster, so there is nothing to cut it off from',
+    es: () => 'el objetivo es todo el clúster, así que no hay de qué aislarlo',
+  }),
+  'target-starting': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} was still starting`,
+    es: ({ node }) => `${node} aún estaba arrancando`,
+  }),
+  'too-few-members': entry({
+    en: () => 'too few members would be left',
+    es: () => 'quedarían muy pocos miembros',
+  }),
+  'majority-at-risk': entry({
+    en: () => 'erasing another disk could lose the majority',
+    es: () => 'borrar otro disco podría hacer perder la mayoría',
+  }),
+  'no-membership': entry({
+    en: () => 'this cluster does not support membership changes',
+    es: () => 'este clúster no admite cambios de miembros',
+  }),
+  'no-name-left': entry({
+    en: () => 'no more nodes can be added: all node names have been used once',
+    es: () => 'no se pueden añadir más nodos: ya se usaron todos los nombres',
+  }),
+  'all-members-busy': entry({
+    en: () => 'every member is involved in another membership fault',
+    es: () => 'todos los miembros participan en otro cambio de miembros',
+  }),
+  'member-busy': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} is involved in another membership fault`,
+    es: ({ node }) => `${node} participa en otro cambio de miembros`,
+  }),
+  'no-leader-known': entry({
+    en: () => 'no leader is known',
+    es: () => 'no se conoce ningún líder',
+  }),
+  'connection-was-closed': entry({
+    en: () => 'the connection was closed',
+    es: () => 'la conexión se cerró',
+  }),
+  'unexpected-bytes': entry({
+    en: () => 'unexpected bytes',
+    es: () => 'bytes inesperados',
+  }),
+  'connection-ended': entry({
+    en: () => 'the connection ended',
+    es: () => 'la conexión terminó',
+  }),
+  'ended-before-ready': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} ended before it was ready`,
+    es: ({ node }) => `${node} terminó antes de estar listo`,
+  }),
 };

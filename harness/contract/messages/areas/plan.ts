@@ -206,4 +206,12 @@ export const planMessages = {
     es: () =>
       'solo la rúbrica puede definir "sharedFolder", porque los nodos que comparten archivos no se pueden particionar',
   }),
+  'or-else': entry({
+    en: () => ', or ',
+    es: () => ', o ',
+  }),
+  'netns-unavailable': entry<Texts<'sandbox' | 'why'>>({
+    en: ({ sandbox, why }) => `--network netns${sandbox} is unavailable: ${why}`,
+    es: ({ sandbox, why }) => `--network netns${sandbox} no está disponible: ${why}`,
+  }),
 };

@@ -80,4 +80,10 @@ export const systemMessages = {
     es: () =>
       'las transacciones están “guaranteed to produce the same effect as running them one at a time in some order”',
   }),
+  'bad-messages': entry<Texts<'what' | 'count' | 'first'>>({
+    en: ({ what, count, first }) =>
+      `${what} (${count} ${count === 1 ? 'message' : 'messages'}). First example: ${first}`,
+    es: ({ what, count, first }) =>
+      `${what} (${count} ${count === 1 ? 'mensaje' : 'mensajes'}). Primer ejemplo: ${first}`,
+  }),
 };

@@ -352,4 +352,37 @@ export const verdictMessages = {
     en: () => 'no transaction read two keys',
     es: () => 'ninguna transacción leyó dos claves',
   }),
+  'read-not-list': entry({
+    en: () => 'a read returned something other than a list',
+    es: () => 'una lectura devolvió algo que no es una lista',
+  }),
+  'list-lacks-operation': entry<Texts<'f'>>({
+    en: ({ f }) => `a list has no operation '${f}'`,
+    es: ({ f }) => `una lista no tiene la operación '${f}'`,
+  }),
+  'appended-twice': entry({
+    en: () => 'this check needs unique elements, but one was appended twice',
+    es: () => 'esta comprobación necesita elementos únicos, pero uno se añadió dos veces',
+  }),
+  'clocks-too-large': entry<Texts<'sessionCount'>>({
+    en: ({ sessionCount }) => `the vector clocks of ${sessionCount} sessions exceed the memory limit`,
+    es: ({ sessionCount }) =>
+      `los relojes vectoriales de ${sessionCount} sesiones superan el límite de memoria`,
+  }),
+  'search-unfinished': entry({
+    en: () =>
+      'the check ran out of budget: the reads show no anomaly, but the search for a valid order of the writes did not finish',
+    es: () =>
+      'se agotó el presupuesto de cálculo: las lecturas no muestran ninguna anomalía, pero no terminó la búsqueda de un orden válido de las escrituras',
+  }),
+  'no-transactions': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} histories have no transactions`,
+    es: ({ name }) => `los historiales de ${name} no tienen transacciones`,
+  }),
+  'disputed-read-atomic': entry({
+    en: () =>
+      'a transaction saw only some of another transaction’s appends, but none of those it saw was the last element of its list; only some definitions of read atomic count this as a violation',
+    es: () =>
+      'una transacción vio solo algunos de los elementos que añadió otra, pero ninguno de ellos era el último de su lista; solo algunas definiciones de read atomic lo consideran una violación',
+  }),
 };

@@ -4,6 +4,7 @@
  */
 import realFs from 'node:fs';
 import { promisify } from 'node:util';
+import { message } from '../../../contract/messages/index.ts';
 import { sampleUs, type Latency } from '../../sim/latency.ts';
 import type { Machine } from '../machine.ts';
 import { SyncFs } from './fsSync.ts';
@@ -59,7 +60,7 @@ function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): L
     if (name !== 'writeFile' && name !== 'appendFile') return call(name, [target, ...rest], done);
     const [data, options] = rest as [unknown, { flag?: string; mode?: unknown } | string | null | undefined];
     if (!ArrayBuffer.isView(data) && (Symbol.asyncIterator in Object(data) || Array.isArray(data)))
-      machine.unsupported(`fs.${name} of a stream or an iterable`);
+      machine.unsupported(message('stream-as-data', { name }).text);
     if (typeof target === 'number' || /^\/dev\/std/.test(String(target)))
       return call(name, [target, ...rest], done);
     // Opening empties the file, and others can see it empty until the write.

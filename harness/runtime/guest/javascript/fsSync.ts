@@ -2,6 +2,7 @@
 import { constants } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { message } from '../../../contract/messages/index.ts';
 import { VirtualFile, type Entry } from '../files.ts';
 import type { Machine } from '../machine.ts';
 
@@ -74,7 +75,7 @@ export class SyncFs {
       if (permitted) permissions.set(entry, bitsOf(permitted) & ~umask);
     }
     if (entry === null && this.#machine.files().hides(path))
-      this.#machine.unsupported(`reading ${path}, which is outside the program's folder`);
+      this.#machine.unsupported(message('read-outside', { path }).text);
     if (entry === null) fail('ENOENT', 'open', path);
     if (entry === 'directory' && flags & (O_WRONLY | O_RDWR)) fail('EISDIR', 'open', path);
     if (entry !== 'directory' && flags & O_TRUNC) entry.truncate(0);
@@ -176,13 +177,13 @@ export class SyncFs {
     const [, entry] = this.#existing(path, 'chmod');
     // Permissions are not enforced, so they must leave the owner full access.
     if (entry === 'directory' || (bitsOf(mode) & 0o600) !== 0o600)
-      this.#machine.unsupported('fs.chmod of a directory, or one that takes access from the owner');
+      this.#machine.unsupported(message('chmod').text);
     permissions.set(entry, bitsOf(mode));
   }
 
   chown(path: Path, ...ids: number[]): void {
     this.#existing(path, 'chown');
-    if (ids.some((id) => id !== userId && id !== -1)) this.#machine.unsupported('fs.chown to another user');
+    if (ids.some((id) => id !== userId && id !== -1)) this.#machine.unsupported(message('chown').text);
   }
 
   exists(path: Path): boolean {
@@ -204,7 +205,7 @@ export class SyncFs {
   }
 
   readdir(given: Path, options?: { withFileTypes?: boolean; recursive?: boolean }): unknown[] {
-    if (options?.recursive === true) this.#machine.unsupported('fs.readdir with recursive');
+    if (options?.recursive === true) this.#machine.unsupported(message('recursive-readdir').text);
     const [path] = this.#existing(given, 'scandir');
     const names = this.#machine.files().list(path);
     return options?.withFileTypes === true
@@ -223,7 +224,7 @@ export class SyncFs {
 
   rename(from: Path, to: Path): void {
     const [path, entry] = this.#existing(from, 'rename');
-    if (entry === 'directory') this.#machine.unsupported('renaming a directory');
+    if (entry === 'directory') this.#machine.unsupported(message('rename-directory').text);
     if (this.#resolve(to) === path) return;
     this.#create(this.#resolve(to), entry, 'rename');
     this.#machine.files().set(path, null);
@@ -269,7 +270,7 @@ export class SyncFs {
   }
 
   #file(fd: number, syscall: string): readonly [OpenFile, VirtualFile] {
-    if (fd === 0) this.#machine.unsupported('a blocking read of stdin');
+    if (fd === 0) this.#machine.unsupported(message('blocking-stdin').text);
     // Throws if the process has exited.
     this.#machine.files();
     const open = this.#open.get(fd) ?? fail('EBADF', syscall);
@@ -320,6 +321,8 @@ function statsOf(entry: Entry, machine: Machine): object {
     isSymbolicLink: () => false,
   };
   for (const name of ['atime', 'mtime', 'ctime', 'birthtime'].flatMap((time) => [time, `${time}Ms`]))
-    Object.defineProperty(stats, name, { get: () => machine.unsupported(`the ${name} of a file`) });
+    Object.defineProperty(stats, name, {
+      get: () => machine.unsupported(message('file-property', { name }).text),
+    });
   return stats;
 }

@@ -10,6 +10,7 @@ import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import util from 'node:util';
 import { deserialize, serialize } from 'node:v8';
+import { message } from '../../../contract/messages/index.ts';
 import type { Machine } from '../machine.ts';
 import type { Clocks } from './clocks.ts';
 import { createFs } from './fs.ts';
@@ -149,7 +150,7 @@ export function createModule(name: string, parts: ModuleParts): unknown {
 /** The bundler could not follow this call. Packages probe for optional ones, and expect Node's error if they are not installed. */
 function requireUnbundled(name: string, machine: Machine): never {
   if (!/^[./]/.test(name)) createRequire(machine.script).resolve(name);
-  return machine.unsupported(`require('${name}') with a computed name or through createRequire`);
+  return machine.unsupported(message('computed-require', { name }).text);
 }
 
 function isData(member: string, value: unknown): boolean {

@@ -1,5 +1,6 @@
 /** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
 import { dirname } from 'node:path';
+import { message } from '../../../contract/messages/index.ts';
 import type { EffectHandlers, Message } from '../effects.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
@@ -41,7 +42,7 @@ export class PythonGuest implements Guest {
   run(): void {
     const { machine, server, files } = this;
     // Python knows which of its ports are taken, but not which one is picked for port 0.
-    const onTaken = (): never => machine.unsupported('a fixed port in the ephemeral range');
+    const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
     this.effects = {
       ...socketEffects(machine, (event) => this.step(event), onTaken),
       ...files.effects,

@@ -60,7 +60,7 @@ export class SocketTransport implements GuestTransport {
 
   ended({ node }: GuestProcess): void {
     this.open.get(node)?.closeAll();
-    this.report(node, `${node} ended before it was ready`);
+    this.report(node, message('ended-before-ready', { node }).text);
   }
 
   private askWith(client: VirtualClient): GuestTransport['ask'] {

@@ -5,6 +5,7 @@ import {
   type ListVerdict,
 } from '../../../../harness/grading/scoring/seedList.ts';
 import { findingOf } from '../../../../harness/grading/simulation/tasks.ts';
+import { english } from '../../../english.ts';
 import { runs, seedPlan, type RunName } from '../../results/recordedRuns.ts';
 
 const findingsOf = (names: readonly RunName[]) =>
@@ -38,19 +39,23 @@ describe('a list of graded seeds', () => {
     ],
   ];
   for (const [name, names, expected] of rows)
-    it(name, () => assert.deepEqual(verdictOfRuns(findingsOf(names), true), expected));
+    it(name, () => assert.deepEqual(english(verdictOfRuns(findingsOf(names), true)), expected));
 
   it('fails by one stall, which is unavailability unless the history is wrong too', () => {
     const failure = { kind: 'stall', node: 'n1', timeNs: 9e9, explanation: 'n1 and n2 accepted no write' };
     const stalled = findingOf(seedPlan({}, 9), { ...runs.correct, failure });
     assert.deepEqual([stalled.outcome, stalled.isUnavailable], ['vacuous', true]);
-    assert.deepEqual(verdictOfRuns([...findingsOf(correct(8)), stalled], true), { kind: 'failed', at: 8 });
+    assert.deepEqual(english(verdictOfRuns([...findingsOf(correct(8)), stalled], true)), {
+      kind: 'failed',
+      at: 8,
+    });
     const stale = findingOf(seedPlan({}, 9), { ...runs.stale, failure });
     assert.deepEqual([stale.outcome, stale.trial.kind], ['violated', 'linearizable']);
   });
 
   it('earns nothing without a fault, or without a seed that held', () => {
-    const verdict = (...names: RunName[]): string => JSON.stringify(verdictOfRuns(findingsOf(names), true));
+    const verdict = (...names: RunName[]): string =>
+      JSON.stringify(english(verdictOfRuns(findingsOf(names), true)));
     assert.match(verdict('noFault', 'noFault'), /"undecided".*no seed injected partition/);
     assert.match(verdict('noWrite', 'noWrite'), /"undecided".*no verdict: too little to check/);
   });
@@ -60,6 +65,6 @@ describe('a list of graded seeds', () => {
   });
 
   it('does not lend its rule for faults to a directed test, whose own outcome decides', () => {
-    assert.deepEqual(verdictOfRuns(findingsOf(['noFault']), false), held);
+    assert.deepEqual(english(verdictOfRuns(findingsOf(['noFault']), false)), held);
   });
 });

@@ -22,7 +22,7 @@ const students = {
   termino: {
     source: raft,
     manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
-    told: /retrocedió del término/,
+    told: /son ambos líderes/,
   },
 };
 

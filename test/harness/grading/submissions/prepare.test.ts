@@ -5,6 +5,7 @@ import { create } from 'tar';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 
 describe('a prepared submission', () => {
   const folder = temporaryFolder();
@@ -40,7 +41,7 @@ describe('a prepared submission', () => {
       undefined,
       folder(),
     );
-    assert.match(problem, /^submission\.json:\n/);
+    assert.match(english(problem), /^submission\.json:\n/);
     assert.equal(model, 'quorum');
   });
 });

@@ -7,6 +7,7 @@ import { prepareSubmission } from '../../../../harness/grading/submissions/prepa
 import { layoutFor, programFolder } from '../../../../harness/grading/submissions/program.ts';
 import { findManifest } from '../../../../harness/targets/submission/manifestFile.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 import { zipOf, type Contents } from './zipOf.ts';
 
 const item = { id: 'works', title: 'Works', points: 1, tests: ['write-and-read'] };
@@ -37,7 +38,9 @@ describe('the program in an upload', () => {
       const folders = (): string[] =>
         rubric.items.map(({ program }) => relative(root, programFolder(root, rubric, program)) || '.');
       results[source.name] =
-        withheld === undefined ? (problem ?? folders().join(' ')) : `withheld: ${textIn(withheld, 'en')}`;
+        withheld === undefined
+          ? (english(problem) ?? folders().join(' '))
+          : `withheld: ${textIn(withheld, 'en')}`;
     }
     return results;
   }

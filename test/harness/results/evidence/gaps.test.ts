@@ -27,7 +27,8 @@ const unrecovered = (...nodes: string[]): Step => event('no-answer', { nodes });
 
 /** One test for each row: a name, the expected result, and the run's steps. */
 function table(decide: (steps: Step[]) => unknown, rows: [string, unknown, ...Step[]][]) {
-  for (const [name, expected, ...steps] of rows) it(name, () => assert.deepEqual(decide(steps), expected));
+  for (const [name, expected, ...steps] of rows)
+    it(name, () => assert.deepEqual(english(decide(steps)), expected));
 }
 
 describe('the cause that a gap quotes', () => {
@@ -171,7 +172,7 @@ describe('the gap in successes', () => {
 
     it('quotes their error', () => {
       const text = 'too little to check: no transaction that writes ever succeeded; error at n1: 500';
-      assert.deepEqual(kindGap(columns([aborted(put), reads(null)])), {
+      assert.deepEqual(english(kindGap(columns([aborted(put), reads(null)]))), {
         code: 'no-success',
         text,
         operations: ['write'],
@@ -240,7 +241,13 @@ describe('the gap in final reads', () => {
       const gap = finalGap(...recorded([txn('a'), heal, txn('a'), times(3, txn('b', failing))]), undefined);
       const text =
         'every final txn of some keys failed, so acknowledged writes may be lost; error at n1: 500';
-      assert.deepEqual(gap, { code: 'no-final', text, operations: ['txn'], nodes: ['n1'], error: '500' });
+      assert.deepEqual(english(gap), {
+        code: 'no-final',
+        text,
+        operations: ['txn'],
+        nodes: ['n1'],
+        error: '500',
+      });
     });
   });
 

@@ -6,6 +6,7 @@ import { ProtoError, readProto } from '../../../../harness/runtime/wire/protoFil
 import { EncodingError } from '../../../../harness/runtime/wire/protoMessages.ts';
 import type { Json } from '../../../../harness/base/json.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english } from '../../../english.ts';
 
 describe('a custom .proto', () => {
   const folder = temporaryFolder();
@@ -63,7 +64,7 @@ describe('a custom .proto', () => {
       () => echoed(fields, body),
       (error) => {
         assert.ok(error instanceof EncodingError);
-        assert.deepEqual(error.problems, [
+        assert.deepEqual(english(error.problems), [
           'a is int32, which cannot hold k1',
           'b is bool, which cannot hold 1',
           'c is one of RED, BLUE, which cannot hold GREEN',

@@ -2,6 +2,7 @@
 import type { SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { message } from '../../../../contract/messages/index.ts';
 import type { DatagramSocket, SocketAddress } from '../../sockets/sockets.ts';
 import { codedError, familyOf, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { addressArguments } from './socket.ts';
@@ -48,7 +49,7 @@ class UdpSocket extends EventEmitter {
     this.#checkRunning();
     if (this.#state !== 'unbound') throw codedError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
     const [options, onListening] = addressArguments(args);
-    if (options['fd'] !== undefined) this.#host.machine.unsupported('binding to a descriptor');
+    if (options['fd'] !== undefined) this.#host.machine.unsupported(message('bind-descriptor').text);
     const port = portOf(options.port ?? 0);
     const name = (options['address'] as string | undefined) ?? options.host;
     if (onListening !== undefined) this.once('listening', onListening);
@@ -100,7 +101,7 @@ class UdpSocket extends EventEmitter {
     this.#resolve(peer?.address ?? (rest[1] as string | undefined), (error, address) => {
       if (error !== null) return done ? done(error) : void this.emit('error', error);
       if (/^(2(2[4-9]|3\d)\.|ff)|\.255$/i.test(address))
-        this.#host.machine.unsupported('UDP broadcast and multicast');
+        this.#host.machine.unsupported(message('udp-broadcast').text);
       if (bytes.length > bytesMax) return done?.(systemError('send', 'EMSGSIZE', { address, port }));
       this.#host.tracer.announce(site);
       this.#bound?.send(bytes, { host: unmapped(address), port });

@@ -2,6 +2,7 @@
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
+import { message } from '../../../../contract/messages/index.ts';
 import { unsupportedValue } from '../unsupported.ts';
 import { lookUpUs, notFound, type NetworkHost } from './host.ts';
 
@@ -46,7 +47,8 @@ function queriesOf(host: NetworkHost): Record<string, Query> {
 
   async function lookup(name: string, options?: unknown): Promise<unknown> {
     const { family, all } = (typeof options === 'object' ? (options ?? {}) : { family: options }) as Members;
-    if (isIP(name) === 0 && (family === 6 || family === 'IPv6')) machine.unsupported('IPv6 look-ups');
+    if (isIP(name) === 0 && (family === 6 || family === 'IPv6'))
+      machine.unsupported(message('ipv6-lookup').text);
     const address = isIP(name) === 0 ? await find(name) : name;
     if (address === null) throw notFound(name);
     const found = { address, family: isIP(address) };

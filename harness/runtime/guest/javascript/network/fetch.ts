@@ -4,6 +4,7 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
+import { message } from '../../../../contract/messages/index.ts';
 import { FetchResponse, ResponseBody } from './fetchResponse.ts';
 import { codedError, type NetworkHost } from './host.ts';
 import type { Http } from './http.ts';
@@ -61,7 +62,7 @@ export function createFetch(
   return async (input, given) => {
     const isRequest = typeof input === 'object' && input !== null && 'url' in input && 'method' in input;
     const init = isRequest ? { ...(await initOf(input as Request)), ...given } : (given ?? {});
-    if ('dispatcher' in init && init.dispatcher) host.machine.unsupported('fetch with a dispatcher');
+    if ('dispatcher' in init && init.dispatcher) host.machine.unsupported(message('fetch-dispatcher').text);
     let url = urlOf(String(isRequest ? input.url : input));
     let outgoing = outgoingOf(host, init);
     for (let redirects = 0; ; redirects++) {
@@ -138,6 +139,7 @@ function bodyOf(host: NetworkHost, body: unknown): string | Buffer | AsyncIterab
     return Buffer.from(new Uint8Array(body.buffer, body.byteOffset, body.byteLength));
   const tag = Object.prototype.toString.call(body).slice('[object '.length, -1);
   if (tag === 'ArrayBuffer') return Buffer.from(new Uint8Array(body as ArrayBuffer));
-  if (['FormData', 'Blob', 'File'].includes(tag)) host.machine.unsupported(`a fetch body that is a ${tag}`);
+  if (['FormData', 'Blob', 'File'].includes(tag))
+    host.machine.unsupported(message('fetch-body', { tag }).text);
   return Symbol.asyncIterator in Object(body) ? (body as AsyncIterable<unknown>) : String(body);
 }

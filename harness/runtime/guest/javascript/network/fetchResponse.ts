@@ -1,5 +1,6 @@
 /** The result of `fetch`. Its body arrives piece by piece, and becomes a web stream only if the program asks for one. */
 import type { IncomingMessage } from 'node:http';
+import { message } from '../../../../contract/messages/index.ts';
 import { codedError, type NetworkHost } from './host.ts';
 
 /** Keeps what has arrived, so that a response and its clones can each read all of it. */
@@ -78,7 +79,7 @@ export class FetchResponse {
   constructor(body: ResponseBody, url: string, redirected: boolean, host: NetworkHost) {
     const { statusCode = 0, statusMessage = '', headers } = body.message;
     if (/gzip|deflate|br|zstd/.test(headers['content-encoding'] ?? ''))
-      host.machine.unsupported('fetch of a compressed response');
+      host.machine.unsupported(message('fetch-compressed').text);
     this.status = statusCode;
     this.statusText = statusMessage;
     this.ok = statusCode >= 200 && statusCode < 300;

@@ -7,6 +7,7 @@ import type * as Http2 from 'node:http2';
 import type { Socket as RealSocket } from 'node:net';
 import { Duplex, Writable } from 'node:stream';
 import { promisify } from 'node:util';
+import { message } from '../../../../contract/messages/index.ts';
 import { symbolOf } from '../guestClass.ts';
 import { hostKey, type NetworkHost } from './host.ts';
 import { IdleTimer } from './idleTimer.ts';
@@ -47,7 +48,7 @@ export function createHttp2(host: NetworkHost): Record<string, unknown> {
     const options = (rest.find((one) => typeof one === 'object') ?? {}) as Http2.ClientSessionOptions;
     const createConnection = (url: URL, all: Http2.SessionOptions): Duplex => {
       if (options.createConnection !== undefined) return bridge(options.createConnection(url, all));
-      if ((url.protocol || options.protocol) !== 'http:') host.machine.unsupported('HTTP/2 over TLS');
+      if ((url.protocol || options.protocol) !== 'http:') host.machine.unsupported(message('http2-tls').text);
       const name = (url.hostname || url.host).replace(/^\[|\]$/g, '');
       return bridge(connect(host, { port: url.port || 80, host: name, ...options }));
     };

@@ -1,5 +1,6 @@
 /** `node:net`. A server is Node's own, except for `listen`, so the servers of `http` and `http2` can be made the same way. */
 import net from 'node:net';
+import { message } from '../../../../contract/messages/index.ts';
 import type { Stream, StreamEvents } from '../../sockets/sockets.ts';
 import { construct, guestClass, type GuestClass } from '../guestClass.ts';
 import { codedError, familyOf, hostKey, portOf, systemError, type NetworkHost } from './host.ts';
@@ -45,8 +46,8 @@ export function listen<Self extends net.Server>(this: Self, ...args: unknown[]):
       'Listen method has been called more than once without closing.',
     );
   if (options['fd'] !== undefined || options['_handle'] || options['handle'])
-    host.machine.unsupported('listening on a handle');
-  if (options.path && options.port === undefined) host.machine.unsupported('Unix domain sockets');
+    host.machine.unsupported(message('listen-handle').text);
+  if (options.path && options.port === undefined) host.machine.unsupported(message('unix-sockets').text);
   const port = portOf(options.port ?? 0);
   if (onListening !== undefined) server.once('listening', onListening);
   options.signal?.addEventListener('abort', () => server.close(), { once: true });

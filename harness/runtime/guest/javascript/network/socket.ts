@@ -1,6 +1,7 @@
 /** `net.Socket` on a simulated byte stream. Node's own `http` and `http2` run on it, as they do on any duplex stream. */
 import { isIP, type AddressInfo, type LookupFunction } from 'node:net';
 import { Duplex } from 'node:stream';
+import { message } from '../../../../contract/messages/index.ts';
 import type { Stream, StreamError, StreamEvents } from '../../sockets/sockets.ts';
 import { construct } from '../guestClass.ts';
 import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
@@ -57,8 +58,8 @@ export class Socket extends Duplex {
   connect(...args: unknown[]): this {
     const [options, onConnect] = addressArguments(args);
     const host = this[hostKey];
-    if (options.path) host.machine.unsupported('Unix domain sockets');
-    if (options['localPort']) host.machine.unsupported('net.connect with localPort');
+    if (options.path) host.machine.unsupported(message('unix-sockets').text);
+    if (options['localPort']) host.machine.unsupported(message('local-port').text);
     if (options.port === undefined)
       throw codedError('ERR_MISSING_ARGS', 'The "options" or "port" or "path" argument must be specified');
     const port = portOf(options.port);
@@ -227,7 +228,7 @@ export class Socket extends Duplex {
 
 export function initializeSocket(socket: Socket, host: NetworkHost, options: SocketOptions = {}): void {
   for (const name of ['fd', 'handle', 'onread'])
-    if (options[name] !== undefined) host.machine.unsupported(`net.Socket with the option ${name}`);
+    if (options[name] !== undefined) host.machine.unsupported(message('socket-option', { name }).text);
   const { allowHalfOpen = false, signal, highWaterMark } = options;
   construct(Duplex, socket, { allowHalfOpen, signal, highWaterMark, emitClose: false, decodeStrings: false });
   socket[hostKey] = host;
