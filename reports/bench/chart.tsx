@@ -1,7 +1,7 @@
 /** Shared chart components: frame, grid, axes and non-overlapping line labels. */
 import type { ComponentChildren, JSX } from 'preact';
 import { milliseconds } from '../data/format.ts';
-import { round } from '../plots/frame.tsx';
+import { round } from '../plots/round.ts';
 
 /** In SVG units; the page scales the chart to the width of a column. */
 const chartWidth = 560;

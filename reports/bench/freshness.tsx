@@ -7,7 +7,7 @@ import { scaleLinear, scalePoint } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Staleness } from '../../harness/contract/bench.ts';
 import { share } from '../data/format.ts';
-import { round } from '../plots/frame.tsx';
+import { round } from '../plots/round.ts';
 import { plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type LineGroup } from './lines.tsx';
 import type { SubjectView } from './view.ts';

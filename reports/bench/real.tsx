@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';
 import { count, plural, milliseconds } from '../data/format.ts';
-import { round } from '../plots/frame.tsx';
+import { round } from '../plots/round.ts';
 import { predictionColumns, predictionRows } from './predictions.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';

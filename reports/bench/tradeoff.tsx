@@ -5,7 +5,7 @@
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import { listed, share, milliseconds } from '../data/format.ts';
-import { round } from '../plots/frame.tsx';
+import { round } from '../plots/round.ts';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
 import { markClassOf } from './lines.tsx';
 import { paretoFront, placeLabels, sameMean, type Position } from './pareto.ts';

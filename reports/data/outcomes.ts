@@ -3,7 +3,7 @@ import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { phraseIn } from '../../harness/contract/messages/index.ts';
 import { storedPhrase } from '../../harness/contract/messages/stored.ts';
-import { decodeError, hasStatus, returnedFalse } from '../../harness/contract/operationError.ts';
+import { hasStatus, returnedFalse } from '../../harness/contract/operationError.ts';
 
 export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
 
@@ -53,23 +53,7 @@ export const outcomeMeanings: ByOutcome = {
   },
 };
 
-const clientErrors = {
-  es: {
-    timeout: 'tiempo de espera agotado',
-    refused: 'conexión rechazada',
-    broken: 'conexión interrumpida',
-    thrown: 'error del cliente',
-    unusable: 'respuesta inservible',
-  },
-};
-
 /** An operation's stored error. What a node or a library said stays in its own words. */
 export function errorText(stored: string, language: Language): string {
-  if (language === 'en') return stored;
-  const error = decodeError(stored);
-  if (error.code === 'status' || error.code === 'other') return stored;
-  const name = clientErrors[language][error.code];
-  return 'why' in error && error.why !== undefined
-    ? `${name}: ${phraseIn(storedPhrase(error.why), language)}`
-    : name;
+  return language === 'en' ? stored : phraseIn(storedPhrase(stored), language);
 }

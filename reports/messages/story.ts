@@ -290,7 +290,8 @@ function eventSteps(
     .filter(({ f }) => f !== roundEvents.leader)
     .slice(-eventsMax)
     .map((event): Step => {
-      const { timeNs, f, value } = event;
+      const { timeNs, f } = event;
+      const value = withReasonIn(event.value, language);
       const { entry: _entry, ...fields } = fieldsOf(value);
       const name = f === roundEvents.start ? `${words.round} ${Number(fields['number'])}` : words.event(f);
       const label = truncated(name, 60);
@@ -346,4 +347,11 @@ export function atSteps<Recorded extends Pick<NodeState, 'timeNs'>>(
       while ((steps[step + 1]?.timeNs ?? Infinity) <= recorded.timeNs) step++;
       return { step, recorded };
     });
+}
+
+/** An event may say why something was expected, or why it failed. */
+function withReasonIn(value: Json, language: Language): Json {
+  const fields = fieldsOf(value);
+  const name = ['since', 'why', 'error'].find((each) => typeof fields[each] === 'string');
+  return name === undefined ? value : { ...fields, [name]: errorText(fields[name] as string, language) };
 }

@@ -8,6 +8,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import type { Language } from '../../harness/contract/language.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
+import { round } from './round.ts';
 import { plotWords } from './words.ts';
 
 /** In SVG units. The page scales the plot to the window's width. */
@@ -164,7 +165,4 @@ export function EventLines({
   );
 }
 
-/** Rounds to two decimals. More precision would be invisible and would only enlarge the page. */
-export function round(value: number): number {
-  return Math.round(value * 100) / 100;
-}
+export { round };

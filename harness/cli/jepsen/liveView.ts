@@ -8,7 +8,8 @@ import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.t
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
+import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { RunView } from '../../contract/runView.ts';
 import { describeFault } from '../../faults/faultReports.ts';
 import { visible } from '../../../reports/data/text.ts';
@@ -204,7 +205,7 @@ function describeNemesisEvent({ f, value }: Op, language: Language): string {
   if (f === breakpointEvent)
     return visible(languages[language].breakpoint(fields as unknown as BreakpointHit), 200);
   const { node, error, why = error } = fields;
-  const reason = typeof why === 'string' ? `: ${why}` : '';
+  const reason = typeof why === 'string' ? `: ${phraseIn(storedPhrase(why), language)}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';
   return visible(`${describeFault(f, fields)}${name}${reason}`, 200);
 }

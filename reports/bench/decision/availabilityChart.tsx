@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
-import { round } from '../../plots/frame.tsx';
+import { round } from '../../plots/round.ts';
 import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
 import { paretoFront, placeLabels, sameMean, type Position } from '../pareto.ts';
 import type { Profile } from './profile.ts';

@@ -37,12 +37,12 @@ const rubric = {
 };
 
 function englishIn(text: string): readonly string[] {
-  // The program's own source lines and responses stay as they are.
+  // The program's own source lines and messages stay as they are.
   const lines = text
-    .replaceAll(/not found|not the leader|not leader/g, '')
+    .replaceAll(/not found|from: |^ *\d+ {2}.*/gm, '')
     .split('\n')
     .map((line) => line.trim());
-  return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line.slice(-30))))];
+  return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line)))];
 }
 
 function textOfPage(file: string): string {

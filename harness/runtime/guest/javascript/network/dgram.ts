@@ -14,6 +14,7 @@ type Options = SocketOptions | SocketOptions['type'];
 const bytesMax = 65_507;
 /** Linux's default. */
 const bufferBytes = 212_992;
+const broadcast = message('udp-broadcast');
 const groupMethods = [
   ...['addMembership', 'dropMembership', 'addSourceSpecificMembership', 'dropSourceSpecificMembership'],
   ...['setMulticastInterface', 'setMulticastLoopback', 'setMulticastTTL'],
@@ -100,8 +101,7 @@ class UdpSocket extends EventEmitter {
     const site = this.#host.tracer.response();
     this.#resolve(peer?.address ?? (rest[1] as string | undefined), (error, address) => {
       if (error !== null) return done ? done(error) : void this.emit('error', error);
-      if (/^(2(2[4-9]|3\d)\.|ff)|\.255$/i.test(address))
-        this.#host.machine.unsupported(message('udp-broadcast').text);
+      if (/^(2(2[4-9]|3\d)\.|ff)|\.255$/i.test(address)) this.#host.machine.unsupported(broadcast.text);
       if (bytes.length > bytesMax) return done?.(systemError('send', 'EMSGSIZE', { address, port }));
       this.#host.tracer.announce(site);
       this.#bound?.send(bytes, { host: unmapped(address), port });
