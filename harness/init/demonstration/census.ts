@@ -34,7 +34,11 @@ export class Census {
   }
 
   servers(): readonly Server[] {
-    return this.listening.map(({ pid, parent, listeners, startedMs }) => ({
+    // The children of `go run` start in the order in which they finish compiling.
+    const rank = ({ pid, parent }: Process): number =>
+      this.pending.some((other) => other.pid === parent && other.name === 'go') ? parent : pid;
+    const ordered = this.listening.toSorted((one, other) => rank(one) - rank(other));
+    return ordered.map(({ pid, parent, listeners, startedMs }) => ({
       ...invocationOf(pid),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
       listeners,

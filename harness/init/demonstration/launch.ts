@@ -132,7 +132,10 @@ function preparedFolders(named: readonly string[], server: Server, stage: Stage)
   const isBefore = (ms: number): boolean => ms >= startedMs && ms <= server.startedMs + startErrorMs;
   for (const path of named.filter(isNew)) {
     const found = statOf(path, stage);
-    if (found?.isFile() === true && found.size > 0 && isBefore(found.mtimeMs) && !server.files.includes(path))
+    if (found?.isFile() !== true || found.size === 0 || server.files.includes(path)) continue;
+    // After `exec`, a process is as old as the script that compiled it.
+    const isCompiled = found.mtimeMs >= startedMs && path === resolve(server.directory, server.words[0]!);
+    if (isCompiled || isBefore(found.mtimeMs))
       throw new UsageError(
         `the start commands made ${isWithin(path, folder) ? relative(folder, path) : path}, which a node needs. ` +
           "Pass a command that makes it in the program's folder as --build",

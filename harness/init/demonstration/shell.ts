@@ -18,7 +18,8 @@ export class Shell {
     this.command = command;
     this.log = join(mkdtempSync(join(scratch, 'shell-')), 'output.log');
     const output = openSync(this.log, 'a');
-    this.child = spawn(findProgram('bash') ?? 'sh', ['-c', command], {
+    // Without `exit`, the shell would become its last program, which would seem older than the steps before it.
+    this.child = spawn(findProgram('bash') ?? 'sh', ['-c', `${command}\nexit`], {
       cwd: folder,
       // Without a level, bash takes a socket on its input for a remote login, and runs ~/.bashrc.
       env: { ...env, SHLVL: '1' },
