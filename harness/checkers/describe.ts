@@ -127,7 +127,7 @@ export function operationPhrase(operation: Operation): Message {
   return message('operation', {
     english: describeOperation(operation),
     f,
-    input: value === null ? null : elideMiddle(describeInput({ f, value })),
+    input: value === null ? null : elideMiddle(describeInput({ f, value }, 'es')),
     key: isKeyless(invocation) ? null : elideMiddle(String(key)),
     node: nodeOf(operation) ?? null,
     client: processName(invocation),

@@ -24,7 +24,7 @@ import { Panel } from '../page/panel.tsx';
 import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
-import { Picture, printedError, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
+import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { evidenceLine, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
@@ -257,7 +257,7 @@ function Deduction({
 }): JSX.Element {
   const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
-  const printed = proof && printedError(proof);
+  const printed = proof?.printed;
   const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
   return (
     <>

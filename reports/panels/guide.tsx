@@ -77,7 +77,7 @@ const spanish: readonly Entry[] = [
     'El resultado se desconoce, por ejemplo al agotarse el plazo. La operación puede tener efecto en cualquier momento posterior, o nunca, así que el cliente continúa con otro número.',
   ],
   [
-    'cliente (process)',
+    'cliente',
     'Hace una operación cada vez. En los diagramas, el nombre que sigue a una operación es el nodo que la recibió.',
   ],
   ['ops 12–15', 'Una operación, invocada en el índice 12 del historial y completada en el 15.'],

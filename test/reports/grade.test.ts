@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
+import { message, withCoded } from '../../harness/contract/messages/index.ts';
 import { feedbackOf } from '../../harness/grading/exports/feedback.ts';
 import { suitesOf } from '../../harness/grading/exports/suites.ts';
 import { renderClass } from '../../reports/grade/class.tsx';
@@ -107,6 +108,18 @@ describe('the page of a submission', () => {
       ...page.matchAll(/<(article|details)(?:><summary>(?:(?!<\/summary>).)*<\/summary><div)? id="(\w+)"/g),
     ].map(([, tag, id]) => `${tag} ${id}`);
     assert.deepEqual(order, ['article other', 'article available', 'details reads', 'details repair']);
+  });
+
+  it('finds the printed error in Spanish too', () => {
+    const results = withCoded({
+      ...run.results,
+      warnings: [message('node-printed', { node: 'n1', output: 'KeyError' })],
+    });
+    const evidence = new Map([['run-1', { ...run, results }]]);
+    assert.match(
+      renderSubmission({ grade, book, language: 'es', evidence }),
+      /Salida del programa<\/dt><dd>KeyError/,
+    );
   });
 
   it('shows the error that the program printed', () => {

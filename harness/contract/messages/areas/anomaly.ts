@@ -16,6 +16,8 @@ function requestInSpanish({ f, input, key }: OperationFacts): string {
   const on = (preposition: string): string => (key === null ? '' : ` ${preposition} ${key}`);
   if (f === 'read' && input === null) return `la lectura${on('de')}`;
   if (f === 'write') return `la escritura de ${input}${on('sobre')}`;
+  if (f === 'sell' && input !== null) return `la venta de ${input}${on('sobre')}`;
+  if (f === 'restock' && input !== null) return `la reposición de ${input}${on('sobre')}`;
   return `la operación ${f}${input === null ? '' : ` ${input}`}${on('sobre')}`;
 }
 

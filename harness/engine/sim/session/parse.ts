@@ -5,6 +5,7 @@
 import type { NodeId } from '../../../base/ids.ts';
 import { fieldsOf, type Json } from '../../../base/json.ts';
 import { UsageError } from '../../../contract/exit.ts';
+import { message, type Phrase } from '../../../contract/messages/index.ts';
 import {
   linkMoveKinds,
   messageMoveKinds,
@@ -49,7 +50,7 @@ function parseSetup(json: Field): Setup {
     model: word('the model', model),
     nodes: integer('the number of nodes', nodes, 1, sessionLimits.nodes),
     set: list('the options', set, listLengthMax).map((pair) => word('an option', pair)),
-    seed: integer('the seed', seed, 0, 999_999_999),
+    seed: integer(message('session-seed'), seed, 0, 999_999_999),
     ...(bug !== undefined && { bug: word('the bug', bug) }),
     ...(workload !== undefined && { workload: word('the workload', workload) }),
     ...(guarantee !== undefined && { guarantee: word('the guarantee', guarantee) }),
@@ -57,7 +58,7 @@ function parseSetup(json: Field): Setup {
 }
 
 function parseMove(json: Json, name: string): Move {
-  const { kind, node, key, between, message } = fieldsOf(json);
+  const { kind, node, key, between, message: id } = fieldsOf(json);
   const nodeOf = (value: Field): NodeId => word(`a node of ${name}`, value) as NodeId;
   if (isOneOf(requestKinds, kind)) {
     if (!isOneOf(sessionKeys, key))
@@ -70,7 +71,7 @@ function parseMove(json: Json, name: string): Move {
     return { kind, between: [groupOf(one), groupOf(other)] };
   }
   if (isOneOf(messageMoveKinds, kind))
-    return { kind, message: integer(`the message of ${name}`, message, 1, sessionLimits.events) };
+    return { kind, message: integer(`the message of ${name}`, id, 1, sessionLimits.events) };
   if (isOneOf(nodeMoveKinds, kind)) return { kind, node: nodeOf(node) };
   if (isOneOf(runMoveKinds, kind)) return { kind };
   throw new UsageError(`${name} is of an unknown kind`);
@@ -80,9 +81,9 @@ function isOneOf<Name extends string>(names: readonly Name[], value: Field): val
   return names.some((name) => name === value);
 }
 
-function integer(what: string, value: Field, min: number, max: number): number {
+function integer(what: Phrase, value: Field, min: number, max: number): number {
   if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
-  throw new UsageError(`${what} must be an integer from ${min} to ${max}`);
+  throw new UsageError(message('session-integer', { what, min, max }));
 }
 
 /** Errors may quote it, so it has no spaces, markup or control characters. */
