@@ -1,4 +1,4 @@
-/** The style sheet of the history explorer. */
+/** The style sheet of the history explorer. Its panes keep a height, or a short page would jump with each selection. */
 export const explorerStyle = `
 .toolbar{display:flex;flex-wrap:wrap;gap:6px 14px;align-items:center;font-size:.85rem;color:var(--muted)}
 .toolbar select,.toolbar [type=search]{font:inherit;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:3px 6px;max-width:11rem}
@@ -41,6 +41,7 @@ export const explorerStyle = `
 #shortcuts{font-size:.8rem}
 #shortcuts span{white-space:nowrap;margin-left:8px;display:inline-block}
 kbd{font:inherit;border:1px solid var(--line);border-radius:4px;padding:0 4px;color:var(--ink)}
+#explorer .columns{min-height:20rem}
 #explorer h3{margin:.6rem 0 .1rem;font-size:.95rem;overflow-wrap:anywhere}
 #steps>div{position:relative;max-height:17rem;overflow-y:auto}
 #steps table{margin:0;font-size:.82rem}
