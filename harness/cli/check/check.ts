@@ -41,7 +41,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
   return new Command('check')
     .description('Check recorded histories for consistency violations')
     .usage('[options] <files...>')
-    .argument('[files...]', 'history files, run folders, or - for standard input')
+    .argument('[files...]', 'history files, run folders, or - for stdin')
     .optionsGroup(commonFlags)
     .option(
       '--spec <name>',
@@ -60,7 +60,7 @@ export function checkCommand(streams: Streams = unbuffered): Command {
       ),
     )
     .option('--brief', 'print only the verdicts, which is faster')
-    .option('--report <file>', 'also write an HTML report with a history explorer')
+    .option('--report <file>', 'also write an HTML report')
     .addOption(languageFlag())
     .optionsGroup('How to read the files:')
     .option(
@@ -97,7 +97,8 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     .addOption(flag('json', { help: 'print the results as a JSON array' }))
     .addOption(reporterFlag())
     .option('--export-edn <file>', "also write the history in Jepsen's EDN format")
-    .option('--list', 'list the specs, formats and guarantees, and exit')
+    .option('--list', 'list the specs, formats and guarantees')
+    .helpOption('-h, --help', 'show this help')
     .addHelpText('after', `\n${sampleHistoriesText()}\n\n${epilogue}`)
     .action((files: readonly string[], flags: Flags, command: Command) => {
       if (files.length === 0 && !flags.list) command.error("error: missing required argument 'files'");

@@ -7,9 +7,10 @@ import { settingsOf } from '../../../harness/engine/options.ts';
 describe('the options of runTest', () => {
   it('include every flag of jepsen', () => {
     const command = addRunFlags(new Command());
+    const values: Readonly<Record<string, string>> = { '--language': 'es', '--reporter': 'github' };
     const words = command.options.flatMap(({ long, short, required, argChoices }) => [
       long ?? short ?? '',
-      ...(required ? [argChoices?.[0] ?? '1'] : []),
+      ...(required ? [argChoices?.[0] ?? values[long ?? ''] ?? '1'] : []),
     ]);
     const settings = settingsIn(command.parse(words, { from: 'user' }));
     assert(Object.keys(settings).length > 20);

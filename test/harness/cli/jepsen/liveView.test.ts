@@ -39,7 +39,15 @@ const partition: RunView['activeFaults'][number] = {
 };
 
 function stateOf(view: RunView, more: Partial<LiveState> = {}): LiveState {
-  return { config, view, rates: { ok: 493, fail: 2, info: 0 }, events: [], note: null, language: 'en', ...more };
+  return {
+    config,
+    view,
+    rates: { ok: 493, fail: 2, info: 0 },
+    events: [],
+    note: null,
+    language: 'en',
+    ...more,
+  };
 }
 
 class FakeStream implements LiveStream {
@@ -124,7 +132,7 @@ describe('the live block', () => {
   });
 
   it('says when there is no leader and no latency yet', () => {
-    assert.equal(leaderText({ leader: null, term: null }), 'no leader known');
+    assert.equal(leaderText({ leader: null, term: null }, 'en'), 'no leader known');
     const lines = renderLive(stateOf(viewAt(1, { leader: null, latencyMs: null })), 100).join('\n');
     assert.match(lines, /no latency yet/);
     assert.doesNotMatch(progressText(stateOf(viewAt(1, { latencyMs: null }))), /p50/);
