@@ -70,7 +70,7 @@ export function flag(name: SharedFlag, { byDefault, ...details }: FlagDetails = 
     value === undefined ? `--${name}` : `--${name} <${value}>`,
     byDefault === undefined ? help : `${help} (default: ${byDefault})`,
   );
-  return parse === undefined ? option : option.argParser(parse as (text: string) => unknown);
+  return parse === undefined ? option : option.argParser(parse);
 }
 
 /** The heading of the first group in a command's help. */
