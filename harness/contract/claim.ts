@@ -1,6 +1,6 @@
 /** What a system promises its clients. */
 import type { Guarantee } from './guarantee.ts';
-import type { Coded } from './messages/index.ts';
+import type { Coded } from './messages/message.ts';
 
 /** The guarantees that a model gives clients under given options, and the parameters needed to check them. */
 export interface Claim extends Coded {

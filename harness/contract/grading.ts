@@ -3,7 +3,7 @@
  * Scores are a pure function of the rubric and the trials.
  */
 import type { Guarantee } from './guarantee.ts';
-import type { Coded } from './messages/index.ts';
+import type { Coded } from './messages/message.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';

@@ -3,7 +3,7 @@
  * (`System.survives`). A runtime says which faults it can inject, given how the system's nodes can be reached.
  */
 import type { NetworkKind } from './config.ts';
-import type { Phrase } from './messages/index.ts';
+import type { Phrase } from './messages/message.ts';
 import type { FaultKind } from './system.ts';
 
 /** The facts about a system's nodes that decide which faults a runtime can inject. */

@@ -1,7 +1,7 @@
 /** Parses and validates model options (`--set reads=follower`), and fills in defaults. */
 import { closest } from '../base/closest.ts';
 import { CodedError } from './exit.ts';
-import { joined, message, type Phrase } from './messages/index.ts';
+import { joined, message, type Phrase } from './messages/forModels.ts';
 import type { OptionSpec, OptionValues, System } from './system.ts';
 
 /** All problems with the given options, one sentence each. */

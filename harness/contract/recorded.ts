@@ -1,6 +1,6 @@
 /** What a runtime observed during one run. It is plain JSON, and with the plan it is all that a verdict depends on. */
 import type { Op } from './event.ts';
-import type { Phrase } from './messages/index.ts';
+import type { Phrase } from './messages/message.ts';
 import type { InternalFailure, Problem } from './results.ts';
 import type { StateFindings } from './state.ts';
 

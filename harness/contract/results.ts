@@ -1,7 +1,7 @@
 /** The verdict of a run: results.json. */
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
-import type { Coded } from './messages/index.ts';
+import type { Coded } from './messages/message.ts';
 import type { Validity, Verdict } from './verdict.ts';
 
 /** How a fault was injected during a run, and whether it had an effect. */

@@ -1,6 +1,6 @@
 /** A snapshot of a run for the live view. It is plain data and can be taken at any time. */
 import type { NodeId } from '../base/ids.ts';
-import type { Coded } from './messages/index.ts';
+import type { Coded } from './messages/message.ts';
 
 /**
  * `warm-up`: clients run without faults. `faults`: clients and the nemesis run. `heal`: all faults are undone.

@@ -1,7 +1,7 @@
 /** How a run samples the state of its nodes. */
 import type { NodeId } from '../base/ids.ts';
 import type { Json } from '../base/json.ts';
-import type { Phrase } from './messages/index.ts';
+import type { Phrase } from './messages/message.ts';
 import type { InternalFailure } from './results.ts';
 import type { NodeState, RaftState } from './trace.ts';
 import type { WireRequest } from './wire.ts';

@@ -4,7 +4,7 @@
  * kinds.
  */
 import type { NetworkKind, RunConfig } from './config.ts';
-import { phraseOf, withCoded } from './messages/index.ts';
+import { phraseOf, withCoded } from './messages/message.ts';
 import type { Results } from './results.ts';
 
 export interface TargetDescription {

@@ -1,5 +1,5 @@
 /** A checker's result, with the evidence for it. */
-import { withCoded, type Coded, type Phrase } from './messages/index.ts';
+import { withCoded, type Coded, type Phrase } from './messages/message.ts';
 
 export type Validity = true | false | 'unknown';
 

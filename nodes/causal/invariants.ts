@@ -1,5 +1,5 @@
 /** The invariants of the causal store, as observers of released statuses. Each costs O(change). */
-import { message, type Phrase } from '../../harness/contract/messages/index.ts';
+import { message, type Phrase } from '../../harness/contract/messages/forModels.ts';
 import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';

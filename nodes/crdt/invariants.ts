@@ -1,6 +1,6 @@
 /** The invariants of the CRDT model, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../../harness/base/ids.ts';
-import { message, phrase, type Phrase } from '../../harness/contract/messages/index.ts';
+import { message, phrase, type Phrase } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { BoundedCounterState } from './boundedCounter.ts';
 import { type AnyType, dataTypeNamed, type State } from './dataTypes.ts';

@@ -1,7 +1,7 @@
 /** The invariants of the eventual store, as observers of released statuses. Each costs O(change). */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';
-import { message, phrase, type Phrase } from '../../harness/contract/messages/index.ts';
+import { message, phrase, type Phrase } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant } from '../kernel/model.ts';
 import { counterOf, covers } from '../kernel/vector.ts';
 import { textOfClock } from './clock.ts';

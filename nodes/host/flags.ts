@@ -1,7 +1,7 @@
 /** Parses and validates the command line of a node process. All problems are reported together. */
 import { parseArgs } from 'node:util';
 import { nodeId, type NodeId } from '../../harness/base/ids.ts';
-import { inEnglish } from '../../harness/contract/messages/index.ts';
+import { inEnglish } from '../../harness/contract/messages/forModels.ts';
 import type { NodeModel } from '../kernel/model.ts';
 import type { OptionValues } from '../../harness/contract/system.ts';
 import { checkOptions, OptionsError } from '../../harness/contract/options.ts';

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../harness/base/ids.ts';
 import type { Prng } from '../../harness/base/prng.ts';
-import type { Phrase } from '../../harness/contract/messages/index.ts';
+import type { Phrase } from '../../harness/contract/messages/forModels.ts';
 import type { Front, OptionValues, System } from '../../harness/contract/system.ts';
 import type { Display } from './display.ts';
 import type { Protocol, ProtocolCore } from './protocol.ts';

@@ -3,7 +3,7 @@
  * (nodes/log/safety.ts). An entry is "safe" if it must survive any change of leader. If acknowledgements wait for a
  * majority, every acknowledged write is safe.
  */
-import { message } from '../../harness/contract/messages/index.ts';
+import { message } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
 import { describeCommand } from '../machines/describe.ts';

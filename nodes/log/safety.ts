@@ -4,7 +4,7 @@
  * O(change) per status. Each model supplies the names, citations and terminology.
  */
 import type { NodeId } from '../../harness/base/ids.ts';
-import { message, type Phrase } from '../../harness/contract/messages/index.ts';
+import { message, type Phrase } from '../../harness/contract/messages/forModels.ts';
 import type { Index, LogEntry, LogView, Term } from './log.ts';
 
 /** The part of a released status that these properties need. */

@@ -1,5 +1,5 @@
 /** The proxy's invariants, which hold regardless of how the nodes and the network behave. */
-import { message } from '../../harness/contract/messages/index.ts';
+import { message } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant } from '../kernel/model.ts';
 import type { ProxyProtocol } from './messages.ts';
 

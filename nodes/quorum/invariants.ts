@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../harness/base/ids.ts';
 import { nodeNumber } from '../../harness/base/ids.ts';
-import { message, type Phrase } from '../../harness/contract/messages/index.ts';
+import { message, type Phrase } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import type { Change, QuorumProtocol, Status, Timestamp } from './messages.ts';
 import { compareTimestamps, describeTimestamp } from './timestamps.ts';

@@ -3,7 +3,7 @@
  * The log properties are shared with other models (nodes/log/safety.ts); those about votes and restarts are defined
  * here.
  */
-import { message } from '../../harness/contract/messages/index.ts';
+import { message } from '../../harness/contract/messages/forModels.ts';
 import type { Invariant, Released } from '../kernel/model.ts';
 import * as safety from '../log/safety.ts';
 import { describeEntry } from './describe.ts';

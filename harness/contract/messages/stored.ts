@@ -19,11 +19,22 @@ const shapes: Readonly<Record<string, string>> = {
   code: String.raw`-?\d+`,
   status: String.raw`\d{3}`,
   signal: String.raw`\w+`,
+  first: String.raw`\w+`,
+  second: String.raw`\w+`,
   ms: String.raw`[\d.]+`,
+  advice: String.raw`(?:\. .*)?`,
 };
 
 /** Arguments that may be sentences too. */
-const nested: ReadonlySet<string> = new Set(['what', 'why', 'where', 'hint', 'messages']);
+const nested: ReadonlySet<string> = new Set([
+  'what',
+  'why',
+  'where',
+  'hint',
+  'cause',
+  'messages',
+  'operations',
+]);
 
 /** Returns a function that finds these messages in text, line by line. Other lines stay as they are. */
 export function readerOf(codes: readonly Code[]): (text: Phrase) => Phrase {

@@ -1,7 +1,7 @@
 /** Finds the most likely reason in the history why no request succeeded. */
 import type { Op } from '../../contract/event.ts';
 import { faultEventsIn, type FaultEvent } from '../../contract/faultEvent.ts';
-import { phrase, type Phrase } from '../../contract/messages/index.ts';
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import { decodeError } from '../../contract/operationError.ts';
 
@@ -10,7 +10,7 @@ import { decodeError } from '../../contract/operationError.ts';
  */
 export function failureCause(history: readonly Op[]): Phrase {
   const exit = exitIn(history);
-  if (exit !== undefined) return phrase` (${exit.node} ${storedPhrase(exit.why)})`;
+  if (exit !== undefined) return message('exit-cause', { node: exit.node, why: storedPhrase(exit.why) });
   const broken = history.find(({ error }) => decodeError(error).code === 'broken');
   return broken?.error === undefined ? '' : phrase` (${storedPhrase(broken.error)})`;
 }

@@ -221,4 +221,12 @@ export const preflightMessages = {
     en: ({ hint, limit }) => `no node ever connected to another. ${hint}${limit}`,
     es: ({ hint, limit }) => `ningún nodo se conectó a otro. ${hint}${limit}`,
   }),
+  'exit-cause': entry<Texts<'node' | 'why'>>({
+    en: ({ node, why }) => ` (${node} ${why})`,
+    es: ({ node, why }) => ` (${node} ${why})`,
+  }),
+  'two-operations': entry<Texts<'first' | 'second'>>({
+    en: ({ first, second }) => `${first} and ${second}`,
+    es: ({ first, second }) => `${first} y ${second}`,
+  }),
 };

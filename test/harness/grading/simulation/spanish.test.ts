@@ -39,7 +39,7 @@ const rubric = {
 function englishIn(text: string): readonly string[] {
   // The program's own source lines and messages stay as they are.
   const lines = text
-    .replaceAll(/not found|from: |^ *\d+ {2}.*/gm, '')
+    .replaceAll(/not found|not the leader|from: |^ *\d+ {2}.*/gm, '')
     .split('\n')
     .map((line) => line.trim());
   return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line)))];

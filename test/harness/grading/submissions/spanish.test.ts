@@ -1,12 +1,25 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
+import { readGradebook } from '../../../../harness/grading/exports/gradeFolder.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { english, englishWord } from '../../../english.ts';
 
 describe('Spanish feedback', () => {
   const folder = temporaryFolder();
+
+  it('is given for a gradebook that was stored without codes, which stays whole', () => {
+    const released = 'test/harness/grading/released/broken';
+    const book = readGradebook(released)!;
+    assert.deepEqual(english(book), JSON.parse(readFileSync(join(released, 'gradebook.json'), 'utf8')));
+    assert.equal(book.submissions.length, 6);
+    for (const submission of book.submissions) {
+      assert.match(feedbackOf(submission, 'en'), englishWord);
+      assert.doesNotMatch(feedbackOf(submission, 'es'), englishWord);
+    }
+  });
 
   it('explains why a submission could not be read', async () => {
     const at = (...names: string[]): string => join(folder(), ...names);
