@@ -44,7 +44,7 @@ export function NodeStateView({
   const { commit } = now.raft;
   return (
     <>
-      <RaftView raft={now.raft} boxesMax={12} />
+      <RaftView raft={now.raft} boxesMax={8} />
       {commit !== undefined && (
         <div class="raft">
           {words.commit} {commit}
@@ -131,7 +131,7 @@ interface LogBoxProps {
   readonly isCommitted: boolean;
 }
 
-const valueLengthMax = 10;
+const valueLengthMax = 16;
 
 export function LogBox({ index, term, termWord, value = '', isCommitted }: LogBoxProps): JSX.Element {
   const words = useWords(raftWords);

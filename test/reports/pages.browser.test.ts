@@ -136,6 +136,16 @@ describe('every page', function () {
     assert.equal(await unfolded(), 'violations,history,checks');
   });
 
+  it("prints the folded parts of a student's page, which has no script", async () => {
+    const { page } = await open(pages.submission);
+    const isShown = `document.querySelector('#environment table').checkVisibility()`;
+    const onScreen = await page.evaluate(isShown);
+    await page.emulateMedia({ media: 'print' });
+    const inPrint = await page.evaluate(isShown);
+    await page.emulateMedia({ media: null });
+    assert.deepEqual([onScreen, inPrint], [false, true]);
+  });
+
   describe('of the playground', () => {
     let html = '';
     before(async () => {
