@@ -70,7 +70,8 @@ export function flag(name: SharedFlag, { byDefault, ...details }: FlagDetails = 
     value === undefined ? `--${name}` : `--${name} <${value}>`,
     byDefault === undefined ? help : `${help} (default: ${byDefault})`,
   );
-  return parse === undefined ? option : option.argParser(parse);
+  if (parse === undefined) return option;
+  return option.argParser((text, earlier: unknown) => parse(text, earlier as readonly string[] | undefined));
 }
 
 /** The heading of the first group in a command's help. */

@@ -23,7 +23,6 @@ import { drawingOf, laneName } from '../../../reports/drawing.ts';
 import { explainStored } from '../../engine/explainStored.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Verdict } from '../../contract/verdict.ts';
-import { holdingRule } from '../../checkers/objects/mutualExclusion.ts';
 import { sharedWords } from '../words.ts';
 import { checkWords } from './words.ts';
 
@@ -130,7 +129,7 @@ function reasonsOf(
       row.valid === false &&
       'held' in verdict.stats
     )
-      lines.push(`  ${name} ${words.holdsBecause} ${holdingRule}`);
+      lines.push(`  ${name} ${words.lockHolds}`);
     else if (gaps.includes(verdict.reason ?? ''))
       lines.push(`  ${name} ${words.verdicts[`${verdict.valid}`]}`);
     else lines.push(...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, context));

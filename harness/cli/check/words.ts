@@ -1,10 +1,11 @@
 /** The words of `check`. */
 import { listed, plural, pluralEs } from '../../../reports/data/format.ts';
+import { holdingRule } from '../../checkers/objects/mutualExclusion.ts';
 import type { ByLanguage } from '../../contract/language.ts';
 
 const english = {
   verdicts: { true: 'holds', false: 'is violated', unknown: 'is unknown' },
-  holdsBecause: 'holds, because',
+  lockHolds: `holds, because ${holdingRule}`,
   notChecked: 'not checked',
   failedInside: 'this run failed inside the cluster',
   moreViolations: (count: number): string => `${plural(count, 'more violation')}; --json prints all`,
@@ -37,7 +38,8 @@ export const checkWords: ByLanguage<typeof english> = {
   en: english,
   es: {
     verdicts: { true: 'se cumple', false: 'no se cumple', unknown: 'queda sin veredicto' },
-    holdsBecause: 'se cumple, porque',
+    lockHolds:
+      'se cumple, porque solo cuenta a un poseedor hasta que se invoca una liberación que pudo soltar el cerrojo; sin dueños, esa liberación puede ser de cualquier proceso y solaparse con la adquisición',
     notChecked: 'no se comprobó',
     failedInside: 'esta ejecución falló dentro del clúster',
     moreViolations: (count) => `${pluralEs(count, 'violación', 'violaciones')} más; --json las muestra todas`,

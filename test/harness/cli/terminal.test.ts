@@ -73,7 +73,7 @@ describe('a terminal of 80 columns', () => {
     const sim = 'sim --model crdt --bug decrements-in-same-map --seeds 2 --seed 1 --jobs 1 --time-limit 2s';
     const screen = shown(this, sim, 'check runs/latest', 'runs');
     assert.match(screen, /seeds failed[^]* \\\n[^]*failed inside the cluster[^]*✗ violation/);
-    assert.doesNotMatch(screen, /s left|shrinking/);
+    assert.doesNotMatch(screen, /\d s left|shrinking/);
   });
 
   it('replaces the live view of a run with its verdict', function () {

@@ -1,7 +1,8 @@
 /** `sim --replay` of a folder of runs: its stored failures are a regression suite. */
 import { realpathSync } from 'node:fs';
 import { orElse } from '../../../base/orElse.ts';
-import { messageOf, UsageError } from '../../../contract/exit.ts';
+import { UsageError } from '../../../contract/exit.ts';
+import { errorIn } from '../../../contract/messages/index.ts';
 import type { Validity } from '../../../contract/verdict.ts';
 import type { SimResult } from '../result.ts';
 import { replayScenario, type ReplayOptions } from './replay.ts';
@@ -40,7 +41,11 @@ export async function replaySuite(
     if (signal?.aborted) break;
     const run = await replayScenario(path, { ...options, store }).then(
       (result): SuiteRun => ({ path, valid: result.valid, result }),
-      (error: unknown): SuiteRun => ({ path, valid: 'unknown', error: messageOf(error) }),
+      (error: unknown): SuiteRun => ({
+        path,
+        valid: 'unknown',
+        error: errorIn(error, options.describeIn ?? 'en'),
+      }),
     );
     runs.push(run);
     onRun?.(run);
