@@ -24,8 +24,8 @@ Examples:
   npm run init -- my-store
   npm run init -- my-store --start 'node kv.js 5001' --start 'node kv.js 5002'
   npm run init -- --start ./cluster.sh --client './kv put a 7; ./kv get a'
-  npm run init -- my-store --model eventual --run 'node store.js {port} {peerPorts}'
-  npm run init -- --model raft --build make --run 'ID={id} ./raft' --ports 7001,7002,7003`;
+  npm run init -- --model eventual --run 'node store.js {port} {peerPorts}'
+  npm run init -- --build make --run 'ID={id} ./raft' --ports 7001,7002,7003`;
 
 export function initCommand(): Command {
   const list = (text: string): string[] => text.split(',').map((item) => item.trim());

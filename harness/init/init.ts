@@ -12,6 +12,7 @@ import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
 import { adapterTemplate } from './adapterTemplate.ts';
 import { candidatesIn } from './candidates.ts';
+import { claimNotes } from './claims.ts';
 import { conclude, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
 import { grpcServicesIn } from './grpc.ts';
@@ -160,8 +161,9 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
   const services = grpcServicesIn(new Project(settings.submission));
   if (services.length === 0) {
     const conclusion = await followSuggestions(settings, { ...draft.manifest, transport: 'grpc' }, signal);
-    const note = 'the program speaks gRPC. Its folder defines no other service, so kv.proto was tried';
-    return { ...conclusion, notes: [note, ...conclusion.notes] };
+    const note = 'the program speaks gRPC, and was tried with the service of kv.proto';
+    const claim = draft.settings.model === undefined ? claimNotes(conclusion.manifest) : [];
+    return { ...conclusion, notes: [note, ...conclusion.notes, ...claim] };
   }
   const refusals: string[] = [];
   for (const [at, { proto, operations }] of services.entries()) {
