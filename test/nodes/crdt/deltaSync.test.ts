@@ -5,6 +5,7 @@ import { type AnyType, dataTypes, type State } from '../../../nodes/crdt/dataTyp
 import { invariants } from '../../../nodes/crdt/invariants.ts';
 import type { Entries, Message } from '../../../nodes/crdt/messages.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
+import { english } from '../../english.ts';
 import { all, Cores, n1, n2, n3, type Envelope } from './cores.ts';
 import { operationsOf } from './replicas.ts';
 
@@ -261,7 +262,7 @@ describe('the invariant kept-is-there', () => {
         { node: n1, changed: [], changes: 2, kept: [[n2, kept]] },
       ] as const;
       return released.map(({ node, ...status }) =>
-        observe({ node, incarnation: 1, status: { ...base, ...status } }),
+        english(observe({ node, incarnation: 1, status: { ...base, ...status } })),
       );
     };
     assert.deepEqual(violationsOf(2, 2), [null, null, null, null]);
