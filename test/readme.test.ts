@@ -157,7 +157,12 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
       if ((await missingFor(system ?? '')).length === 0)
         await planTest({ ...settingsIn(command), ...(system !== undefined && { network: 'netns' }) });
     }
-    if (name === 'sim' && !args.includes('--replay') && (submission === undefined || existsSync(submission)))
+    if (
+      name === 'sim' &&
+      operands.length === 0 &&
+      !args.includes('--replay') &&
+      (submission === undefined || existsSync(submission))
+    )
       await Workers.use(effectiveOptions(command.opts<SimOptions>()), undefined, () => Promise.resolve());
     return null;
   } catch (error) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { BenchResults } from '../../harness/contract/bench.ts';
 import { runCommand } from '../command.ts';
 import { temporaryFolder } from './folder.ts';
 
@@ -27,6 +28,6 @@ describe('the main uses', () => {
       'bench --sim --model quorum --nodes 1 --sweep r=1 --jobs 1 --json',
     );
     assert.equal(code, 0, stderr);
-    assert.ok(JSON.parse(stdout).subjects[0].sim);
+    assert.ok((JSON.parse(stdout) as BenchResults).subjects[0]?.sim);
   });
 });

@@ -72,8 +72,8 @@ export class JsonlScanner {
     if (!isInPlace) return false;
     const timeNs = fields[layout.timeNs]!;
     if (timeNs.kind !== 'null' && !isTime(timeNs)) return false;
-    const process = fields[layout.process]!;
-    return isNatural(process) || (type === infoType && isText(bytes, process, nemesisName));
+    const client = fields[layout.process]!;
+    return isNatural(client) || (type === infoType && isText(bytes, client, nemesisName));
   }
 
   /** Checks the operation's name, key and value, the error and the node. */
@@ -90,7 +90,7 @@ export class JsonlScanner {
 
   private append(bytes: Buffer, layout: Layout, type: number): void {
     const { builder, fields } = this;
-    const process = fields[layout.process]!;
+    const client = fields[layout.process]!;
     const key = fields[layout.key]!;
     const error = fields[layout.error]!;
     const value = this.valueId(bytes, fields[layout.value]!);
@@ -99,7 +99,7 @@ export class JsonlScanner {
     if (key.kind === 'number') builder.countNonStringKeyId(keyId);
     builder.appendIds(
       type,
-      builder.processes.codeOf(process.kind === 'number' ? process.number : 'nemesis'),
+      builder.processes.codeOf(client.kind === 'number' ? client.number : 'nemesis'),
       nameId(builder.fNames, bytes, fields[layout.f]!),
       keyId,
       value,

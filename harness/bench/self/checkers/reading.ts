@@ -1,6 +1,7 @@
 /** The case that times reading a history file. */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { nodeId } from '../../../base/ids.ts';
 import type { Op } from '../../../contract/event.ts';
 import { readJsonl } from '../../../history/formats/jsonl.ts';
 import type { CasePaths, Work } from './benchCase.ts';
@@ -25,7 +26,7 @@ export function writeLines(place: CasePaths, lineOf: (op: Op) => string = ownLin
   const fd = openSync(fileIn(place), 'w');
   let text = '';
   for (const op of history.ops()) {
-    text += `${lineOf({ ...op, node: `n${1 + (Number(op.process) % 5)}` })}\n`;
+    text += `${lineOf({ ...op, node: nodeId(1 + (Number(op.process) % 5)) })}\n`;
     if (text.length < 1 << 20) continue;
     writeSync(fd, text);
     text = '';
