@@ -34,7 +34,7 @@ export function timedProcess(command: readonly string[], signal: AbortSignal): P
         resolve({ wallMs, cpuMs: cpuMsIn(stderr), code, stdout, stderr: stderr.replace(timesOutput, '') });
       else if (code === 'ENOENT')
         reject(new UsageError('bash is needed to measure CPU time, but it is not on the PATH'));
-      else reject(error ?? new HarnessError('bash exited without an exit code'));
+      else reject(error instanceof Error ? error : new HarnessError('bash exited without an exit code'));
     });
   });
 }
