@@ -2,7 +2,7 @@
 import { kindInSpanish } from '../anomalyKinds.ts';
 import { entry } from '../message.ts';
 
-interface OperationFacts {
+export interface OperationFacts {
   readonly english: string;
   readonly f: string;
   readonly input: string | null;
