@@ -155,7 +155,7 @@ describe('the installed package', () => {
     ]) {
       const { code, stdout } = ordeal(...command.split(' ', 1).filter((word) => word !== ''), '--help');
       assert.equal(code, 0);
-      assert.match(stdout, /Examples?:\n {2}npx ordeal /, command);
+      assert.match(stdout, /Examples?:\n(?: {2}#.*\n)? {2}npx ordeal /, command);
       assert.doesNotMatch(stdout, /npm run/, command);
     }
   });
