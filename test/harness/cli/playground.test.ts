@@ -17,7 +17,7 @@ describe('the playground command', () => {
     assert(statSync(file).size <= 1_500_000);
     const page = readFileSync(file, 'utf8');
     for (const part of [
-      '<div id="playground">',
+      '<div id="playground"',
       '<noscript>',
       '// preact\n',
       '// seedrandom\n',
