@@ -156,8 +156,9 @@ def _own_files(name: str) -> list[str]:
         stems = [name]
     else:
         parts = name.split(".")
-        start = os.path.normpath(os.path.join(_settings["folder"], _settings["subfolder"]))
-        roots = dict.fromkeys([start, _settings["folder"], *map(os.path.dirname, _compiled), *sys.path])
+        start: str = os.path.normpath(os.path.join(_settings["folder"], _settings["subfolder"]))
+        loaded = [os.path.dirname(file) for file in _compiled]
+        roots = dict.fromkeys([start, _settings["folder"], *loaded, *sys.path])
         stems = [os.path.join(root, *parts[:end + 1]) for root in roots for end in range(len(parts))]
     files = [stem + suffix for stem in stems for suffix in (".py", "/__init__.py", "/__main__.py")]
     return [file for file in files if patching.is_own_file(file) and os.path.isfile(file)]
