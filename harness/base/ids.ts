@@ -18,6 +18,11 @@ export function nodeNumber(node: NodeId): number {
   return Number(node.slice(1));
 }
 
+/** n1 … n`count`. */
+export function nodeIds(count: number): NodeId[] {
+  return Array.from({ length: count }, (_, at) => nodeId(at + 1));
+}
+
 export function requestId(value: number): RequestId {
   return value as RequestId;
 }

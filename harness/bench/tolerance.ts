@@ -18,12 +18,11 @@ export interface Deployment {
 export function toleranceOf({ model, config, network }: Deployment): Tolerance | undefined {
   const { nodes, all, entrances, isProxied } = rosterOf(model, config.options, config.nodes);
   const entrance = isProxied ? anyOf(1, entrances) : [];
-  const placements = (model.redundancy?.(config.options, nodes) ?? []).map(({ read, write, copies }) => ({
+  const placements = (model.redundancy?.(config.options, nodes) ?? []).map(({ read, write, ...rest }) => ({
     read: [...read, ...entrance],
     write: [...write, ...entrance],
-    copies,
+    ...rest,
   }));
-  // Placements differ only in the names of their nodes, so any of them gives the same counts.
   const [first] = placements;
   if (first === undefined || !isMet(first.read, all) || !isMet(first.write, all)) return undefined;
   const regions = [...new Set(all.map((node) => placeOf(network, node)))].map((region) => {
@@ -31,24 +30,37 @@ export function toleranceOf({ model, config, network }: Deployment): Tolerance |
     return { region, ...afterLosing(lost, all, placements) };
   });
   return {
-    read: survivalOf(first.read, all.length),
-    write: survivalOf(first.write, all.length),
-    lostDisks: first.copies === null ? 0 : first.copies.reduce((sum, { count }) => sum + count, 0) - 1,
+    read: worstOf(placements.map(({ read }) => survivalOf(read, all.length))),
+    write: worstOf(placements.map(({ write }) => survivalOf(write, all.length))),
+    lostDisks: Math.min(...placements.map(spareCopies)),
     ...(first.copies === null && { crashLosesWrites: true }),
     ...(new Set(network.places).size > 1 && { regions }),
   };
 }
 
-/** What holds for every key. */
+function spareCopies({ copies }: Redundancy): number {
+  return copies === null ? 0 : copies.reduce((sum, { count }) => sum + count, 0) - 1;
+}
+
+/** Keys and regions may differ. The worst is the one that the most sets of the fewest failures stop. */
+function worstOf(survivals: readonly Survival[]): Survival {
+  return survivals.reduce((worst, other) => {
+    const excess = other.stoppingSets.map((sets, down) => sets - (worst.stoppingSets[down] ?? 0));
+    return (excess.find((sets) => sets !== 0) ?? 0) > 0 ? other : worst;
+  });
+}
+
+/** What holds for every key, at every node that is left. */
 function afterLosing(
   lost: readonly NodeId[],
   all: readonly NodeId[],
   placements: readonly Redundancy[],
 ): Record<'read' | 'write' | 'keepsWrites', boolean> {
   const left = all.filter((node) => !lost.includes(node));
+  const served = placements.filter(({ coordinators = all }) => isMet(anyOf(1, coordinators), left));
   return {
-    read: placements.every(({ read }) => isMet(read, left)),
-    write: placements.every(({ write }) => isMet(write, left)),
+    read: served.length > 0 && served.every(({ read }) => isMet(read, left)),
+    write: served.length > 0 && served.every(({ write }) => isMet(write, left)),
     keepsWrites: placements.every(({ copies }) => copies !== null && !isMet(copies, lost)),
   };
 }
@@ -57,12 +69,24 @@ function isMet(needs: Needs, nodes: readonly NodeId[]): boolean {
   return needs.every(({ count, of }) => of.filter((node) => nodes.includes(node)).length >= count);
 }
 
-/** Counts sets without listing them, in O(nodes²): the groups are disjoint, so their counts combine as polynomials. */
+/**
+ * At index k: how many sets of k failures leave the needs met. The sets are not listed: the counts of disjoint groups
+ * combine as polynomials, and a group limits the failures of those within it.
+ */
+function harmlessSets(needs: Needs, nodes: number): readonly number[] {
+  const [largest, ...others] = needs.toSorted((a, b) => b.of.length - a.of.length);
+  if (largest === undefined) return binomials(nodes);
+  const size = largest.of.length;
+  const within = others.filter(({ of }) => of.some((node) => largest.of.includes(node)));
+  const outside = others.filter((group) => !within.includes(group));
+  return product(
+    harmlessSets(within, size).slice(0, size - largest.count + 1),
+    harmlessSets(outside, nodes - size),
+  );
+}
+
 function survivalOf(needs: Needs, nodes: number): Survival {
-  const unneeded = nodes - needs.reduce((sum, { of }) => sum + of.length, 0);
-  const harmless = needs
-    .map(({ count, of }) => binomials(of.length).slice(0, of.length - count + 1))
-    .reduce(product, binomials(unneeded));
+  const harmless = harmlessSets(needs, nodes);
   const stoppingSets = binomials(nodes).map((sets, down) => sets - (harmless[down] ?? 0));
   return { failures: stoppingSets.findIndex((sets) => sets > 0) - 1, stoppingSets };
 }

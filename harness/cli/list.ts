@@ -28,6 +28,7 @@ import { processRuntime } from '../runtime/process/abilities.ts';
 import { print } from './terminal.ts';
 
 function describeOption(option: OptionSpec): string {
+  if (option.type === 'text') return `--set ${option.name}=${option.form}  ${option.meaning}`;
   const values = option.type === 'choice' ? option.choices.join('|') : `${option.min}..${option.max}`;
   return `--set ${option.name}=${values}  (default ${option.default})  ${option.meaning}`;
 }

@@ -18,7 +18,12 @@ export class OptionsError extends CodedError {
 type ModelWithOptions = Pick<System, 'name' | 'options'>;
 
 export function defaultOptions(model: Pick<ModelWithOptions, 'options'>): OptionValues {
-  return Object.fromEntries(model.options.map((option) => [option.name, option.default]));
+  return Object.fromEntries(generalOptions(model).map((option) => [option.name, option.default]));
+}
+
+/** The options that do not describe a deployment. */
+export function generalOptions(model: Pick<ModelWithOptions, 'options'>): readonly OptionSpec[] {
+  return model.options.filter(({ isDeployment }) => isDeployment !== true);
 }
 
 /** A choice between `on` and `off` is a boolean, and any other choice is the union of its values. */
@@ -26,7 +31,9 @@ type TypedValue<Spec> = Spec extends { readonly choices: readonly (infer Choice)
   ? [Choice] extends ['on' | 'off']
     ? boolean
     : Choice
-  : number;
+  : Spec extends { readonly type: 'text' }
+    ? string
+    : number;
 
 /** The options as a core reads them, derived from specs that are declared `as const`. */
 export type TypedOptions<Specs extends readonly OptionSpec[]> = {
@@ -45,6 +52,7 @@ export function optionsParser<Specs extends readonly OptionSpec[]>(
 
 function typedValue(spec: OptionSpec, value: string | number): string | number | boolean {
   if (spec.type === 'number') return Number(value);
+  if (spec.type === 'text') return value;
   return spec.choices.every((choice) => choice === 'on' || choice === 'off') ? value === 'on' : value;
 }
 
@@ -80,10 +88,7 @@ export function checkOptions(
       continue;
     }
     const value = valueOf(option, text);
-    if (value === null)
-      problems.push(
-        message('option-value', { name, expected: expected(option), given: JSON.stringify(text) }),
-      );
+    if (value === null) problems.push(invalidValue(model, option, text));
     else values[name] = value;
   }
   if (problems.length > 0) throw new OptionsError(problems);
@@ -93,6 +98,10 @@ export function checkOptions(
 function valueOf(option: OptionSpec, given: unknown): string | number | null {
   if (option.type === 'choice') {
     return typeof given === 'string' && option.choices.includes(given) ? given : null;
+  }
+  if (option.type === 'text') {
+    const isValid = typeof given === 'string' && new RegExp(`^(?:${option.pattern})$`).test(given);
+    return isValid || given === option.default ? String(given) : null;
   }
   const value = numberOf(option.unit === 'ms' ? inMs(given) : given);
   if (value === null) return null;
@@ -111,7 +120,16 @@ function inMs(given: unknown): unknown {
   return amount === undefined ? given : Number(amount) * (unit === 's' ? 1000 : 1);
 }
 
+function invalidValue(model: ModelWithOptions, option: OptionSpec, given: unknown): Phrase {
+  const { name } = option;
+  const problem = message('option-value', { name, expected: expected(option), given: JSON.stringify(given) });
+  const meant = model.options.find((other) => other.replaces === name && valueOf(other, given) !== null);
+  if (meant === undefined) return problem;
+  return joined([problem, message('did-you-mean', { name: `${meant.name}=${String(given)}` })], '; ');
+}
+
 function expected(option: OptionSpec): Phrase {
+  if (option.type === 'text') return option.form;
   return option.type === 'choice'
     ? message('one-of', { choices: option.choices.join(', ') })
     : message('number-between', {

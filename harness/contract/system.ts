@@ -16,6 +16,13 @@ export type OptionSpec = {
   readonly vary?: readonly (string | number)[];
   /** Persisted data depends on this option, so a node refuses to restart with a different value. */
   readonly isKept?: true;
+  /**
+   * Describes one deployment of a reference model, so simulations keep the cluster size. It is absent from the values
+   * unless it is set. Users' programs and the playground do not have it.
+   */
+  readonly isDeployment?: true;
+  /** The option whose place it takes. If that one is given a value of this one, the error suggests this one. */
+  readonly replaces?: string;
 } & (
   | { readonly type: 'choice'; readonly choices: readonly string[]; readonly default: string }
   | {
@@ -25,6 +32,14 @@ export type OptionSpec = {
       readonly default: number;
       /** Durations also accept a unit, as in "5s" or "500ms". */
       readonly unit?: 'ms';
+    }
+  | {
+      readonly type: 'text';
+      /** A regular expression for the whole value. */
+      readonly pattern: string;
+      /** How help and errors describe the value, such as `REGION,REGION,...`. */
+      readonly form: string;
+      readonly default: string;
     }
 );
 export type OptionValues = Readonly<Record<string, string | number>>;

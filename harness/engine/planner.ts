@@ -22,7 +22,7 @@ import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
 import type { StallSearch } from '../run/progress/progressCheck.ts';
-import { optionsForWorkload, sizedFor } from '../targets/modelOptions.ts';
+import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
@@ -49,6 +49,8 @@ export interface PlanSettings extends RunSettings {
   /** The random stream of the schedule. Default: one that is derived from the seed. */
   readonly scheduleStream?: Prng;
   readonly directed?: Directed;
+  /** The model is not told the regions of `latency`, as in what was stored before models were. */
+  readonly ignoresRegions?: boolean;
 }
 
 interface SeededSettings extends PlanSettings {
@@ -90,7 +92,8 @@ export function planSeeded<Model extends System>(
   const workload = chooseWorkload(target, settings);
   const unsized = optionsForWorkload(model, set, workload.name);
   const nodes = clusterSize(target, settings.nodes, unsized);
-  const options = sizedFor(model, unsized, nodes);
+  const placed = settings.ignoresRegions ? unsized : withRegions(model, unsized, nodes, settings.latency);
+  const options = sizedFor(model, placed, nodes);
   const identity = target.describe(options, workload.name, nodes);
   const profile = target.profile(options);
   requireSupported(target, workload, options);

@@ -71,7 +71,9 @@ export function requireSupported(target: SystemUnderTest, workload: Workload, op
   const { model } = target;
   const isSupportedWith = (values: OptionValues): boolean => isSupportedBy(workload, target.profile(values));
   if (isSupportedWith(options)) return;
-  const changed = model.options.filter((option) => options[option.name] !== option.default);
+  const changed = model.options.filter(
+    (option) => (options[option.name] ?? option.default) !== option.default,
+  );
   const given = changed.map(({ name }) => `${name}=${options[name]}`).join(' ');
   const fixes = changed
     .filter((option) => isSupportedWith({ ...options, [option.name]: option.default }))

@@ -2,7 +2,7 @@
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
-import { defaultOptions } from '../contract/options.ts';
+import { defaultOptions, generalOptions } from '../contract/options.ts';
 import type { BugSpec, OptionSpec, OptionValues } from '../contract/system.ts';
 import { sessionWorkloads } from '../engine/sim/session/requests.ts';
 import { unavailableOptions, type Setup } from '../engine/sim/session/session.ts';
@@ -61,7 +61,7 @@ export interface Choices {
 
 export function choicesFor(setup: Setup): Choices {
   const model = modelIn(setup);
-  const options = model.options.filter(({ name }) => !unavailableOptions.includes(name));
+  const options = generalOptions(model).filter(({ name }) => !unavailableOptions.includes(name));
   const workload = planOf(setup)?.workload;
   return {
     main: options.filter(({ name }) => mainOptions.includes(name)),

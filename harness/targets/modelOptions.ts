@@ -8,6 +8,9 @@ import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { choose, namesOf } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { ModelSettings } from '../contract/runOptions.ts';
+import { nodeIds } from '../base/ids.ts';
+import type { NetworkLatency } from '../contract/latency.ts';
+import { networkNamed, placeOf, regionsOf } from '../latency/networks.ts';
 
 export interface ChosenModel {
   readonly model: NodeModel;
@@ -37,6 +40,26 @@ export function chosenBug(model: NodeModel, options: OptionValues, name: string 
 /** Resolves the options that depend on the cluster size, such as quorums. */
 export function sizedFor(model: System, options: OptionValues, nodes: number): OptionValues {
   return withUsageErrors(() => model.sized?.(options, nodes) ?? options);
+}
+
+/** Tells a model that asks for them the regions of its nodes on the network `latency`, unless the user has set them. */
+export function withRegions(
+  model: System,
+  options: OptionValues,
+  nodes: number,
+  latency: string | undefined,
+): OptionValues {
+  const asks = model.options.some(({ name, isDeployment }) => name === 'regions' && isDeployment === true);
+  if (!asks || latency === undefined) return options;
+  const network = networkNamed(latency);
+  return regionsOf(network).length === 0 ? options : { regions: regionsOption(network, nodes), ...options };
+}
+
+/** The value of the option `regions`. Commas within a name are percent-encoded. */
+export function regionsOption(network: NetworkLatency, nodes: number): string {
+  return nodeIds(nodes)
+    .map((node) => placeOf(network, node).replace(/[%,]/g, encodeURIComponent))
+    .join(',');
 }
 
 /** Parses the user's options. Unset options default to the values that the workload needs. */

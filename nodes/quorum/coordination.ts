@@ -10,8 +10,9 @@
  */
 import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Json } from '../../harness/base/json.ts';
+import type { Needs } from '../../harness/contract/redundancy.ts';
 import type { Level, Response, Version } from './messages.ts';
-import { quorumsOf } from './options.ts';
+import { quorumsOf } from './levels.ts';
 import { type Coordination, hint, isReplica, issue, newestLocal, type Replica, store } from './replica.ts';
 import type { QuorumProgress } from './rules.ts';
 import { covers, newest } from './timestamps.ts';
@@ -34,13 +35,14 @@ export function coordinate(
     reject(replica, id, 'temporarily-unavailable', 'too many pending operations');
     return;
   }
-  const { key, write, level = options.level } = request;
+  const { key, write, level } = request;
+  const replicas = ring.replicas(key);
   const coordination: Coordination = {
     operation: nextOperation(replica),
     key,
     write,
-    quorums: quorumsOf(options, level),
-    replicas: ring.replicas(key),
+    quorums: quorumsOf(options, { replicas, coordinator: replica.self }, level),
+    replicas,
     sinceMs: now.monotonicMs,
     client: id,
     phase: 'ask',
@@ -112,12 +114,12 @@ export function onStored(replica: Replica, coordination: Coordination, from: Nod
 function settle(replica: Replica, coordination: Coordination): void {
   const { quorums, replicas } = coordination;
   if (coordination.phase === 'ask') {
-    if (!hasQuorum(replica, coordination, quorums.r)) return;
+    if (!hasQuorum(replica, coordination, quorums.read)) return;
     advance(replica, coordination);
   }
   const { version, answered } = coordination;
   if (version === null) return;
-  if (coordination.client !== null && hasQuorum(replica, coordination, quorums.w))
+  if (coordination.client !== null && hasQuorum(replica, coordination, quorums.write))
     respond(replica, coordination, version);
   if (replicas.every((node) => answered.includes(node))) finish(replica, coordination);
 }
@@ -189,30 +191,37 @@ function storeAt(replica: Replica, coordination: Coordination, node: NodeId): vo
 
 /** Responds to the client, and records the durability that the response implies, for `promise-kept`. */
 function respond(replica: Replica, coordination: Coordination, version: Version | null): void {
-  const { client, write, key, replicas, quorums } = coordination;
+  const { client, write, key, quorums } = coordination;
   const { out, options, changes } = replica;
   if (client === null) return;
   coordination.client = null;
   const isPromise = !options.sloppy && (write !== null || options.readRepair === 'sync');
   if (version !== null && isPromise) {
     const { timestamp } = version;
-    changes.push({ type: 'promised', key, timestamp, replicas, holders: quorums.w });
+    for (const { count, of } of quorums.write)
+      changes.push({ type: 'promised', key, timestamp, replicas: of, holders: count });
   }
   if (write === null || version === null) out.reply(client, { type: 'value', key, version });
   else out.reply(client, { type: 'written', key, version, status: 'success' });
 }
 
-/** Whether `quorum` nodes have responded in this phase. */
-function hasQuorum(replica: Replica, coordination: Coordination, quorum: number): boolean {
-  const { answered, replicas } = coordination;
+/** Whether enough nodes of every group have responded in this phase. */
+function hasQuorum(replica: Replica, coordination: Coordination, quorum: Needs): boolean {
   const { rules, options } = replica;
-  const reached: QuorumProgress = {
-    answered,
-    replicas: replicas.length,
-    silent: unresponsive(replica, coordination).length,
-    areHinted: coordination.phase === 'store' && options.handoff && coordination.write !== null,
-  };
-  return rules.count(reached) >= rules.needed(quorum, reached);
+  return quorum.every(({ count, of }) => {
+    const reached: QuorumProgress = {
+      answered: answeredFor(coordination, of),
+      replicas: of.length,
+      silent: unresponsive(replica, coordination).filter((node) => of.includes(node)).length,
+      areHinted: coordination.phase === 'store' && options.handoff && coordination.write !== null,
+    };
+    return rules.count(reached) >= rules.needed(count, reached);
+  });
+}
+
+/** The responses from a group of replicas and from their stand-ins. */
+function answeredFor({ answered, standIns }: Coordination, group: readonly NodeId[]): readonly NodeId[] {
+  return answered.filter((node) => group.includes(standIns.get(node) ?? node));
 }
 
 /** The replicas that have not responded. Empty until `replicaTimeoutMs` has passed. */
@@ -287,8 +296,10 @@ function timeOut(replica: Replica, coordination: Coordination): void {
   if (client === null) return;
   const isIssued = write !== null && phase === 'store';
   const error = isIssued ? replica.rules.outcomeOfIssued : 'temporarily-unavailable';
-  const { r, w } = coordination.quorums;
-  const have = new Set(coordination.answered).size;
-  const need = phase === 'ask' ? r : w;
+  let [have, need] = [0, 0];
+  for (const { count, of } of coordination.quorums[phase === 'ask' ? 'read' : 'write']) {
+    have += Math.min(count, new Set(answeredFor(coordination, of)).size);
+    need += count;
+  }
   reject(replica, client, error, `${have} of ${need} replicas responded in time`);
 }

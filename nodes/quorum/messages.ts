@@ -17,7 +17,7 @@ export interface Version {
   readonly timestamp: Timestamp;
 }
 
-export const levels = ['ONE', 'QUORUM', 'ALL'] as const;
+export const levels = ['ONE', 'QUORUM', 'ALL', 'LOCAL_ONE', 'LOCAL_QUORUM', 'EACH_QUORUM'] as const;
 /** How many replicas a request waits for: one, r or w, or all n. */
 export type Level = (typeof levels)[number];
 

@@ -1,8 +1,10 @@
 /** The options of a quorum node (`--set name=value`), their typed form, and their values for a given cluster size. */
+import { nodeIds } from '../../harness/base/ids.ts';
 import type { OptionSpec, OptionValues } from '../../harness/contract/system.ts';
 import { OptionsError, optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
 import { majority } from '../kernel/quorum.ts';
-import type { Level } from './messages.ts';
+import { isLocal, regionOf, type Levels } from './levels.ts';
+import { levels } from './messages.ts';
 
 /** Larger than any cluster. */
 const nodesMax = 1000;
@@ -35,9 +37,37 @@ const quorumSizes = [
   {
     name: 'level',
     type: 'choice',
-    choices: ['ONE', 'QUORUM', 'ALL'],
+    choices: levels,
     default: 'QUORUM',
-    meaning: 'default consistency level: ONE replica, a QUORUM (r or w), or ALL n',
+    meaning:
+      'default consistency level: ONE replica, a QUORUM (r or w), or ALL n; one or a majority in the local region (LOCAL_), or a majority in EACH region',
+  },
+  {
+    name: 'readLevel',
+    type: 'choice',
+    choices: ['level', ...levels],
+    default: 'level',
+    isDeployment: true,
+    replaces: 'r',
+    meaning: 'consistency level of the read quorum alone',
+  },
+  {
+    name: 'writeLevel',
+    type: 'choice',
+    choices: ['level', ...levels],
+    default: 'level',
+    isDeployment: true,
+    replaces: 'w',
+    meaning: 'consistency level of the write quorum alone',
+  },
+  {
+    name: 'regions',
+    type: 'text',
+    pattern: ' *[^,\\s][^,]*(, *[^,\\s][^,]*)*',
+    form: 'REGION,REGION,...',
+    default: '',
+    isDeployment: true,
+    meaning: 'the regions of n1, n2 and so on, repeated as needed; by default those of --latency',
   },
 ] as const satisfies readonly OptionSpec[];
 
@@ -104,44 +134,37 @@ export const optionSpecs = [
   },
 ] as const satisfies readonly OptionSpec[];
 
-export type QuorumOptions = TypedOptions<typeof optionSpecs>;
+export type QuorumOptions = Omit<TypedOptions<typeof optionSpecs>, keyof Levels | 'level'> & Levels;
 
 /** Leaves n, r and w unresolved, so they may still be 0. */
 const typed = optionsParser(optionSpecs);
 
 /** Parses the options, and resolves the defaults of n, r and w for a cluster of `nodes` nodes. */
 export function parseOptions(values: OptionValues, nodes: number): QuorumOptions {
-  const options = typed(values);
+  const { level, ...options } = typed(values);
   const n = options.n === 0 ? nodes : options.n;
   const r = options.r === 0 ? majority(n) : options.r;
   const w = options.w === 0 ? majority(n) : options.w;
-  return { ...options, n, r, w };
+  const readLevel = options.readLevel === 'level' ? level : options.readLevel;
+  const writeLevel = options.writeLevel === 'level' ? level : options.writeLevel;
+  const regions = options.regions.split(',').map((name) => name.trim());
+  return { ...options, n, r, w, readLevel, writeLevel, regions };
 }
 
-/** Resolves n, r and w as plain values. Throws `OptionsError` if they are impossible for this cluster size. */
+/** Resolves n, r, w and each node's region. Throws `OptionsError` if they are impossible for this cluster size. */
 export function sizedOptions(values: OptionValues, nodes: number): OptionValues {
-  const { n, r, w } = parseOptions(values, nodes);
+  const { n, r, w, readLevel, writeLevel, regions } = parseOptions(values, nodes);
+  const places = nodeIds(nodes).map((node) => regionOf(regions, node));
   const problems = Object.entries({ n, r, w })
     .filter(([, size]) => !Number.isInteger(size))
     .map(([name, size]) => `option "${name}" must be a whole number, not ${size}`);
   if (n > nodes) problems.push(`n is ${n}, but the cluster has only ${nodes} nodes`);
   if (r > n) problems.push(`r is ${r}, but a key has ${n} replicas, so no read could succeed`);
   if (w > n) problems.push(`w is ${w}, but a key has ${n} replicas, so no write could succeed`);
+  const local = [readLevel, writeLevel].find(isLocal);
+  const regionCount = new Set(places).size;
+  if (local !== undefined && n < regionCount)
+    problems.push(`${local} needs a replica in each of the ${regionCount} regions, but n is ${n}`);
   if (problems.length > 0) throw new OptionsError(problems);
-  return { ...values, n, r, w };
-}
-
-/** The read and write quorum sizes for a consistency level. */
-export function quorumsOf(
-  { n, r, w }: QuorumOptions,
-  level: Level,
-): { readonly r: number; readonly w: number } {
-  switch (level) {
-    case 'ONE':
-      return { r: 1, w: 1 };
-    case 'QUORUM':
-      return { r, w };
-    case 'ALL':
-      return { r: n, w: n };
-  }
+  return { ...values, n, r, w, ...(regions.length > 1 && { regions: places.join(',') }) };
 }

@@ -24,7 +24,7 @@ export function recover(init: CoreInit<QuorumProtocol>): Replica {
     self,
     options,
     rules: rulesOf(init.bug),
-    ring: new Ring(nodes, options.n),
+    ring: new Ring(nodes, options.n, options.regions),
     out: new Outbox(),
     now: { monotonicMs: 0, wallMs: 0 },
     incarnation: 0,

@@ -9,6 +9,7 @@ import type { Now } from '../kernel/protocol.ts';
 import type { HandoffHints } from './handoffHints.ts';
 import { leafOf, versionDigest, type MerkleTree } from './merkle.ts';
 import type { Change, JournalRecord, QuorumProtocol, Timestamp, Version, WriteStatus } from './messages.ts';
+import type { Quorums } from './levels.ts';
 import type { QuorumOptions } from './options.ts';
 import type { Ring } from './ring.ts';
 import type { Rules } from './rules.ts';
@@ -172,8 +173,7 @@ export interface Coordination {
   readonly key: string;
   /** The value to write, or null for a read. */
   readonly write: { readonly value: Json } | null;
-  /** How many responses each phase needs. */
-  readonly quorums: { readonly r: number; readonly w: number };
+  readonly quorums: Quorums;
   readonly replicas: readonly NodeId[];
   readonly sinceMs: number;
   /** Null once the client has its response and only the remaining replicas need updating. */

@@ -1,11 +1,13 @@
 /**
  * Consistent hashing (DeCandia et al. 2007, §4.2). Each node owns many points on a ring. A key's preference list is
  * the sequence of distinct nodes that follow the key's hash. The first n are its replicas, and the rest stand in for
- * replicas that do not respond (§4.6).
+ * replicas that do not respond (§4.6). The list takes a node from every region before it takes a second from any, so a
+ * key's replicas are spread as evenly as the regions allow.
  */
 import { hash32 } from '../kernel/hash.ts';
 import type { NodeId } from '../../harness/base/ids.ts';
 import { assert } from '../../harness/base/assert.ts';
+import { regionOf } from './levels.ts';
 
 /** Virtual nodes per node: enough to balance the load, and few enough to build the ring quickly. */
 const pointsPerNode = 32;
@@ -17,7 +19,7 @@ export class Ring {
   readonly holders: readonly (readonly NodeId[])[];
 
   /** The same set of nodes always gives the same ring. O(points · nodes). */
-  constructor(nodes: readonly NodeId[], replicaCount: number) {
+  constructor(nodes: readonly NodeId[], replicaCount: number, regions: readonly string[] = []) {
     assert(nodes.length > 0, 'a ring needs at least one node');
     const owned = nodes
       .flatMap((node) =>
@@ -25,7 +27,8 @@ export class Ring {
       )
       .sort((left, right) => left.point - right.point || (left.node < right.node ? -1 : 1));
     this.points = owned.map(({ point }) => point);
-    this.lists = owned.map((_, at) => firstDistinct(owned, at, nodes.length));
+    const lists = owned.map((_, at) => firstDistinct(owned, at, nodes.length));
+    this.lists = replicaCount < nodes.length ? lists.map((list) => spread(list, regions)) : lists;
     this.holders = this.lists.map((list) => list.slice(0, replicaCount));
   }
 
@@ -58,4 +61,16 @@ function firstDistinct(owned: readonly { readonly node: NodeId }[], from: number
     if (point !== undefined) found.add(point.node);
   }
   return [...found];
+}
+
+/** Orders nodes by their rank within their region, and then as they were. */
+function spread(list: readonly NodeId[], regions: readonly string[]): NodeId[] {
+  const seen = new Map<string, number>();
+  const ranked = list.map((node) => {
+    const region = regionOf(regions, node);
+    const rank = seen.get(region) ?? 0;
+    seen.set(region, rank + 1);
+    return { node, rank };
+  });
+  return ranked.sort((left, right) => left.rank - right.rank).map(({ node }) => node);
 }

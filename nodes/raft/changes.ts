@@ -10,6 +10,7 @@ import { unavailable } from '../machines/machine.ts';
 import { changedMembers, type MembershipChange } from './membership.ts';
 import { appendEntries, committedTerm, type Leadership, type Raft } from './raft.ts';
 import { Progress } from './progress.ts';
+import { hasFixedQuorums } from './quorums.ts';
 
 /**
  * The maximum number of catch-up rounds. Each is shorter than the last unless the new server is too slow (§4.2.1).
@@ -22,6 +23,11 @@ export function onChangeRequest(raft: Raft, id: RequestId, kind: 'add' | 'remove
   const { leadership, membership, rules, log, now } = raft;
   if (leadership === null) {
     raft.out.reply(id, notLeader(raft));
+    return;
+  }
+  if (hasFixedQuorums(raft.options)) {
+    const why = 'the members cannot change while electionQuorum or commitQuorum is set';
+    raft.out.reply(id, { type: 'refused', error: 'malformed-request', why });
     return;
   }
   const isAllowed = rules.mayChangeMembers({

@@ -8,7 +8,7 @@ import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { CoreInit } from '../kernel/model.ts';
 import { expireFollowerReads, onReadIndex, serveFollowerReads } from '../log/followerReads.ts';
 import { advanceChange, isRemoved } from './changes.ts';
-import { onElectionTimeout, onRequestVote, onTimeoutNow, onVote } from './election.ts';
+import { deferToFirstLeader, onElectionTimeout, onRequestVote, onTimeoutNow, onVote } from './election.ts';
 import type { Message, RaftProtocol, Request, Status, Timer } from './messages.ts';
 import { quorumValue, type Leadership, type Raft } from './raft.ts';
 import { onLogEndRequest, onLogEnd } from './followerReads.ts';
@@ -74,6 +74,7 @@ export class RaftCore extends Core<RaftProtocol, Raft> {
     const raft = this.state;
     // This node may have acknowledged a heartbeat just before it crashed, and the leader's lease may depend on that.
     if (this.isRestart && raft.rules.restartWithholdsVotes) raft.leaderContactMs = raft.now.monotonicMs;
+    if (!this.isRestart) deferToFirstLeader(raft);
     resetElectionTimer(raft);
   }
 

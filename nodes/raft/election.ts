@@ -6,7 +6,7 @@
 import { assert } from '../../harness/base/assert.ts';
 import type { NodeId } from '../../harness/base/ids.ts';
 import type { Message } from './messages.ts';
-import { quorumValue, setHardState, type Raft } from './raft.ts';
+import { quorumSize, quorumValue, setHardState, type Raft } from './raft.ts';
 import {
   becomeCandidate,
   becomeFollower,
@@ -18,11 +18,21 @@ import {
 type RequestVote = Extract<Message, { type: 'request-vote' }>;
 type Vote = Extract<Message, { type: 'vote' }>;
 
+/** The head start of `firstLeader`, in election timeouts: enough for a slow start and a few attempts over long links. */
+const headStartTimeouts = 10;
+
+export function deferToFirstLeader(raft: Raft): void {
+  const { firstLeader, electionTimeoutMs } = raft.options;
+  if (firstLeader === '' || firstLeader === raft.self) return;
+  raft.defersUntilMs = raft.now.monotonicMs + headStartTimeouts * electionTimeoutMs;
+}
+
 /** Starts a pre-vote after an election timeout without contact with a leader. */
 export function onElectionTimeout(raft: Raft): void {
   assert(raft.role !== 'leader', 'a leader has no election timer');
   resetElectionTimer(raft);
-  if (!mayCampaign(raft)) return;
+  const defers = raft.log.lastIndex === 0 && raft.now.monotonicMs < raft.defersUntilMs;
+  if (defers || !mayCampaign(raft)) return;
   if (raft.role === 'pre-candidate') raft.out.probe('pre-vote-lost');
   else raft.out.log(`term ${raft.term}: election timeout, asking for pre-votes`);
   campaign(raft, { preVote: true, transfer: false });
@@ -43,6 +53,8 @@ export function campaign(raft: Raft, how: { preVote: boolean; transfer: boolean 
   if (how.preVote) becomePreCandidate(raft);
   else becomeCandidate(raft);
   const { log, self } = raft;
+  // From a remote region, the pre-vote and the vote together would outlast most timeouts.
+  if (!how.preVote && self === raft.options.firstLeader) resetElectionTimer(raft);
   for (const member of raft.membership.members) {
     if (member === self) continue;
     raft.out.send(member, {
@@ -56,10 +68,11 @@ export function campaign(raft: Raft, how: { preVote: boolean; transfer: boolean 
   maybeWin(raft);
 }
 
-/** Once a majority has granted its votes, a pre-candidate becomes a candidate, and a candidate becomes leader. */
+/** Once a quorum has granted its votes, a pre-candidate becomes a candidate, and a candidate becomes leader. */
 function maybeWin(raft: Raft): void {
-  const hasMajority = quorumValue(raft, (member) => (raft.votes.has(member) ? 1 : 0)) === 1;
-  if (!hasMajority) return;
+  const { members } = raft.membership;
+  const votes = members.filter((member) => raft.votes.has(member)).length;
+  if (votes < quorumSize(raft, 'electionQuorum', members.length)) return;
   if (raft.role === 'pre-candidate') campaign(raft, { preVote: false, transfer: false });
   else if (raft.role === 'candidate') becomeLeader(raft);
 }

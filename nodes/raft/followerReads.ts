@@ -18,7 +18,7 @@ import type { NodeId, RequestId } from '../../harness/base/ids.ts';
 import type { Query } from '../machines/index.ts';
 import { pendingReadOf, queueRead, type Ticket, type WaitingRead } from '../log/followerReads.ts';
 import type { Message } from './messages.ts';
-import type { LogEnd, Raft } from './raft.ts';
+import { quorumSize, type LogEnd, type Raft } from './raft.ts';
 
 export function onFollowerRead(raft: Raft, id: RequestId, query: Query): void {
   const { term, leader, options, out } = raft;
@@ -54,7 +54,7 @@ function gatherEnds(raft: Raft, read: WaitingRead<LogEnd | null>, { incarnation,
   const ends = [...reported.values()];
   const { members } = ends.reduce((one, other) => (rules.isUpToDate(one, other) ? one : other));
   const votes = members.filter((member) => reported.has(member)).length;
-  if (members.length > 0 && votes >= rules.quorumOf(members.length)) {
+  if (members.length > 0 && votes >= quorumSize(raft, 'electionQuorum', members.length)) {
     read.index = Math.max(...ends.map(({ lastIndex }) => lastIndex));
     return;
   }

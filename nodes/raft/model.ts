@@ -3,7 +3,6 @@ import type { NodeId } from '../../harness/base/ids.ts';
 import type { Claim } from '../../harness/contract/claim.ts';
 import type { FaultKind, OptionValues } from '../../harness/contract/system.ts';
 import type { NodeModel } from '../kernel/model.ts';
-import { majority } from '../kernel/quorum.ts';
 import { anyOf, type Redundancy } from '../../harness/contract/redundancy.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
@@ -16,6 +15,7 @@ import { invariants } from './invariants.ts';
 import type { RaftProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { clockDriftRatio, optionSpecs, parseOptions, type RaftOptions } from './options.ts';
+import { hasFixedQuorums, quorumSizes, sizedQuorums, whyUnsafe } from './quorums.ts';
 
 /**
  * The claim with `proxy=on`. Proxies move between nodes, and forget on restart which node they used, so guarantees
@@ -26,8 +26,7 @@ function claimBehindProxies(options: RaftOptions): Claim {
   if (proxyReads === 'quorum') {
     return {
       guarantees: ['linearizable', 'strict-serializable'],
-      because:
-        'every write goes through the log, and a read waits until its node has applied the highest log index reported by a majority',
+      because: `every write goes through the log, and a read waits until its node has applied the highest log index reported by ${hasFixedQuorums(options) ? 'an election quorum' : 'a majority'}`,
     };
   }
   if (reads === 'read-index' || reads === 'lease') {
@@ -42,13 +41,17 @@ function claimBehindProxies(options: RaftOptions): Claim {
 
 function claim(values: OptionValues): Claim {
   const options = parseOptions(values);
+  const flaw = whyUnsafe(options);
+  if (flaw !== null) return { guarantees: [], because: flaw };
   if (options.proxy) return claimBehindProxies(options);
+  const quorum = hasFixedQuorums(options)
+    ? 'a commit quorum, which intersects every election quorum,'
+    : 'a majority';
   switch (options.reads) {
     case 'read-index':
       return {
         guarantees: ['linearizable', 'strict-serializable'],
-        because:
-          'every write goes through the log, and the leader confirms its leadership with a majority before it serves a read',
+        because: `every write goes through the log, and the leader confirms its leadership with ${quorum} before it serves a read`,
       };
     case 'lease':
       return {
@@ -67,16 +70,22 @@ function claim(values: OptionValues): Claim {
   }
 }
 
-/** Proxies know only the initial nodes, so they rule out membership changes. */
+/** Proxies know only the initial nodes, so they rule out membership changes. So do quorums of a fixed size. */
 function survives(values: OptionValues): readonly FaultKind[] {
-  const members = parseOptions(values).proxy ? [] : (['members'] as const);
+  const options = parseOptions(values);
+  const members = options.proxy || hasFixedQuorums(options) ? [] : (['members'] as const);
   return ['partitions', 'crashes', ...members, 'pauses', 'poor-links', 'clocks', 'disks'];
 }
 
+/** The leader may be among the nodes that are down, so a commit quorum alone is not enough. */
 function redundancy(values: OptionValues, nodes: readonly NodeId[]): readonly Redundancy[] {
-  const { reads, checkQuorum, proxy, proxyReads } = parseOptions(values);
-  const quorum = anyOf(majority(nodes.length), nodes);
-  const withReads = (read: Redundancy['read']): Redundancy[] => [{ read, write: quorum, copies: quorum }];
+  const options = { ...parseOptions(values), voters: nodes.length };
+  if (whyUnsafe(options) !== null) return [];
+  const { reads, checkQuorum, proxy, proxyReads } = options;
+  const { electionQuorum, commitQuorum } = quorumSizes(options, nodes.length);
+  const quorum = anyOf(Math.max(electionQuorum, commitQuorum), nodes);
+  const copies = anyOf(commitQuorum, nodes);
+  const withReads = (read: Redundancy['read']): Redundancy[] => [{ read, write: quorum, copies }];
   if (proxy && proxyReads === 'quorum') return withReads(quorum);
   // In these two cases, a minority serves reads only if it includes the last leader.
   if (reads === 'leader' && !checkQuorum) return [];
@@ -89,6 +98,7 @@ export const raft: NodeModel<RaftProtocol> = {
   summary: "Raft as in Ongaro's thesis, replicating a key–value store",
   nodesDefault: 5,
   ...logModel,
+  sized: (options, nodes) => sizedQuorums(logModel.sized(options), nodes),
   survives,
   deduplicates: true,
   options: [...optionSpecs, transportOption],

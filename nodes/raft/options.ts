@@ -7,6 +7,48 @@ import { machineOption } from '../machines/index.ts';
 /** ρ: the maximum relative drift between two monotonic clocks. Leases depend on this bound (§6.4.1). */
 export const clockDriftRatio = 0.1;
 
+/** Larger than any cluster. */
+const nodesMax = 1000;
+
+const deploymentOptions = [
+  {
+    name: 'commitQuorum',
+    type: 'number',
+    min: 0,
+    max: nodesMax,
+    default: 0,
+    isDeployment: true,
+    meaning: 'nodes that commit an entry or confirm a read, the leader included; 0 for a majority',
+  },
+  {
+    name: 'electionQuorum',
+    type: 'number',
+    min: 0,
+    max: nodesMax,
+    default: 0,
+    isDeployment: true,
+    meaning: 'votes that elect a leader; 0 for the fewest that are safe with commitQuorum',
+  },
+  {
+    name: 'voters',
+    type: 'number',
+    min: 0,
+    max: nodesMax,
+    default: 0,
+    isDeployment: true,
+    meaning: 'the cluster size that these two quorums are meant for; 0 takes it from --nodes',
+  },
+  {
+    name: 'firstLeader',
+    type: 'text',
+    pattern: 'n[1-9][0-9]*',
+    form: 'n1, n2, ...',
+    default: '',
+    isDeployment: true,
+    meaning: 'the node that leads first: the others give it ten election timeouts to win',
+  },
+] as const satisfies readonly OptionSpec[];
+
 export const optionSpecs = [
   machineOption,
   {
@@ -55,6 +97,7 @@ export const optionSpecs = [
     meaning: 'size of the chunks in which a snapshot is sent',
   },
   sessionLimitOption,
+  ...deploymentOptions,
 ] as const satisfies readonly OptionSpec[];
 
 export type RaftOptions = TypedOptions<typeof optionSpecs>;

@@ -16,6 +16,7 @@ import type { Membership, MembershipChange } from './membership.ts';
 import type { Entry, Index, Message, RaftProtocol, Role, Snapshot, Term } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import type { Progress } from './progress.ts';
+import { hasFixedQuorums, quorumSizes, type QuorumKind } from './quorums.ts';
 import type { Rules } from './rules.ts';
 
 /** A read that waits to be confirmed and applied. */
@@ -72,6 +73,8 @@ export interface Raft {
   votes: Set<NodeId>;
   /** When this node last heard from a leader. It withholds votes for an election timeout afterwards (§4.2.3). */
   leaderContactMs: number;
+  /** Until then, this node leaves the first election to `firstLeader`. */
+  defersUntilMs: number;
   incoming: IncomingSnapshot | null;
   /** Each quorum read holds the log ends reported so far, with null for a node that has not responded yet. */
   readonly followerReads: WaitingReads<LogEnd | null>;
@@ -107,10 +110,15 @@ export function journalCommit(raft: Raft): void {
   raft.out.persist({ type: 'commit', index: raft.commitIndex });
 }
 
-/** The highest value that a majority of the current configuration has reached. */
+/** The size of a quorum in a configuration with this many members. */
+export function quorumSize({ options, rules }: Raft, kind: QuorumKind, members: number): number {
+  return hasFixedQuorums(options) ? quorumSizes(options, members)[kind] : rules.quorumOf(members);
+}
+
+/** The highest value that a commit quorum of the current configuration has reached. */
 export function quorumValue(raft: Raft, valueOf: (member: NodeId) => number): number {
   const { members } = raft.membership;
-  return highestReachedBy(raft.rules.quorumOf(members.length), members.map(valueOf));
+  return highestReachedBy(quorumSize(raft, 'commitQuorum', members.length), members.map(valueOf));
 }
 
 /** The term of the last committed entry. Until it is the leader's term, the commit index may be stale (§6.4). */

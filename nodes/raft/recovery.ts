@@ -48,6 +48,7 @@ export function recover(init: CoreInit<RaftProtocol>): Raft {
     sessions: new Sessions(options.sessionLimit),
     votes: new Set(),
     leaderContactMs: Number.NEGATIVE_INFINITY,
+    defersUntilMs: Number.NEGATIVE_INFINITY,
     incoming: null,
     followerReads: createWaitingReads(init.incarnation ?? 1),
     transferClient: null,

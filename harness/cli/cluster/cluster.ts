@@ -20,7 +20,8 @@ import { addFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { print } from '../terminal.ts';
 import { untilSignal } from './untilSignal.ts';
-import { chosenModel, sizedFor } from '../../targets/modelOptions.ts';
+import { chosenModel, sizedFor, withRegions } from '../../targets/modelOptions.ts';
+import { withoutFile } from '../../latency/file.ts';
 import { withBugOptions } from '../../engine/bugNeeds.ts';
 import type { ModelSettings } from '../../contract/runOptions.ts';
 import { requirePosix } from '../../runtime/platform.ts';
@@ -56,7 +57,8 @@ async function runCluster(flags: Flags): Promise<void> {
   requirePosix('running a cluster');
   const { model, options, bug } = chosenModel(withBugOptions(flags));
   const { nodes = model.nodesDefault, basePort, latency } = flags;
-  const settings = { model, nodes, options: sizedFor(model, options, nodes), bug, basePort, latency };
+  const placed = withRegions(model, options, nodes, latency && withoutFile(latency));
+  const settings = { model, nodes, options: sizedFor(model, placed, nodes), bug, basePort, latency };
   await untilSignal((stopped) =>
     withInteractiveCluster(settings, (started) => {
       show(introduction(settings, started));

@@ -6,6 +6,7 @@ import type { Campaign } from './trials/trialPlan.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { withoutFile } from '../../latency/file.ts';
 import { planRun } from '../plan.ts';
+import { optionName } from '../../targets/modelOptions.ts';
 import { referenceTarget } from '../../targets/reference/target.ts';
 import { simRuntime } from '../../runtime/sim/abilities.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
@@ -114,6 +115,8 @@ export function campaignFor<Model extends System>(
   const { model, config } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
   // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
+  const given = flags.set.map(optionName);
+  const isDeployed = model.options.some(({ name, isDeployment }) => isDeployment && given.includes(name));
   const settings = {
     ...fixed,
     timeLimit: flags.timeLimit,
@@ -122,7 +125,7 @@ export function campaignFor<Model extends System>(
     ...(flags.faultInterval !== undefined && { faultInterval: flags.faultInterval }),
     ...(rate !== undefined && (flags.rate ?? flags.challenge) !== undefined && { rate }),
     // The entries of a schedule may name nodes, and were validated for this cluster size.
-    ...((schedule !== undefined || !isResizable) && { nodes: config.nodes }),
+    ...((schedule !== undefined || isDeployed || !isResizable) && { nodes: config.nodes }),
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };

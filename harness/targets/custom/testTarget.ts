@@ -206,7 +206,7 @@ function summaryOf(
   };
 }
 
-function optionsOf({ options = {} }: TestDefinition): readonly OptionSpec[] {
+function optionsOf({ options = {} }: TestDefinition): readonly Extract<OptionSpec, { type: 'choice' }>[] {
   return Object.entries(options).map(([name, choices]) => ({
     name,
     type: 'choice',

@@ -18,7 +18,7 @@ export interface Database<Connection = unknown> {
   /** The cluster size, if the options determine it. */
   nodesWith?(options: OptionValues): number;
   /** Options for `--set name=value`. */
-  readonly options?: readonly OptionSpec[];
+  readonly options?: readonly Exclude<OptionSpec, { type: 'text' }>[];
   /** Why these options are invalid for this cluster size; null if they are valid. */
   refuses?(options: OptionValues, nodes: number): string | null;
   /** The main workloads; the first is the default. Any other workload that `operations` covers can also be run. */

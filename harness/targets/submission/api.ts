@@ -7,7 +7,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { closest } from '../../base/closest.ts';
-import { defaultOptions } from '../../contract/options.ts';
+import { defaultOptions, generalOptions } from '../../contract/options.ts';
 import type { Json } from '../../base/json.ts';
 import { apiProfileOf, namedProfiles } from '../../client/profiles/index.ts';
 import type { ApiOverrides, Manifest, OperationOverride } from '../../contract/submission.ts';
@@ -108,7 +108,7 @@ export function apiProblems(model: NodeModel, manifest: ApiFields): readonly Phr
   const profile = baseProfile(manifest, apiProfileOf(model, optionsOf(model, manifest)));
   const shared = [
     ...Object.keys({ ...profile.contexts, ...overrides.contexts }).map((name) => `context.${name}`),
-    ...model.options.map(({ name }) => `option.${name}`),
+    ...generalOptions(model).map(({ name }) => `option.${name}`),
     'each',
   ];
   return Object.entries(overrides.operations ?? {}).flatMap(([kind, change]) => {

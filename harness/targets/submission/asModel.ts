@@ -6,7 +6,7 @@ import type { Claim } from '../../contract/claim.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { FaultKind, OptionSpec, OptionValues, System } from '../../contract/system.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
-import { checkOptions } from '../../contract/options.ts';
+import { checkOptions, generalOptions } from '../../contract/options.ts';
 import { slowestMsOf, type Pace } from '../../contract/pace.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { clientProfileOf } from '../../client/profiles/index.ts';
@@ -63,7 +63,7 @@ export function modelOf(manifest: Manifest, base: System): System {
       },
     }),
     nodesDefault: manifest.nodes ?? nodesDefault,
-    options: base.options.map((spec) => withDefault(spec, given[spec.name])),
+    options: generalOptions(base).map((spec) => withDefault(spec, given[spec.name])),
     bugs: [],
     deduplicates: manifest.deduplicates === true,
     claim: (options) => atPace(claimOf(manifest, base, options), manifest.pace),
@@ -184,5 +184,5 @@ function declaredOptions(manifest: Manifest, base: System): OptionValues {
 function withDefault(spec: OptionSpec, value: string | number | undefined): OptionSpec {
   if (value === undefined) return spec;
   // checkOptions has already converted numeric strings.
-  return spec.type === 'choice' ? { ...spec, default: String(value) } : { ...spec, default: Number(value) };
+  return spec.type === 'number' ? { ...spec, default: Number(value) } : { ...spec, default: String(value) };
 }

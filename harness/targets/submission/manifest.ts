@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
-import { checkOptions, OptionsError } from '../../contract/options.ts';
+import { checkOptions, generalOptions, OptionsError } from '../../contract/options.ts';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
@@ -107,7 +107,7 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
   const names = models.map(({ name }) => name);
   const nearest = names.includes(manifest.model) ? manifest.model : closest(manifest.model, names);
   const model = models.find(({ name }) => name === nearest);
-  const optionNames = model?.options.map(({ name }) => name);
+  const optionNames = model && generalOptions(model).map(({ name }) => name);
   return [
     ...(nearest === manifest.model ? [] : [unknownModel(manifest.model, nearest, names)]),
     ...(model === undefined ? [] : optionProblems(model, manifest.options ?? {})),
@@ -133,7 +133,7 @@ function unknownModel(name: string, nearest: string | null, names: readonly stri
 
 function optionProblems(model: NodeModel, options: OptionValues): readonly Phrase[] {
   try {
-    checkOptions(model, options);
+    checkOptions({ name: model.name, options: generalOptions(model) }, options);
     return [];
   } catch (error) {
     if (error instanceof OptionsError) return error.problems.map((problem) => phrase`options: ${problem}`);

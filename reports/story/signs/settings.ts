@@ -12,11 +12,14 @@ export function isCorrect({ context: { config } }: Case): boolean {
 
 function quorumsOf({ context: { architecture, config } }: Case): Quorums | undefined {
   if (architecture !== 'quorum') return undefined;
-  const { n, r, w, level } = config?.options ?? {};
+  const { n, r, w, level = 'QUORUM', readLevel = level, writeLevel = level } = config?.options ?? {};
   if (typeof n !== 'number' || typeof r !== 'number' || typeof w !== 'number' || [n, r, w].includes(0))
     return undefined;
-  if (level === 'ONE') return { n, r: 1, w: 1 };
-  return level === 'ALL' ? { n, r: n, w: n } : { n, r, w };
+  // A regional level is more than a size.
+  const sizeAt = (chosen: string | number, quorum: number): number | undefined =>
+    ({ ONE: 1, QUORUM: quorum, ALL: n })[String(chosen)];
+  const [read, write] = [sizeAt(readLevel, r), sizeAt(writeLevel, w)];
+  return read === undefined || write === undefined ? undefined : { n, r: read, w: write };
 }
 
 function quorumsWhere(holds: (quorums: Quorums, violation: Case) => boolean): Sign<Case> {

@@ -9,6 +9,7 @@ import type { Invocation } from '../../../generator/generator.ts';
 import { exhausted } from '../../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../../generator/script.ts';
 import { quietNetwork } from '../../../runtime/sim/network.ts';
+import type { PlanSettings } from '../../plan.ts';
 import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
@@ -37,6 +38,8 @@ export interface Scenario {
   readonly hasQuietNetwork: boolean;
   /** Whether faults take keys out of use (generator/sparedKeys.ts). Absent in scenarios from before they did. */
   readonly sparesKeys?: boolean;
+  /** Whether the model is told the regions of the network. Absent in scenarios from before it was. */
+  readonly knowsRegions?: boolean;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
@@ -79,6 +82,7 @@ export function recordSeed<Model extends System>(
       observesNodes: true,
       hasQuietNetwork: false,
       sparesKeys: true,
+      ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.script && {
         rounds: plan.script.rounds,
         operations: null,
@@ -95,12 +99,16 @@ export function planScenario<Model extends System>(
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
   const { target } = campaign;
   if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
+  const ignoresRegions = scenario.knowsRegions !== true;
   // A directed test is its own script.
-  if (campaign.test !== undefined) return planTrial(campaign, seed);
+  if (campaign.test !== undefined) {
+    const settings: PlanSettings = { ...target.settings, ignoresRegions };
+    return planTrial({ ...campaign, target: { ...target, settings } }, seed);
+  }
   const timeLimit = scenario.timeLimitMs / 1000;
   const { rounds, hasFinalReads } = scenario;
   const timed = rounds === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
-  const settings = { ...campaign.settings, nodes, timeLimit, ...timed };
+  const settings = { ...campaign.settings, nodes, timeLimit, ignoresRegions, ...timed };
   const profiles = [
     rounds === undefined ? choose('profile', timedProfiles, scenario.profile) : roundsProfile,
   ];

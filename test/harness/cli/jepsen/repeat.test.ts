@@ -43,6 +43,7 @@ describe('the repro command of a run', () => {
       let repeated = 0;
       for (const { name } of workloadsOf(model)) assertRepeats([...seed, '--workload', name]);
       for (const option of model.options) {
+        if (option.type === 'text') continue;
         const values = option.type === 'choice' ? option.choices : [option.min, option.default];
         for (const value of values) {
           // Every model can be checked for this level, even if its own claim is too weak to check.
