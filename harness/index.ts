@@ -40,6 +40,7 @@ export {
   type DatabaseRole,
   type Drain,
   type HistoryCheck,
+  type Hosts,
   type NodeControl,
   type Random,
   type RecordedFault,

@@ -43,7 +43,8 @@ export async function npmRun(
 
 const piped: SpawnOptions = { stdio: ['ignore', 'pipe', 'pipe'], detached: true };
 
-function watch(child: ChildProcess): RunningCommand {
+/** Collects a process's output until it ends. */
+export function watch(child: ChildProcess): RunningCommand {
   const started = performance.now();
   let stdout = '';
   let stderr = '';

@@ -10,12 +10,13 @@ const packages = {
   flake8: 'flake8',
   mypy: 'mypy',
   cc: 'gcc libc6-dev',
+  sshd: 'openssh-server',
   sbatch: 'slurm-wlm',
 } as const;
 
 /** The program with its install command if it is missing; otherwise empty. */
 export function missingProgram(program: keyof typeof packages): readonly string[] {
-  const folders = (process.env['PATH'] ?? '').split(delimiter);
+  const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin'];
   const isInstalled = folders.some((folder) => existsSync(join(folder, program)));
   return isInstalled ? [] : [`${program} (apt-get install ${packages[program]})`];
 }

@@ -24,6 +24,7 @@ const lazyPackages: Readonly<Record<string, string>> = {
 /** Files that the sources locate through `import.meta.url`. */
 const assets = [
   'harness/runtime/process/monotonic.c',
+  'harness/runtime/hosts/host.bash',
   'harness/bench/self/maelstromNode.mjs',
   ...readdirSync(join(root, 'harness/runtime/power'))
     .filter((name) => /\.[ch]$/.test(name))

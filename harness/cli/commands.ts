@@ -17,6 +17,7 @@ const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   runs: async () => (await import('./runs.ts')).runsCommand(),
   list: async () => (await import('./list.ts')).listCommand(),
   doctor: async () => (await import('./doctor.ts')).doctorCommand(),
+  heal: async () => (await import('./heal.ts')).healCommand(),
   playground: async () => (await import('./playground.ts')).playgroundCommand(),
   cluster: async () => (await import('./cluster/cluster.ts')).clusterCommand(),
   node: async () => (await import('./cluster/node.ts')).nodeCommand(),

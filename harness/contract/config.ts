@@ -21,6 +21,8 @@ export interface TestedSystem {
   readonly claim: Claim;
   /** The verdict depends on a spec or checkers in the user's file. */
   readonly hasOwnChecks?: true;
+  /** The user allowed faults on the test's hosts. */
+  readonly hostFaults?: true;
   /** The nodes of each role, if it has several roles. */
   readonly roles?: Readonly<Record<string, readonly string[]>>;
 }

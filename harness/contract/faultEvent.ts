@@ -40,6 +40,8 @@ type Details =
   | { readonly kind: 'members-given-up' }
   /** A node exited without being killed. */
   | { readonly kind: 'node-exited'; readonly node: string; readonly why: string }
+  /** The node's host ended its faults by itself, at some time before this event or within a lease after it. */
+  | { readonly kind: 'lease-lost'; readonly node: string; readonly why: string }
   /** A user's own fault took its node down, or let it start again. */
   | { readonly kind: 'node-stopped' | 'node-released'; readonly node: string }
   /** A restart that outlasted the end of its fault has succeeded, or has failed. */
@@ -121,6 +123,7 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     case 'members-given-up':
       return { kind };
     case 'node-exited':
+    case 'lease-lost':
       return node === undefined
         ? { kind: 'other' }
         : { kind, node, why: stringIn(fields['why']) ?? 'exited' };

@@ -100,7 +100,7 @@ export interface InternalFailure extends Coded {
 
 /**
  * The kinds of evidence that a pass can lack.
- * - `no-fault`: faults were requested, and none was injected.
+ * - `no-fault`: faults were requested, and none was injected, or a host ended them early.
  * - `no-success`: a kind of operation never succeeded.
  * - `no-final`: the final operations did not succeed.
  * - `no-write`: no write succeeded after the faults were healed.

@@ -57,6 +57,8 @@ export interface RunSettings extends ModelSettings {
   readonly faultInterval?: number;
   /** A `disk` fault keeps some unsynced sectors and loses others. */
   readonly tornWrites?: boolean;
+  /** Allows built-in faults on the `hosts` of a test. */
+  readonly hostFaults?: boolean;
   /** A file with a fault schedule. */
   readonly schedule?: string;
   readonly seed?: number;

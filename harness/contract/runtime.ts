@@ -198,6 +198,8 @@ export type Report =
   | ({ readonly kind: 'held' } & Held)
   /** A node exited without being killed or stopped. */
   | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
+  /** The node's host has ended its faults by itself, and takes no more. */
+  | { readonly kind: 'lease-lost'; readonly node: NodeId; readonly why: string }
   /** From a runtime that samples the nodes' state by itself. */
   | { readonly kind: 'state'; readonly sample: StateSample }
   | BreakpointReport

@@ -89,6 +89,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   timeLimit: seconds(runLimits.timeLimit),
   faultInterval: seconds(runLimits.faultInterval),
   language: rule(languageCodes.join(' or '), (value) => isString(value) && isLanguage(value)),
+  hostFaults: rule('true or false', (value) => typeof value === 'boolean'),
   tornWrites: rule('true or false', (value) => typeof value === 'boolean'),
   sandbox: rule('true or false', (value) => typeof value === 'boolean'),
   // Test runners have their own globals, so `instanceof AbortSignal` would reject valid signals.

@@ -9,6 +9,7 @@ export type VerifyOptions = Pick<
   RunTestOptions,
   | ('repeat' | 'seed' | 'timeLimit' | 'set' | 'nodes' | 'workload' | 'guarantee' | 'concurrency' | 'rate')
   | ('faults' | 'faultInterval' | 'tornWrites' | 'schedule' | 'network' | 'out' | 'signal' | 'onProgress')
+  | 'hostFaults'
 >;
 
 /** A run found a violation, or could not reach a verdict. */

@@ -63,6 +63,7 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     ),
     flag('network', config.network, target.defaultNetwork),
     config.sandbox === true ? '--sandbox' : '',
+    config.system?.hostFaults === true ? '--host-faults' : '',
     flag('latency', config.latency ?? null),
     ...unlessDirected(...faultFlags(config, defaults, flagOrDefault)),
     ...[...options].map((option) => `--set ${shellQuote(option)}`),

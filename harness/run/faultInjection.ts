@@ -152,6 +152,10 @@ export class FaultInjection implements DirectedFaults {
     this.options.clients.recordNemesis(event, this.options.port.nowNs);
   }
 
+  onLeaseLost(node: NodeId, why: string): void {
+    this.options.clients.recordNemesis({ f: 'lease-lost', value: { node, why } }, this.options.port.nowNs);
+  }
+
   onHeld(held: Held): void {
     this.options.clients.recordNemesis(this.nemesis.held(held), this.options.port.nowNs);
     this.batches.onHeld(held);

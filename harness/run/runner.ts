@@ -251,6 +251,10 @@ export class Runner implements Run {
         this.states?.onEnded();
         if (this.followUps?.onExited(report.node, report.why) === true) return;
         return this.faults.onExited(report.node, report.why);
+      case 'lease-lost':
+        this.faults.onLeaseLost(report.node, report.why);
+        if (this.isMainPhase) this.heal();
+        return;
       case 'trap':
         return this.faults.onTrap(report);
       case 'breakpoint-set':

@@ -4,6 +4,7 @@ import { models } from '../../nodes/index.ts';
 import { choose, namesOf } from '../text/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
@@ -47,6 +48,7 @@ export async function openTarget(settings: RunSettings): Promise<SystemUnderTest
   // A Maelstrom target removes these flags and the program arguments from its settings, so any that remain are
   // errors.
   rejectMaelstromSettings(target.settings);
+  if (settings.hostFaults === true && !target.hasHosts) throw new UsageError(message('host-faults-unused'));
   return target;
 }
 

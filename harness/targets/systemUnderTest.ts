@@ -45,6 +45,10 @@ export interface SystemUnderTest<Model extends System = System> {
    * Set if the system must tolerate duplicated messages. Other programs may rely on TCP never delivering duplicates.
    */
   readonly toleratesDuplicates?: true;
+  /** Set if Ordeal does not start the nodes: the address and port of each. */
+  readonly runsAt?: readonly string[];
+  /** Set if `--host-faults` applies. */
+  readonly hasHosts?: true;
   /** How long a node may take to start. Extends the run's deadline. */
   readonly startupMs?: number;
   /** The optional operations that the system is known to implement. Default: every operation in its profile. */

@@ -7,6 +7,7 @@ import { generalMessages } from './areas/general.ts';
 import { gradingMessages } from './areas/grading.ts';
 import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
+import { hostMessages } from './areas/hosts.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
 import { manifestMessages } from './areas/manifest.ts';
@@ -31,6 +32,7 @@ export const catalogue = {
   ...gradingMessages,
   ...guestMessages,
   ...historyMessages,
+  ...hostMessages,
   ...invariantMessages,
   ...jsonMessages,
   ...manifestMessages,

@@ -5,6 +5,7 @@
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
+import { storedHostMessages } from './areas/hosts.ts';
 import { startupMessages } from './areas/startup.ts';
 import { catalogue } from './catalogue.ts';
 import { joined, phrase, type Code, type Phrase } from './index.ts';
@@ -88,6 +89,7 @@ function patternOf(code: Code): Pattern {
 /** A history has the whole description of a failed restart. */
 export const storedCodes = Object.keys({
   ...historyMessages,
+  ...storedHostMessages,
   ...guestMessages,
   ...circumstanceMessages,
   ...startupMessages,

@@ -21,8 +21,13 @@ export function injectedFaults(events: readonly FaultEvent[]): ReadonlySet<strin
 
 const reasonsMax = 3;
 
-/** The gap of a run that was asked for faults and injected none. */
+/** The gap of a run that was asked for faults and injected none, or had to give them up. */
 export function faultGap(events: readonly FaultEvent[], requested: readonly string[]): Gap | undefined {
+  const lost = events.find((event) => event.kind === 'lease-lost');
+  if (lost !== undefined) {
+    const text = message('lease-lost', { node: lost.node, why: storedPhrase(oneLine(lost.why)) });
+    return withCoded({ code: 'no-fault', text, faults: requested });
+  }
   const attempts = events.flatMap((event) => attemptOf(event) ?? []);
   const faults = [...new Set([...requested, ...attempts.map(({ fault }) => fault)])];
   if (faults.length === 0 || injectedFaults(events).size > 0) return undefined;

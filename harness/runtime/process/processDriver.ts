@@ -35,6 +35,7 @@ export interface ClusterWatcher {
   readonly onDamaged?: (node: NodeId, what: string, bytes?: number) => void;
   readonly onWrites?: (node: NodeId, writes: DiskWrites) => void;
   readonly onHeld?: (held: Held) => void;
+  readonly onLeaseLost?: (node: NodeId, why: string) => void;
   readonly onFailed: (error: Error) => void;
 }
 
@@ -125,6 +126,7 @@ class ProcessDriver {
       onDamaged: (node, what, bytes) => this.report({ kind: 'damaged', node, what, bytes }),
       onWrites: (node, writes) => this.report({ kind: 'writes', node, writes }),
       onHeld: (held) => this.report({ kind: 'held', ...held }),
+      onLeaseLost: (node, why) => this.report({ kind: 'lease-lost', node, why }),
       onFailed: (error) => this.fail(error),
     });
     options.signal?.addEventListener('abort', this.onAbort);

@@ -55,7 +55,7 @@ export async function attach(
   };
 }
 
-function nodesAt(
+export function nodesAt(
   urls: readonly string[],
   config: Pick<RunConfig, 'options' | 'concurrency'>,
 ): readonly RoleNode[] {

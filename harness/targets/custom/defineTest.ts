@@ -61,6 +61,25 @@ export interface DatabaseRole {
   readonly set?: Readonly<Record<string, string | number>>;
 }
 
+/**
+ * How to reach the host of each node of a running cluster, for partitions, kills and pauses. They also need
+ * `--host-faults`. Every word of `pid`, `start` and `log` is quoted: for a pipe or a variable, use `['sh', '-c', …]`.
+ */
+export interface Hosts<Node = TestNode> {
+  /** A command on this machine that opens a root shell on the host, such as `['ssh', node.address, 'sudo', 'bash']`. */
+  shell(node: Node): readonly string[];
+  /** A command on the host that prints the server's process id. Pauses and kills need it, and include its children. */
+  pid?(node: Node): readonly string[];
+  /** A command on the host that starts the server in the background. Kills need it. */
+  start?(node: Node): readonly string[];
+  /** A command on the host that prints the server's log as it grows, for the run folder. */
+  log?(node: Node): readonly string[];
+  /** The names or addresses from which the node talks to its peers. Default: the one in its URL. */
+  addresses?(node: Node): readonly string[];
+  /** A process is signalled only if it, or one of its children, listens on this TCP port. Default: the one in the URL. */
+  readonly port?: number;
+}
+
 export type FaultName =
   | 'partition'
   | 'kill'
@@ -280,11 +299,12 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly name?: string;
   /** The roles, which start in the order given, or the URLs of an already running cluster. */
   readonly nodes: Readonly<Record<Role, ServerRole<Node> | DatabaseName | DatabaseRole>> | readonly string[];
+  readonly hosts?: Hosts<Node>;
   /** The role that clients connect to. Default: the last one that has a port. */
   readonly clients?: NoInfer<Role>;
   /** Options for `--set`, each with its allowed values. The first value is the default. */
   readonly options?: Readonly<Record<Option, readonly string[]>>;
-  /** Default: partition, kill and pause; none for a running cluster. */
+  /** Default: partition, kill and pause; none for a running cluster without `hosts`. */
   readonly faults?: readonly (FaultName | BuiltInFault<NoInfer<Role>> | CustomFault<NoInfer<Role>, Node>)[];
   /** With `raft`, the results of `state` name the leader and are checked against Raft's invariants. */
   readonly protocol?: 'raft';

@@ -7,6 +7,7 @@ import type { Database } from '../database/database.ts';
 import { databaseTarget, rejectConflicts } from '../database/target.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { asUsageError, guarded, guardedClient } from './guard.ts';
+import { withHostFaults } from './hosts.ts';
 import { loadDefinition, type Loaded } from './load.ts';
 import { guardedOperate, guardedServer } from './serverGuard.ts';
 import { testTarget } from './testTarget.ts';
@@ -17,10 +18,7 @@ export async function customTarget(path: string, settings: RunSettings): Promise
 }
 
 export function loadedTarget(loaded: Loaded, given: string, settings: RunSettings): SystemUnderTest {
-  const target =
-    'test' in loaded
-      ? testTarget(loaded, given, settings)
-      : databaseTarget(guardedSystem(loaded.system), given, settings);
+  const target = targetOf(loaded, given, settings);
   return {
     ...target,
     warnings: (config) => [...loaded.warnings, ...(target.warnings?.(config) ?? [])],
@@ -32,6 +30,12 @@ export function loadedTarget(loaded: Loaded, given: string, settings: RunSetting
       };
     },
   };
+}
+
+function targetOf(loaded: Loaded, given: string, settings: RunSettings): SystemUnderTest {
+  if ('system' in loaded) return databaseTarget(guardedSystem(loaded.system), given, settings);
+  const target = testTarget(loaded, given, settings);
+  return loaded.test.hosts === undefined ? target : withHostFaults(target, loaded.test.hosts);
 }
 
 function guardedSystem(system: Database): Database {

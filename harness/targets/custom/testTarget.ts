@@ -30,6 +30,7 @@ import type { CustomOperations, TestDefinition } from './defineTest.ts';
 import { declaredFaults, ownFaults, validateFaults } from './declaredFaults.ts';
 import { withCustomFaults } from './faults.ts';
 import { guardedClient } from './guard.ts';
+import { onHosts } from './hosts.ts';
 import type { LoadedTest } from './load.ts';
 import { declaredRoles, fixedCountOf, sizedRoles, type DeclaredRole, type NodeOfTest } from './roles.ts';
 import { claimOf, customWorkload, customWorkloadName } from './workload.ts';
@@ -61,6 +62,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     ...base,
     model,
     baseModel: model,
+    ...(urls && { runsAt: urls.map((url) => new URL(url).host) }),
     state: test.state && stateFunction(test.protocol === 'raft'),
     workloadFor: (requested, builtIn) =>
       withCheckers(
@@ -83,7 +85,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     start: async (config, context) => {
       const running = await (urls === undefined
         ? startDeployment(testDeployment(roles, config.nodes, config.options, client), config, context)
-        : attach(urls, client, config, context.signal));
+        : onHosts(() => attach(urls, client, config, context.signal), test, config, context.folder));
       return {
         ...running,
         cluster: withCustomFaults(running, custom, {
@@ -182,7 +184,8 @@ function summaryOf(
   const serving = clientGroupOf(roles);
   const nodes = serving === undefined ? Object.keys(test.nodes).length : countOf(roles);
   const claim = claimOf(test, workload);
-  const notStarted = "Ordeal did not start this cluster, so it can inject only the test's own faults";
+  const notStarted =
+    "Ordeal did not start this cluster, so it can inject only the test's own faults, unless the test has `hosts`";
   const readyMs = Math.max(readyMsOf(test), ...roles.map(({ server }) => readyMsOf(server)));
   return {
     operations: client.operations,

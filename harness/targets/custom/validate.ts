@@ -3,7 +3,7 @@ import { closest } from '../../base/closest.ts';
 import { actionFields } from '../../contract/action.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { Database } from '../database/database.ts';
-import type { CustomFault, CustomTest, DatabaseRole, ServerRole, WorkloadTest } from './defineTest.ts';
+import type { CustomFault, CustomTest, DatabaseRole, Hosts, ServerRole, WorkloadTest } from './defineTest.ts';
 
 /** Problems stop the run. Warnings are about fields that would be ignored. */
 export interface Findings {
@@ -71,6 +71,7 @@ const system: Shape<Database> = {
 const test = {
   name: 'string',
   nodes: 'object!',
+  hosts: 'object',
   clients: 'string',
   ...client,
   options: 'object',
@@ -91,6 +92,14 @@ const withOperations: Shape<CustomTest> = {
 const withWorkload: Shape<WorkloadTest> = { ...test, workload: 'string!', guarantee: 'string!' };
 const serverRole: Shape<ServerRole> = { ...server, port: 'integer', count: 'integer' };
 const databaseRole: Shape<DatabaseRole> = { system: 'string!', count: 'integer', set: 'object' };
+const hostFields: Shape<Hosts> = {
+  shell: 'function!',
+  pid: 'function',
+  start: 'function',
+  log: 'function',
+  addresses: 'function',
+  port: 'integer',
+};
 const builtInFault: Shape = { kind: 'string!', durationMs: 'number' };
 const fault: Shape<CustomFault> = { name: 'string!', role: 'string', start: 'function!', stop: 'function' };
 
@@ -123,6 +132,7 @@ export function validateTest(definition: Fields): Findings {
     if (!Array.isArray(values) || values.length === 0 || values.some((value) => typeof value !== 'string'))
       problems.push(`options.${name} must be an array of strings; the first is the default`);
   checkNodes(nodes as Fields, findings);
+  checkHosts(definition, findings);
   checkClients(nodes as Fields, definition['clients'] as string | undefined, findings);
   checkFaults(
     faults as readonly unknown[],
@@ -145,6 +155,13 @@ function checkNodes(nodes: Fields, findings: Findings): void {
     else if (typeof role !== 'string')
       problems.push(`nodes.${name} must be an object or the name of a database`);
   }
+}
+
+function checkHosts({ hosts, nodes }: Fields, findings: Findings): void {
+  if (hosts === undefined) return;
+  checkShape(hosts as Fields, hostFields, 'hosts.', findings);
+  if (!Array.isArray(nodes))
+    findings.problems.push('with hosts, nodes must be the URLs of a running cluster');
 }
 
 function checkClients(nodes: Fields, clients: string | undefined, { problems }: Findings): void {

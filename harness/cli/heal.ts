@@ -1,0 +1,47 @@
+/** `ordeal heal`: confirms that no fault remains on a test's hosts. */
+import { Command } from 'commander';
+import { exitCodes } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
+import { phraseIn, message, type Phrase } from '../contract/messages/index.ts';
+import { healHostsOf, type Healing } from '../engine/heal.ts';
+import { languageFlag } from './language.ts';
+import { flag } from './sharedFlags.ts';
+import { clearStatus, print, showStatus } from './terminal.ts';
+
+const epilogue = `
+Examples:
+  npm run heal -- cluster.ordeal.ts
+
+Exit codes:
+  0  every host is healthy               254  usage error
+  2  a host could not be confirmed
+
+Manual: harness/docs/hosts.md`;
+
+interface Flags {
+  readonly set?: readonly string[];
+  readonly language: Language;
+}
+
+export function healCommand(): Command {
+  return new Command('heal')
+    .description("Undo any fault that remains on a test's hosts")
+    .argument('<file>', 'a test with hosts')
+    .addOption(flag('set', { help: 'an option of the test, if its hosts depend on it' }))
+    .addOption(languageFlag())
+    .addHelpText('after', epilogue)
+    .action(heal);
+}
+
+async function heal(file: string, { set = [], language }: Flags): Promise<void> {
+  showStatus(phraseIn(message('checking-hosts'), language));
+  const healings = await healHostsOf(file, set).finally(clearStatus);
+  print(healings.map((healing) => phraseIn(lineOf(healing), language)).join('\n'));
+  if (healings.some(({ problem }) => problem !== undefined)) process.exitCode = exitCodes.unknown;
+}
+
+function lineOf({ node, undone, problem }: Healing): Phrase {
+  if (problem !== undefined) return problem;
+  if (undone.length === 0) return message('host-healthy', { node });
+  return message('host-healed', { node, faults: undone.join(', ') });
+}
