@@ -7,7 +7,7 @@ import { escribirProfile } from './escribir.ts';
 import { overGrpc } from './grpc.ts';
 import { keyValueProfile } from './keyValue.ts';
 import { operationsProfile } from './operations.ts';
-import { quorumProfile } from './quorum.ts';
+import { quorumProfile, requestOptions } from './quorum.ts';
 import { sqlProfile } from './sql.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
@@ -49,7 +49,7 @@ export function apiProfileOf(model: ModelApi, options: OptionValues): ApiProfile
   return {
     ...profile,
     operations: Object.fromEntries(entries.filter(isServed)),
-    options,
+    options: model.api === 'quorum' ? requestOptions(options) : options,
     ...(hasLeader && leader !== undefined && { leader }),
   };
 }

@@ -1,5 +1,6 @@
 /** API profile for quorum-replicated registers. A request's level selects the quorum size. */
 import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { OptionValues } from '../../contract/system.ts';
 
 const read = { method: 'GET', path: '/client_read/{key}?level={option.level}', result: 'value' } as const;
 
@@ -16,3 +17,9 @@ export const quorumProfile: ApiProfile = {
     stock: read,
   },
 };
+
+/** A request's level replaces both of the node's, so requests carry none if those are set separately. */
+export function requestOptions(options: OptionValues): OptionValues {
+  const { level: _, ...others } = options;
+  return 'readLevel' in options || 'writeLevel' in options ? others : options;
+}
