@@ -1,5 +1,6 @@
 /** Test files that are light by their path, but take seconds of CPU time. Only `npm run test:all` runs them. */
 export const slowFiles: readonly string[] = [
+  'test/harness/bench/counterexamples.test.ts',
   'test/harness/bench/load/loadRun.test.ts',
   'test/harness/bench/tolerance.test.ts',
   'test/harness/checkers/linearizable/explain.test.ts',
@@ -37,6 +38,7 @@ export const slowFiles: readonly string[] = [
   'test/nodes/machines/sql/replicas.test.ts',
   'test/nodes/messageSchemas.test.ts',
   'test/nodes/quorum/anomalies.test.ts',
+  'test/nodes/raft/quorums.test.ts',
   'test/reports/bench/decision.test.ts',
   'test/reports/bench/report.test.ts',
   'test/reports/causes.test.ts',

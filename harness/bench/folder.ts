@@ -7,6 +7,7 @@
  *     bench.json         the results
  *     bench.html         the report
  *     bench.csv          the results as a table
+ *     counterexamples/   scenarios that are not linearizable
  *     environment.json   machine, commit and time
  *   runs/latest-bench    → the newest
  */

@@ -8,6 +8,7 @@ import { environment } from '../engine/environment.ts';
 import { spellFor } from '../engine/spelling.ts';
 import { defaultFailureProbability } from '../../reports/bench/availability.ts';
 import { reproCommand } from './config.ts';
+import { writeCounterexamples } from './counterexamples/store.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';
 import { defaultSweeps, systemOf, type BenchPlan } from './plan/plan.ts';
@@ -98,6 +99,7 @@ export async function writeResults(
   const metadata = { ...environment(), ...commitOfCheckout(), folder: folder.path };
   folder.write('bench.json', benchJson(results));
   folder.write('bench.csv', benchCsv(results));
+  writeCounterexamples(folder, results);
   folder.write('environment.json', `${JSON.stringify(metadata, null, 2)}\n`);
   // Imported late, because loading the renderer takes as long as rendering.
   const { renderBench } = await import('../../reports/bench/report.tsx');

@@ -256,6 +256,19 @@ export interface BenchVerdict {
   readonly why?: string;
   /** The command that reproduces it. */
   readonly repro?: string;
+  readonly counterexample?: Counterexample;
+}
+
+/** A short simulated run that is not linearizable. */
+export interface Counterexample {
+  /** Its faults and operations, a sentence each. */
+  readonly steps: readonly string[];
+  /** The checker's explanation. */
+  readonly why: string;
+  /** The scenario file for `sim --replay`, relative to the result folder. */
+  readonly file: string;
+  /** What that file holds. */
+  readonly contents: object;
 }
 
 /** Two subjects whose runs were interleaved on the same machine. */

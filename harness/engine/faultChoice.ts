@@ -77,10 +77,16 @@ export function requireInjectable(
 }
 
 /** Otherwise a run that was meant to change the membership would have no fault at all. Throws UsageError. */
-export function requireMembership(faults: readonly string[], model: System, hasProxies: boolean): void {
+export function requireMembership(faults: readonly string[], model: System, options: OptionValues): void {
   const changing = faults.filter((fault) => faultNamed(fault)?.kind === 'members');
-  if (changing.length === 0 || (model.membership !== undefined && !hasProxies)) return;
-  const where =
-    model.membership === undefined ? message('in-model', { name: model.name }) : message('behind-proxies');
+  if (changing.length === 0) return;
+  const where = whereMembersAreFixed(model, options);
+  if (where === null) return;
   throw new UsageError(message('fixed-membership', { faults: changing.join(', '), where }));
+}
+
+function whereMembersAreFixed(model: System, options: OptionValues): Phrase | null {
+  if (model.membership === undefined) return message('in-model', { name: model.name });
+  if (model.front?.of(options)) return message('behind-proxies');
+  return model.survives(options).includes('members') ? null : message('under-these-options');
 }

@@ -169,7 +169,7 @@ function planFaults(
 ): Pick<RunConfig, 'faults' | 'schedule'> {
   const { model } = target;
   const roster = rosterOf(model, options, nodes);
-  const { all: members, fronts } = roster;
+  const { all: members } = roster;
   const adapted = (entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] =>
     target.adaptSchedule?.(entries, nodes) ?? entries;
 
@@ -179,7 +179,7 @@ function planFaults(
     const faults = settings.directed?.faults ?? [...new Set(scripted.map(({ fault }) => fault))];
     requireInjectable(faults, target, runtime, name);
     // One schedule may serve several reference models. Those with a fixed membership skip its changes.
-    if (!target.access.isHosted) requireMembership(faults, model, fronts.length > 0);
+    if (!target.access.isHosted) requireMembership(faults, model, options);
     return { faults, schedule: scripted };
   }
 
@@ -189,7 +189,7 @@ function planFaults(
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model);
   requireInjectable(faults, target, runtime, name);
-  requireMembership(faults, model, fronts.length > 0);
+  requireMembership(faults, model, options);
   const scheduleOptions: ScheduleOptions = {
     ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
     customFaults: model.customFaults,

@@ -143,7 +143,8 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
       n: 'réplicas por clave, elegidas por hash consistente; 0 para todos los nodos',
       r: 'quórum de lectura; 0 para una mayoría de n',
       w: 'quórum de escritura; 0 para una mayoría de n',
-      level: 'nivel de consistencia por defecto: una réplica (ONE), r o w (QUORUM), o las n (ALL)',
+      level:
+        'nivel de consistencia por defecto: una réplica (ONE), r o w (QUORUM), o las n (ALL); una o la mayoría en la región local (LOCAL_), o la mayoría en cada región (EACH_)',
       sloppy: 'quórums laxos: otros nodos sustituyen a las réplicas inalcanzables',
       handoff:
         'guarda como encargos (hints) las escrituras que se perdió una réplica, y se las entrega después',

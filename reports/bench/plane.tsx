@@ -4,14 +4,9 @@
  */
 import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';
-import {
-  describeLinearizability,
-  measuredMetrics,
-  shadeOf,
-  describeNodeDown,
-  type Metric,
-} from './metrics.ts';
+import { measuredMetrics, shadeOf, describeNodeDown, type Metric } from './metrics.ts';
 import { MetricsTable } from './metricsTable.tsx';
+import { Counterexamples, LinearizabilityLink } from './counterexamples.tsx';
 import { Lesson } from './lesson.tsx';
 import { OverlapLegend } from './overlap.tsx';
 import { subjectAt, isAbd, formatQuorum, type Plane } from './planes.ts';
@@ -36,6 +31,7 @@ export function Planes({
           <>
             <Lesson plane={plane} planes={planes} />
             <PlaneTable plane={plane} figures={shown} view={view} />
+            <Counterexamples view={view} subjects={plane.subjects} />
           </>
         ))}
       </div>
@@ -195,7 +191,9 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
         </li>
       )}
       <li>{describeNodeDown(subject)}</li>
-      <li>{describeLinearizability(subject)}</li>
+      <li>
+        <LinearizabilityLink subject={subject} />
+      </li>
     </ul>
   );
 }

@@ -11,6 +11,7 @@ import { benchScript } from '../../harness/build/reportScripts.ts';
 import { documentOf } from '../page/document.ts';
 import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
+import { counterexampleStyle } from './counterexamples.tsx';
 import { Controls } from './decision/controls.tsx';
 import { decisionOf } from './decision/data.ts';
 import { Failures } from './failures.tsx';
@@ -78,7 +79,7 @@ export function renderBench(
   return documentOf({
     title,
     body: renderToString(<SectionLinks main={main} />) + main,
-    style: style + regionsStyle,
+    style: style + regionsStyle + counterexampleStyle,
     ...(decision && { packed: Buffer.from(JSON.stringify(decision)), ownScript: benchScript() }),
   });
 }

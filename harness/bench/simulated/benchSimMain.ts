@@ -3,6 +3,7 @@ import type { Measured, BenchSubject } from '../../contract/bench.ts';
 import { HarnessError, stackOf } from '../../contract/exit.ts';
 import { serveTasks } from '../../engine/workerPool.ts';
 import type { BenchConfig } from '../config.ts';
+import { withCounterexample } from '../counterexamples/find.ts';
 import { planBench, systemOf, type BenchPlan } from '../plan/plan.ts';
 import { asReference } from '../system.ts';
 import { measureInSim } from './measureInSim.ts';
@@ -20,7 +21,8 @@ serveTasks(async ({ config, subject }: SimTask): Promise<Measured> => {
     plan ??= planBench(config);
     const system = asReference(systemOf(plan, subject));
     await system.model.prepare?.(system.config.options);
-    return measureInSim(system, plan.loads, plan.effort);
+    const measured = measureInSim(system, plan.loads, plan.effort);
+    return { ...measured, verdict: await withCounterexample(system, measured.verdict) };
   } catch (error) {
     throw new HarnessError(`${subject.name} could not be simulated: ${stackOf(error)}`);
   }

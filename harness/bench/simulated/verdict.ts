@@ -1,7 +1,7 @@
 /** Checks a system's claimed guarantee, and linearizability, by simulated runs with faults, as `npm run sim` does. */
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
-import { campaignOf, simReproLine } from '../../engine/sim/campaign.ts';
+import { campaignOf, simReproLine, type CampaignOptions } from '../../engine/sim/campaign.ts';
 import { runTrial } from '../../engine/sim/trials/trial.ts';
 import { longEffort } from '../plan/effort.ts';
 import type { ReferenceSystem } from '../system.ts';
@@ -17,13 +17,11 @@ export function verdictOf(system: ReferenceSystem, effort = longEffort): BenchVe
   );
 }
 
-/** Stops at the first violation. */
-function checkSeeds(
+export function verdictFlags(
   { subject, workload }: ReferenceSystem,
   guarantee: Guarantee | null,
-  seeds: number,
-): LevelVerdict {
-  const flags = {
+): CampaignOptions {
+  return {
     model: subject.model,
     workload: workload.name,
     nodes: subject.nodes,
@@ -31,6 +29,11 @@ function checkSeeds(
     set: Object.entries(subject.options).map(([name, value]) => `${name}=${value}`),
     ...(guarantee !== null && { guarantee }),
   };
+}
+
+/** Stops at the first violation. */
+function checkSeeds(system: ReferenceSystem, guarantee: Guarantee | null, seeds: number): LevelVerdict {
+  const flags = verdictFlags(system, guarantee);
   const campaign = campaignOf(flags);
   const tally = new Tally();
   for (let seed = 1; seed <= seeds; seed++) {

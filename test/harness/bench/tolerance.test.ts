@@ -110,6 +110,8 @@ describe('the computed tolerance of a configuration', () => {
     'quorum 3 r=1 w=2 readRepair=off',
     'quorum 3 r=2 w=2 sloppy=on',
     'quorum 3 r=2 w=2 level=ONE',
+    'quorum 4 r=3 w=3 regions=a,a,a,b writeLevel=EACH_QUORUM',
+    'raft 4 commitQuorum=4',
     `quorum 3 r=3 w=1 ${oneRound}`,
     `quorum 5 n=3 r=1 w=2 ${oneRound}`,
     'eventual 3',
@@ -139,6 +141,13 @@ describe('the computed tolerance of a configuration', () => {
         assert.deepEqual(run?.served, { read: reads, write: writes }, region);
       }
     });
+
+  it('counts a local level for the worst region, and lets the other regions carry on when one is lost', () => {
+    const { write: writes, lostDisks, regions } = known('quorum 8 r=5 w=5 level=LOCAL_QUORUM').tolerance;
+    // Oregon has two nodes, and needs both.
+    assert.deepEqual([writes.failures, writes.stoppingSets[1], lostDisks], [0, 2, 1]);
+    assert.deepEqual(regions?.[0], { region: 'virginia', read: true, write: true, keepsWrites: false });
+  });
 
   // Reads are local where the model allows it, so that a surviving copy shows even without a quorum.
   for (const description of [

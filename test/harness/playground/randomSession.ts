@@ -1,4 +1,5 @@
 /** Seeded random sessions, and the properties that every session has. */
+import { generalOptions } from '../../../harness/contract/options.ts';
 import assert from 'node:assert/strict';
 import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
@@ -38,7 +39,7 @@ export function randomSession(model: System, seed: number, fixed: Partial<Setup>
 function randomStart(model: System, prng: Prng, fixed: Partial<Setup>): Playground {
   for (let attempt = 0; ; attempt++) {
     const nodes = prng.int(1, sessionLimits.nodes + 1);
-    const set = model.options
+    const set = generalOptions(model)
       .filter(({ name }) => !unavailableOptions.includes(name) && prng.chance(0.7))
       .flatMap((option) => {
         if (option.type === 'choice') return `${option.name}=${prng.pick(option.choices)}`;

@@ -48,6 +48,10 @@ export const planMessages = {
     en: () => 'behind proxies',
     es: () => 'detrás de proxies',
   }),
+  'under-these-options': entry({
+    en: () => 'with these options',
+    es: () => 'con estas opciones',
+  }),
   'fixed-membership': entry<Texts<'faults' | 'where'>>({
     en: ({ faults, where }) => `${faults} cannot be injected: membership is fixed ${where}`,
     es: ({ faults, where }) => `no se puede inyectar ${faults}: los miembros son fijos ${where}`,

@@ -1,0 +1,93 @@
+/**
+ * Finds a short run in which a configuration of the quorum model is not linearizable. Scripts take milliseconds, so they
+ * come first; shrinking a failed seed takes seconds. Finding none proves nothing.
+ */
+import { hash32 } from '../../../nodes/kernel/hash.ts';
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
+import type { ScenarioFile } from '../../engine/sim/failureFolder.ts';
+import { referenceSubject, shrinkSeed, type SimSubject } from '../../engine/sim/serve.ts';
+import { planScenario, type Scenario } from '../../engine/sim/trials/scenario.ts';
+import { runTrial, simulatePlan, trialOf } from '../../engine/sim/trials/trial.ts';
+import { verdictFlags } from '../simulated/verdict.ts';
+import type { ReferenceSystem } from '../system.ts';
+import { claimsLinearizable } from '../verdicts.ts';
+import { scriptMs, scriptsFor, type Script } from './scripts.ts';
+import { stepsOf } from './steps.ts';
+
+/** With this profile and seed, clocks agree, and messages and disks take well under a millisecond. */
+const calmWorld = { profile: 'partition', seed: 4 } as const;
+
+/** Less than `sim` allows, because a grid may need it for many cells. */
+const shrinkBudget = { attempts: 400, steps: 200_000 };
+
+/** A counterexample also settles a verdict that the random runs left unknown. */
+export async function withCounterexample(
+  system: ReferenceSystem,
+  verdict: BenchVerdict,
+): Promise<BenchVerdict> {
+  if (system.model.name !== 'quorum' || claimsLinearizable(system)) return verdict;
+  const counterexample = (await scripted(system)) ?? (await shrunk(system, verdict));
+  return counterexample === undefined ? verdict : { ...verdict, linearizable: false, counterexample };
+}
+
+async function scripted(system: ReferenceSystem): Promise<Counterexample | undefined> {
+  const { config } = system;
+  // All options are set, so that the seed varies none.
+  const set = Object.entries(config.options).map(([name, value]) => `${name}=${value}`);
+  const subject = await referenceSubject({ ...verdictFlags(system, 'linearizable'), set });
+  for (const script of scriptsFor(config)) {
+    const found = confirmed(subject, scenarioOf(script, config.nodes));
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+async function shrunk(
+  system: ReferenceSystem,
+  { linearizable, runs }: BenchVerdict,
+): Promise<Counterexample | undefined> {
+  if (linearizable !== false) return undefined;
+  const subject = await referenceSubject(verdictFlags(system, 'linearizable'));
+  for (let seed = 1; seed <= runs; seed++) {
+    if (runTrial(subject.campaign, seed).kind === 'linearizable')
+      return confirmed(subject, await shrinkSeed(subject, seed, shrinkBudget));
+  }
+  return undefined;
+}
+
+function scenarioOf({ faults, operations }: Script, nodes: number): Scenario {
+  return {
+    ...calmWorld,
+    timing: 0,
+    nodes,
+    concurrency: new Set(operations.map(({ thread }) => thread)).size,
+    timeLimitMs: scriptMs,
+    schedule: faults.map((fault, id) => ({ ...fault, id, seed: String(id) })),
+    operations,
+    rate: null,
+    hasFinalReads: false,
+    hasQuietNetwork: true,
+  };
+}
+
+/** Runs the scenario as `sim --replay` does. Undefined unless the checker finds that it is not linearizable. */
+function confirmed(
+  { campaign, options }: SimSubject<NodeModel>,
+  scenario: Scenario,
+): Counterexample | undefined {
+  const plan = planScenario(campaign, scenario);
+  const simulated = simulatePlan(plan);
+  const { kind, explanation } = trialOf(plan, simulated);
+  if (kind !== 'linearizable') return undefined;
+  const contents: ScenarioFile = { version: 1, options, scenario };
+  const { r, w } = plan.config.options;
+  const { wallSkewMs } = plan.personality;
+  const hasSkew = wallSkewMs > 0 && plan.config.options['timestamps'] === 'wall';
+  return {
+    steps: stepsOf(simulated.history, scenario.schedule),
+    why: hasSkew ? `${explanation} Clocks are off by up to ${wallSkewMs} ms in this run.` : explanation,
+    file: `counterexamples/r${r}-w${w}-${hash32(JSON.stringify(contents)).toString(36)}.json`,
+    contents,
+  };
+}
