@@ -147,6 +147,8 @@ export interface System {
    * timing, or on which node happens to lead.
    */
   redundancy?(options: OptionValues, nodes: readonly NodeId[]): readonly Redundancy[];
+  /** Whether its quorums are of a kind that directed tests do not expect, so that they would fail it wrongly. */
+  hasSpecialQuorums?(options: OptionValues): boolean;
   /** Set by the registry, because models do not depend on each other. */
   readonly front?: Front;
   /** Requests that change the membership of a running cluster. Absent if unsupported. */

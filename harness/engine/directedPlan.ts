@@ -43,7 +43,8 @@ export function planDirected<Model extends System>(
     directed: { name, faults: faultsIn(test), ...(level !== undefined && { level }) },
   };
   const plan = planRun(target, directed, runtime);
-  const { nodes } = plan.config;
+  const { nodes, options } = plan.config;
+  if (plan.model.hasSpecialQuorums?.(options)) throw new UsageError(message('test-needs-plain-quorums'));
   if (nodes < nodesMin) throw new UsageError(message('test-needs-nodes', { name, nodesMin, nodes }));
   return { ...plan, workload: withExpectations(plan.workload, test) };
 }

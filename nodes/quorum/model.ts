@@ -166,6 +166,8 @@ export const quorum: NodeModel<QuorumProtocol> = {
   messageSchemas,
   claim: (options) => ({ ...claim(options), writeOrder: 'merged' }),
   redundancy,
+  hasSpecialQuorums: (options) =>
+    'readLevel' in options || 'writeLevel' in options || isRegional(optionsOf(options)),
   sized: sizedOptions,
   stores: ({ type }) => type === 'write' || type === 'versions',
   toWireResponse,

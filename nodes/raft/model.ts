@@ -112,6 +112,7 @@ export const raft: NodeModel<RaftProtocol> = {
   membership,
   claim: (options) => ({ ...claim(options), writeOrder: 'log' }),
   redundancy,
+  hasSpecialQuorums: (options) => hasFixedQuorums(parseOptions(options)),
   failoverTimeoutMs: (options) => parseOptions(options).electionTimeoutMs,
   stores: (message) =>
     message.type === 'install-snapshot' || (message.type === 'append-entries' && message.entries.length > 0),

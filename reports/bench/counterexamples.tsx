@@ -37,7 +37,7 @@ export function Counterexamples({
                 <li key={at}>{visible(step, 400)}</li>
               ))}
             </ol>
-            <p class="note">{visible(found.why, 800)}</p>
+            <p class="note">The checker found: {visible(found.why, 800)}</p>
             <p>
               Replay it, with a diagram of its messages:{' '}
               <code class="again">{visible(replayCommand(view, found.file), 2000)}</code>

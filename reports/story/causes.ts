@@ -238,6 +238,7 @@ export function causeOf(violation: Case): Cause | undefined {
   if (cause === undefined) return undefined;
   const isVetoed =
     finalVetoes[cause]?.some((holds) => holds(violation)) === true ||
+    settings.hasSpecialQuorums(violation) ||
     settings.contradictsDesign(cause, violation) ||
     (violation.context.hasRoles === true && !holdsAcrossRoles(cause, violation.loss));
   return isVetoed ? undefined : cause;

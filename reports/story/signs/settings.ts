@@ -49,6 +49,16 @@ export const missesMajority: Sign<Case> = quorumsWhere(
   ({ n, r, w }, { journey }) => r + w <= n && 1 + (journey?.reached.length ?? 0) > n / 2,
 );
 
+/** Whether quorums are regional, or Raft's are not majorities. The rules know neither, and would name a wrong cause. */
+export function hasSpecialQuorums({ context: { config } }: Case): boolean {
+  if (!isReference(config)) return false;
+  const { level, readLevel, writeLevel, commitQuorum } = config?.options ?? {};
+  return (
+    Number(commitQuorum) > 0 ||
+    [level, readLevel, writeLevel].some((one) => /^(LOCAL|EACH)_/.test(String(one)))
+  );
+}
+
 /** Whether replicas can lose data without a bug. */
 export function mayLoseData(violation: Case): boolean {
   const isErased = violation.context.bands.some(({ fault }) => fault === 'rejoin-empty');

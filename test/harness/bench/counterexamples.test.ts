@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { withCounterexample } from '../../../harness/bench/counterexamples/find.ts';
 import type { BenchVerdict, Counterexample } from '../../../harness/contract/bench.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import type { ScenarioFile } from '../../../harness/engine/sim/failureFolder.ts';
 import { record, referenceSubject } from '../../../harness/engine/sim/serve.ts';
+import { readScenario } from '../../../harness/engine/sim/failureFolder.ts';
+import { BenchFolder } from '../../../harness/bench/folder.ts';
+import { planBench } from '../../../harness/bench/plan/plan.ts';
+import { resultsOf, writeResults } from '../../../harness/bench/results.ts';
+import { withTemporaryFolder } from '../../../harness/runtime/temporaryFolder.ts';
+import { measured } from './plan/measured.ts';
 import { systemNamed } from './simulated/systems.ts';
 
 /** The shrinker does not run after this verdict. */
@@ -63,6 +70,27 @@ describe('counterexamples of a benchmark', () => {
       'A read of x at n1 returns 1.',
       'A read of x at n3 finds no value.',
     ]);
+  });
+
+  it('links a cell to the steps, and to a file that holds the scenario', async () => {
+    const counterexample = await find('r=1 w=1');
+    assert(counterexample);
+    const plan = planBench({ sim: true, model: 'quorum', set: [], sweep: ['r=1..2', 'w=1..2'], seed: 1 });
+    const verdict = { ...undecided, linearizable: false, counterexample };
+    const sim = new Map([[plan.subjects[0]!.name, measured({ verdict })]]);
+    const results = resultsOf(plan, { sim, real: new Map(), isPartial: true, error: null }, '');
+    assert.deepEqual(schemaProblems('bench', results), []);
+    await withTemporaryFolder('ordeal-counterexample-', async (out) => {
+      const folder = BenchFolder.create('quorum', plan.config, out);
+      await writeResults(folder, results);
+      const page = readFileSync(folder.file('bench.html'), 'utf8');
+      const [, id] = /<a href="#([\w-]+)">✗ not linearizable/.exec(page) ?? [];
+      assert.match(
+        page,
+        new RegExp(`id="${id}".*?finds no value.*?npm run sim -- --replay .*?${counterexample.file}`),
+      );
+      assert.deepEqual(readScenario(folder.file(counterexample.file)), counterexample.contents);
+    });
   });
 
   it('shrinks a failed seed if no script applies', async function () {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../harness/contract/system.ts';
 import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
 import { runTrial, simulatePlan } from '../../../harness/engine/sim/trials/trial.ts';
-import { planTrial, type Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { planTest, planTrial, type Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
 import { Trace } from '../../../harness/runtime/sim/trace.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 
@@ -56,6 +56,10 @@ describe('raft: separate election and commit quorums', () => {
     it(`keeps its claim with ${set}`, () => {
       assert.equal(failureOf(set, 4), null);
     });
+
+  it('refuses directed tests, which expect majorities', () => {
+    assert.throws(() => planTest(campaign('commitQuorum=2').target, 'minority-of-two', 1), /omit --test/);
+  });
 
   it('refuses what does not fit the cluster', () => {
     assert.throws(() => campaign('commitQuorum=6'), /only 5 nodes/);

@@ -48,6 +48,12 @@ export const planMessages = {
     en: () => 'behind proxies',
     es: () => 'detrás de proxies',
   }),
+  'test-needs-plain-quorums': entry({
+    en: () =>
+      'directed tests do not apply to regional levels or separately chosen quorums: omit --test to run random operations',
+    es: () =>
+      'las pruebas dirigidas no admiten niveles regionales ni quórums elegidos por separado: omite --test para ejecutar operaciones aleatorias',
+  }),
   'under-these-options': entry({
     en: () => 'with these options',
     es: () => 'con estas opciones',
