@@ -2,7 +2,7 @@
  * Finds a short run in which a configuration of the quorum model is not linearizable. Scripts take milliseconds, so they
  * come first; shrinking a failed seed takes seconds. Finding none proves nothing.
  */
-import { hash32 } from '../../../nodes/kernel/hash.ts';
+import { createHash } from 'node:crypto';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
 import type { ScenarioFile } from '../../engine/sim/failureFolder.ts';
@@ -12,7 +12,7 @@ import { runTrial, simulatePlan, trialOf } from '../../engine/sim/trials/trial.t
 import { verdictFlags } from '../simulated/verdict.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { claimsLinearizable } from '../verdicts.ts';
-import { scriptMs, scriptsFor, type Script } from './scripts.ts';
+import { scriptMs, scriptsFor, type Script } from '../../engine/sim/trials/quorumScripts.ts';
 import { stepsOf } from './steps.ts';
 
 /** With this profile and seed, clocks agree, and messages and disks take well under a millisecond. */
@@ -81,13 +81,14 @@ function confirmed(
   const { kind, explanation } = trialOf(plan, simulated);
   if (kind !== 'linearizable') return undefined;
   const contents: ScenarioFile = { version: 1, options, scenario };
+  const digest = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 8);
   const { r, w } = plan.config.options;
   const { wallSkewMs } = plan.personality;
   const hasSkew = wallSkewMs > 0 && plan.config.options['timestamps'] === 'wall';
   return {
     steps: stepsOf(simulated.history, scenario.schedule),
     why: hasSkew ? `${explanation} Clocks are off by up to ${wallSkewMs} ms in this run.` : explanation,
-    file: `counterexamples/r${r}-w${w}-${hash32(JSON.stringify(contents)).toString(36)}.json`,
+    file: `counterexamples/r${r}-w${w}-${digest}.json`,
     contents,
   };
 }

@@ -53,7 +53,7 @@ function outcomeOf({ type, f, value }: Op): string {
   return value === null ? 'finds no value' : `returns ${JSON.stringify(value)}`;
 }
 
-/** Undefined unless the entry names its nodes, as those of scripts.ts do. */
+/** Undefined unless the entry names its nodes, as those of a script do. */
 function scriptedFault({ fault, params }: ScheduleEntry): string | undefined {
   const { from, to, nodes, delayMs, offsetMs, mode } = params;
   if (fault === 'clock' && Array.isArray(nodes) && Number(offsetMs) < 0)

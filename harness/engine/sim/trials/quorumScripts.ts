@@ -2,14 +2,14 @@
  * The textbook ways in which quorums fail to be linearizable, as scripts of two or three operations. A script is only a
  * guess: it counts once the checker has found the violation in its run.
  */
-import { quorumsOf } from '../../../nodes/quorum/levels.ts';
-import { parseOptions, type QuorumOptions } from '../../../nodes/quorum/options.ts';
-import { Ring } from '../../../nodes/quorum/ring.ts';
-import { nodeIds, type NodeId } from '../../base/ids.ts';
-import type { RunConfig } from '../../contract/config.ts';
-import type { Needs } from '../../contract/redundancy.ts';
-import type { ScheduleEntry } from '../../contract/schedule.ts';
-import type { ScriptedOperation } from '../../generator/script.ts';
+import { quorumsOf } from '../../../../nodes/quorum/levels.ts';
+import { parseOptions, type QuorumOptions } from '../../../../nodes/quorum/options.ts';
+import { Ring } from '../../../../nodes/quorum/ring.ts';
+import { nodeIds, type NodeId } from '../../../base/ids.ts';
+import type { RunConfig } from '../../../contract/config.ts';
+import type { Needs } from '../../../contract/redundancy.ts';
+import type { ScheduleEntry } from '../../../contract/schedule.ts';
+import type { ScriptedOperation } from '../../../generator/script.ts';
 
 type Fault = Omit<ScheduleEntry, 'id' | 'seed'>;
 
