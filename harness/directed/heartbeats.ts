@@ -54,6 +54,7 @@ export class Heartbeats {
     const { port } = this;
     for (const node of nodes) {
       this.heardNs = null;
+      this.speakers = [];
       port.setBreakpoint({ node, after: null });
       yield* waitUntil(port, () => this.sender !== null, port.inMs(limitMs));
       port.clearBreakpoint();
