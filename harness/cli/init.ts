@@ -58,11 +58,11 @@ export function initCommand(): Command {
 
 async function init(folder: string, flags: Flags): Promise<void> {
   const file = manifestToCreate(folder, flags.force === true);
-  if (flags.client !== undefined && flags.start === undefined)
-    throw new UsageError('--client needs --start: the commands that start the nodes to which it talks');
   const compose =
     (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
   const settings = await completed(folder, { ...flags, ...(compose !== undefined && { compose }) });
+  if (flags.client !== undefined && settings.start === undefined)
+    throw new UsageError('--client needs --start: the commands that start the nodes to which it talks');
   const stop = stopOnSignals(() => note('stopping'));
   try {
     const draft = await draftFor(folder, settings, stop.signal);

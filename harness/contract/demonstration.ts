@@ -37,6 +37,8 @@ export const startErrorMs = 20;
 /** A process that listens. Times are since the Unix epoch. */
 export interface Server extends Invocation {
   readonly parent: Invocation | undefined;
+  /** The ports of the other servers that it started, itself or through other processes. */
+  readonly childPorts: readonly number[];
   /** By port. */
   readonly listeners: readonly Listener[];
   readonly startedMs: number;

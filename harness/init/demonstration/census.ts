@@ -38,13 +38,25 @@ export class Census {
     const rank = ({ pid, parent }: Process): number =>
       this.pending.some((other) => other.pid === parent && other.name === 'go') ? parent : pid;
     const ordered = this.listening.toSorted((one, other) => rank(one) - rank(other));
+    const all = processes();
     return ordered.map(({ pid, parent, listeners, startedMs }) => ({
       ...invocationOf(pid),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
+      childPorts: this.portsOf(descendantsOf(pid, all)),
       listeners,
       startedMs,
       listenedMs: this.listenedMs.get(pid)!,
       files: writableBy(pid).filter((link) => link.startsWith('/')),
     }));
   }
+
+  private portsOf(pids: readonly number[]): readonly number[] {
+    const servers = this.listening.filter(({ pid }) => pids.includes(pid));
+    return servers.flatMap(({ listeners }) => listeners.map(({ port }) => port));
+  }
+}
+
+function descendantsOf(ancestor: number, all: readonly Process[]): readonly number[] {
+  const children = all.filter(({ parent }) => parent === ancestor);
+  return children.flatMap(({ pid }) => [pid, ...descendantsOf(pid, all)]);
 }

@@ -5,10 +5,11 @@ import type { StartGroup } from '../../contract/submission.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
 
-export type Member = Launch & Pick<Server, 'listeners' | 'startedMs' | 'listenedMs'>;
+export type Member = Launch & Pick<Server, 'listeners' | 'childPorts' | 'startedMs' | 'listenedMs'>;
 
 /** The kernel hands out ports from here on to programs that ask for any. */
 const ephemeralPortMin = 32_768;
+const advice = 'Each node needs a process and a command of its own: pass one --start for each';
 
 /** `entrance` is where the client wrote. Throws UsageError. */
 export function layoutOf(members: readonly Member[], entrance: Listener | undefined): Layout {
@@ -17,6 +18,7 @@ export function layoutOf(members: readonly Member[], entrance: Listener | undefi
   const entered = members.find(({ listeners }) => listeners.some(isEntrance));
   const { nodes, proxies, hasLeader } = rolesOf(members, entered);
   const all = [...nodes, ...proxies];
+  rejectLaunchers(all);
   const listenerOf = ({ listeners }: Member): Listener => {
     if (entered?.listeners.length === listeners.length)
       return listeners[entered.listeners.findIndex(isEntrance)]!;
@@ -63,7 +65,6 @@ function settingsOf(member: Member): string {
 
 /** Faults stop and start one node at a time. */
 function requireOwnCommands(members: readonly Member[]): void {
-  const advice = 'Each node needs a process and a command of its own: pass one --start for each';
   const settings = members.map(settingsOf);
   const fork = members.find(
     ({ run }, at) => settings.indexOf(settings[at]!) !== at || run.includes('--multiprocessing-fork'),
@@ -73,6 +74,16 @@ function requireOwnCommands(members: readonly Member[]): void {
   const areAdjacent = ports.at(-1)! - ports[0]! === ports.length - 1;
   if (members.length === 1 && ports.length > 2 && (areAdjacent || ports[2]! < ephemeralPortMin))
     throw new UsageError(`one process listens on the ports ${ports.join(', ')}. ${advice}`);
+}
+
+/** In a run, such a server would start a second copy of each, with the same identity. */
+function rejectLaunchers(members: readonly Member[]): void {
+  const launcher = members.find(({ childPorts }) => childPorts.length > 0);
+  if (launcher === undefined) return;
+  const { run, childPorts } = launcher;
+  throw new UsageError(
+    `${shellCommand(run)} is a server, but also starts those on ${childPorts.join(', ')}. ${advice}`,
+  );
 }
 
 /** The script, module, class or executable, with its folder. Copies such as `node1.py` and `node2.py` are one program. */
@@ -120,7 +131,9 @@ function rolesOf(members: readonly Member[], entered: Member | undefined): Roles
 /** The program, and the plain words that may be its role. `--leader URL` and `LEADER=URL` name another process. */
 function labelOf(member: Member): string {
   const { run } = member;
-  const switches = run.filter((word, at) => /^--[a-z-]+$/.test(word) && (run[at + 1] ?? '-').startsWith('-'));
+  const switches = run.filter(
+    (word, at) => /^--?(?!no[nt]?-)[a-z][a-z-]*$/.test(word) && (run[at + 1] ?? '-').startsWith('-'),
+  );
   const words = settingsOf(member).match(/(?<=^|=)[a-z]+$/gim) ?? [];
   return [programOf(member), ...switches, ...words].join(' ');
 }

@@ -6,6 +6,7 @@ import { unescape } from 'node:querystring';
 import { isObject, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Conversation, Listener } from '../../contract/demonstration.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { Candidates, Request } from '../../contract/initTrial.ts';
 import type { WireMethod } from '../../contract/wire.ts';
 import { headEnd, parseHead } from '../../runtime/wire/httpHead.ts';
@@ -22,6 +23,7 @@ export interface Usage {
 interface Exchange {
   readonly request: Request;
   readonly headers: readonly string[];
+  readonly isForm: boolean;
   readonly response: string;
   readonly to: Listener;
 }
@@ -30,6 +32,8 @@ interface Reading {
   readonly write: Request;
   readonly read: Request;
   readonly exchanges: readonly [write: Exchange, read: Exchange];
+  /** By the word that each replaces. */
+  readonly placeholders: ReadonlyMap<string, string>;
   /** The read returned the value. */
   readonly isConfirmed: boolean;
 }
@@ -37,10 +41,14 @@ interface Reading {
 const exchangesMax = 40;
 const wordsMax = 20;
 const candidatesMax = 12;
+const form = /^[\w-]+=\S*$/;
 const usualHeader =
   /^(host|user-agent|accept.*|content-.*|connection|transfer-encoding|sec-.*|upgrade|http2-.*)$/i;
+const expiry = /^(ttl|expir)/i;
+const counterOrId =
+  /^(ts|time_?stamp|nonce|seq(uence)?([-_]?(no|num|number|id))?|(req|request|op|msg|message)[-_]?id|idempotency[-_]?key)$/i;
 
-/** Undefined if the client sent no write and read over HTTP. */
+/** Undefined if the client sent no write and read over HTTP. Throws UsageError if they are ambiguous. */
 export function usageIn([first = [], second = []]: readonly (readonly Conversation[])[]): Usage | undefined {
   const [readings = [], repeated = []] = [readingsOf(first), readingsOf(second)].filter(
     (all) => all.length > 0,
@@ -54,15 +62,30 @@ export function usageIn([first = [], second = []]: readonly (readonly Conversati
     return unique(all.map((request) => withoutGenerated(request, again, generated)));
   };
   const candidates = { writes: templates('write'), reads: templates('read'), areDemonstrated: true };
+  requireDistinctWords(best, [candidates.writes[0]!, candidates.reads[0]!]);
   const headers = unique(best.exchanges.flatMap((each) => each.headers)).filter(
     (name) => !usualHeader.test(name),
   );
   const notes: string[] = [];
   if (headers.length > 0)
     notes.push(`left out, since only an adapter can send headers: ${headers.join(', ')}`);
+  if (best.exchanges.some(({ isForm }) => isForm))
+    notes.push("the form's fields go into the query, since only an adapter can send a form");
   if (generated.size > 0)
-    notes.push(`left out, since the client generates them: ${[...generated].join(', ')}`);
+    notes.push(`left out, since they cannot be the same in every request: ${[...generated].join(', ')}`);
   return { candidates, entrance: best.exchanges[0].to, notes };
+}
+
+/** In `{"value": 2, "w": 2}`, either field may be the value. With a placeholder in both, the trial could still pass. */
+function requireDistinctWords({ placeholders }: Reading, templates: readonly Request[]): void {
+  for (const [word, placeholder] of placeholders) {
+    const isRepeated = templates.some((template) => JSON.stringify(template).split(placeholder).length > 2);
+    if (isRepeated && /^\d{1,3}$/.test(word))
+      throw new UsageError(
+        `the client sent ${word} twice in one request, so the place of ${placeholder} is unclear. ` +
+          'Demonstrate a key and a value that stand out, such as pear and 4711',
+      );
+  }
 }
 
 function exchangesIn({ host, port, sent, received }: Conversation): readonly Exchange[] {
@@ -84,6 +107,7 @@ function exchangesIn({ host, port, sent, received }: Conversation): readonly Exc
     exchanges.push({
       request: requestOf(method as WireMethod, path, content.body),
       headers: head.match(/(?<=\n)[\w-]+(?=:)/g) ?? [],
+      isForm: form.test(content.body),
       response: responses[exchanges.length] ?? '',
       to: { host, port },
     });
@@ -95,7 +119,7 @@ function exchangesIn({ host, port, sent, received }: Conversation): readonly Exc
 /** A mapping cannot send a form, but many frameworks take its fields from the query too. */
 function requestOf(method: WireMethod, path: string, text: string): Request {
   if (text === '') return { method, path };
-  if (/^[\w-]+=\S*$/.test(text)) return { method, path: `${path}${path.includes('?') ? '&' : '?'}${text}` };
+  if (form.test(text)) return { method, path: `${path}${path.includes('?') ? '&' : '?'}${text}` };
   return { method, path, body: orElse(() => JSON.parse(text) as Json, text) };
 }
 
@@ -127,7 +151,13 @@ function readingsOfPair(write: Exchange, read: Exchange): readonly Reading[] {
       const template = ({ request }: Exchange): Request =>
         replaceWords(request, (word) => placeholders.get(word));
       const isConfirmed = returned.includes(squeezed(value));
-      return { write: template(write), read: template(read), exchanges: [write, read], isConfirmed };
+      return {
+        write: template(write),
+        read: template(read),
+        exchanges: [write, read],
+        placeholders,
+        isConfirmed,
+      };
     }),
   );
   return readings.filter((reading) => {
@@ -175,16 +205,17 @@ function replaceWords(
 }
 
 /**
- * Removes the fields and parameters that the client's second run changed, and adds their names to `generated`. A fixed
- * timestamp or request id would make a correct program drop writes.
+ * Removes the fields and parameters that are for a single use, or that the client's second run changed, and adds their
+ * names to `generated`. A fixed timestamp, request id or expiry time would make a correct program drop writes.
  */
 function withoutGenerated(request: Request, again: readonly Request[], generated: Set<string>): Request {
   const twins = again.filter((other) => shapeOf(other) === shapeOf(request));
-  const twin = twins.find((other) => JSON.stringify(other) === JSON.stringify(request)) ?? twins[0];
-  if (twin === undefined) return request;
+  const twin =
+    twins.find((other) => JSON.stringify(other) === JSON.stringify(request)) ?? twins[0] ?? request;
   const stays = (name: string, value: Json, other: Json | undefined): boolean => {
     const text = JSON.stringify(value);
-    if (text === JSON.stringify(other) || /\{(key|value)\}/.test(text)) return true;
+    const isConstant = text === JSON.stringify(other) && !isForSingleUse(name, text);
+    if (isConstant || /\{(key|value)\}/.test(text)) return true;
     generated.add(name);
     return false;
   };
@@ -201,6 +232,11 @@ function withoutGenerated(request: Request, again: readonly Request[], generated
     path: query.length === 0 ? route : `${route}?${query.join('&')}`,
     ...(request.body !== undefined && { body: common(request.body, twin.body) }),
   };
+}
+
+/** A curl line spells such fields out, so they do not change. An expiry time of 0 or -1 usually means never. */
+function isForSingleUse(name: string, text: string): boolean {
+  return counterOrId.test(name) || (expiry.test(name) && /(?<![-\d])[1-9]/.test(text));
 }
 
 /** The route, and the names that have placeholders. */

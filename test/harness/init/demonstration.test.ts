@@ -106,6 +106,12 @@ describe('ordeal init with a demonstration', function () {
       254,
       /made\.cjs[^]*--build/,
     ],
+    [
+      'a server starts another',
+      `node -e "net.createServer().listen(7000); child_process.exec('node idle.cjs; exit')"`,
+      254,
+      /also starts those on 7001/,
+    ],
   ] as const)
     it(`writes nothing if ${name}`, async () => {
       write({ 'idle.cjs': "require('node:net').createServer().listen(7001)" });

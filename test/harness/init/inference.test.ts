@@ -56,6 +56,26 @@ describe("the templates of a client's requests", () => {
     assert.equal(writesOf(...takes)[0], 'PUT /{key} {"v":"{value}","w":3}');
   });
 
+  it('lack an expiry time and a request id, even if the client repeats them', () => {
+    const typed = take(['PUT /a?ttl=60 {"v":7,"requestId":"r1","seq":1,"w":3}', 'GET /a'], '7');
+    assert.equal(writesOf(typed, typed)[0], 'PUT /{key} {"v":"{value}","w":3}');
+    assert.equal(writesOf(take(['PUT /a?ttl=-1 7', 'GET /a'], '7'))[0], 'PUT /{key}?ttl=-1 "{value}"');
+  });
+
+  it('are refused if a setting happens to equal the key or the value', () => {
+    assert.throws(() => writesOf(take(['PUT /a {"v":2,"w":2}', 'GET /a'], '2')), /2 twice.*\{value\}/);
+    assert.throws(() => writesOf(take(['PUT /1 {"v":7}', 'GET /1?r=1'], '7')), /1 twice.*\{key\}/);
+    const [twice] = writesOf(take(['PUT /a {"k":"a","v":7}', 'GET /a'], '7'));
+    assert.equal(twice, 'PUT /{key} {"k":"{key}","v":"{value}"}');
+  });
+
+  it('come with a note if the client sent a form', () => {
+    assert.match(
+      usageIn([take(['PUT /a v=7', 'GET /a'], '7')])?.notes.join() ?? '',
+      /only an adapter can send a form/,
+    );
+  });
+
   it('do not exist without a read', () => assert.deepEqual(writesOf(take(['PUT /a 7'], '7')), []));
 });
 
@@ -67,6 +87,7 @@ describe('the roles of demonstrated servers', () => {
       env: {},
       compile: [],
       arrange: [],
+      childPorts: [],
       listeners: [{ host, port: at + 1 }],
       startedMs: 1000 * at,
       listenedMs: 1000 * at + 500,
@@ -91,6 +112,19 @@ describe('the roles of demonstrated servers', () => {
       undefined,
     );
     assert.deepEqual([fields.ports, hasLeader, fields.startOrder], [[2, 1], true, ['nodes', 'leader']]);
+  });
+
+  it("know a leader's switch with one dash, and its negation", () => {
+    const { fields, hasLeader } = layoutOf(membersOf('./kv --no-leader', './kv -leader -id 2'), undefined);
+    assert.deepEqual([fields.ports, hasLeader], [[2, 1], true]);
+  });
+
+  it('leave out a dashboard that starts the nodes', () => {
+    const [dashboard, ...nodes] = membersOf('./dashboard', './kv 2', './kv 3');
+    assert.deepEqual(
+      layoutOf([{ ...dashboard!, childPorts: [2, 3] }, ...nodes], undefined).fields.ports,
+      [2, 3],
+    );
   });
 
   it('come with a warning if a peer never listened', () => {
@@ -124,6 +158,7 @@ describe('the command of a demonstrated server', () => {
     env: {},
     directory: folder(),
     parent: undefined,
+    childPorts: [],
     listeners: [],
     startedMs: 0,
     listenedMs: 0,
