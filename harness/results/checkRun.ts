@@ -2,6 +2,7 @@
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
+import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
@@ -92,6 +93,7 @@ export function checkRun(input: CheckRunInput): Results {
     warnings: distinct([
       ...(input.warnings ?? []),
       ...claimScopeWarnings(claim, config.guarantee, levels),
+      ...singleNodeWarnings(checkers.get('convergence')),
       ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
       ...discardWarnings(input.history, plan.observers),
       ...silenceWarnings(history),

@@ -17,7 +17,7 @@ import { createPrng } from '../base/prng.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
-import { proxiesEvent } from '../checkers/objects/behindProxy.ts';
+import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
@@ -54,7 +54,7 @@ export class Runner implements Run {
   /** How long replicas get to converge, if convergence is checked. */
   private readonly settling: ConvergenceTiming | undefined;
   /** Recorded only if the checkers depend on it. */
-  private readonly proxies: NemesisEvent | undefined;
+  private readonly entranceEvent: NemesisEvent | undefined;
   private readonly port = new RuntimePort();
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
@@ -75,7 +75,8 @@ export class Runner implements Run {
 
   constructor(options: RunnerOptions) {
     const { config, workload, model, profile = keyValueProfile } = options;
-    const { fronts, all, entrances, roles, isProxied } = rosterOf(model, config.options, config.nodes);
+    const roster = rosterOf(model, config.options, config.nodes);
+    const { fronts, all, entrances, roles, isProxied } = roster;
     const { port } = this;
     const send = port.send.bind(port);
     const requests = new BackgroundRequests(send);
@@ -85,9 +86,7 @@ export class Runner implements Run {
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
     const leaderless = model.leaderless === true;
-    const hidesReplicas = isProxied && (fronts.length === 1 || leaderless);
-    this.proxies =
-      hidesReplicas && this.settling !== undefined ? proxiesEvent(fronts, leaderless) : undefined;
+    this.entranceEvent = this.settling && entranceEventOf(roster, leaderless);
     this.requests = requests;
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
@@ -370,7 +369,7 @@ export class Runner implements Run {
     for (const event of this.recovery.events) clients.recordNemesis(event, port.nowNs);
     if (this.recoveryOverdue && clients.succeeded === 0) return this.finish();
     if (this.director?.readsAll === true && this.settling === undefined) return this.startFollowUps(false);
-    if (this.proxies !== undefined) clients.recordNemesis(this.proxies, port.nowNs);
+    if (this.entranceEvent !== undefined) clients.recordNemesis(this.entranceEvent, port.nowNs);
     this.phase = 'final-reads';
     const responseMs = this.timings.finalReadsTimeoutMs;
     const extraMs = (this.settling?.deadlineMs ?? 0) + (this.options.workload.finalMs ?? 0);

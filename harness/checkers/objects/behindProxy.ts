@@ -8,12 +8,18 @@
  * shows only if it is read directly. An event after the reads through the proxy says which ones were:
  *
  *   {"process": "nemesis", "f": "replicas", "value": {"compared": ["n2", "n3"], "hidden": ["n1"]}}
+ *
+ * The only node of a cluster is judged like a single proxy, since it too may hide several copies, such as one for each
+ * of its worker processes. Reads at one node do not show that there is no other, so this takes an event as well:
+ *
+ *   {"process": "nemesis", "f": "single-node", "value": {}}
  */
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../base/json.ts';
 import { replicasEvent, type NemesisEvent } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
+import type { Roster } from '../../contract/roster.ts';
 import { nemesisProcess } from '../../history/columns/events.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { ResponseNames } from './responseNames.ts';
@@ -36,6 +42,17 @@ const graceReads = 5;
 /** One change may be the last replica catching up. */
 const changesMin = 2;
 
+const singleNodeEvent: NemesisEvent = { f: 'single-node', value: {} };
+
+/** What the checkers must know about the nodes to which clients talk, if anything. */
+export function entranceEventOf(
+  { nodes, fronts, isProxied }: Roster,
+  leaderless: boolean,
+): NemesisEvent | undefined {
+  if (!isProxied) return nodes.length === 1 ? singleNodeEvent : undefined;
+  return fronts.length === 1 || leaderless ? proxiesEvent(fronts, leaderless) : undefined;
+}
+
 export function proxiesEvent(nodes: readonly NodeId[], leaderless: boolean): NemesisEvent {
   return { f: eventName, value: { nodes, leaderless } };
 }
@@ -56,24 +73,29 @@ export function comparedReplicas(history: History): ReadonlySet<number> {
 }
 
 export function hasSingleProxy(history: History): boolean {
-  const { nodes } = proxiesIn(history);
+  const { nodes } = fieldsAfterHeal(history, eventName) ?? {};
   return Array.isArray(nodes) && nodes.length === 1;
+}
+
+/** False if a client tried another node, which must have joined during the run. */
+export function hasSingleNode(history: History): boolean {
+  return history.events.nodeNames.size === 1 && fieldsAfterHeal(history, singleNodeEvent.f) !== undefined;
 }
 
 /** Whether a client's successive writes may reach different replicas, which then take them for concurrent. */
 export function mayWriteToAnyReplica(history: History): boolean {
-  return proxiesIn(history)['leaderless'] === true;
+  return fieldsAfterHeal(history, eventName)?.['leaderless'] === true;
 }
 
-/** Empty if there are none. O(events) if nothing was healed, or else O(events since then). */
-function proxiesIn(history: History): JsonObject {
+/** Those of the last event with this name. O(events) if nothing was healed, or else O(events since then). */
+function fieldsAfterHeal(history: History, name: string): JsonObject | undefined {
   for (let index = history.lastNemesisEvent; index >= 0; index--) {
     if (history.events.process[index] !== nemesisProcess) continue;
     const { f, value } = history.op(index);
-    if (f === eventName) return fieldsOf(value);
+    if (f === name) return fieldsOf(value);
     if (f === 'heal') break;
   }
-  return {};
+  return undefined;
 }
 
 /** `reads` are the final reads of one key, in invocation order. Each update with an unknown outcome may explain one change. */

@@ -9,9 +9,11 @@
  * rounds than open updates. Otherwise the result is unknown.
  *
  * A single proxy hides which node responded, so its successive responses are compared instead (behindProxy.ts).
+ * So are those of a cluster's only node.
  * Reads that the history marks as final were made after a wait, so one round of them is enough.
  */
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
+import type { Verdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
@@ -20,7 +22,13 @@ import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { ResponseNames } from './responseNames.ts';
 import { describeDifference } from './responses.ts';
-import { compareBehindProxy, comparedReplicas, hasSingleProxy, type Alternating } from './behindProxy.ts';
+import {
+  compareBehindProxy,
+  comparedReplicas,
+  hasSingleNode,
+  hasSingleProxy,
+  type Alternating,
+} from './behindProxy.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { markedFinal, quiescenceOf } from './quiescence.ts';
@@ -43,6 +51,11 @@ export function convergence(spec: SequentialSpec, options: ConvergenceOptions = 
   );
 }
 
+/** Says how little a pass shows if the cluster had one node. */
+export function singleNodeWarnings(verdict: Verdict | undefined): readonly Phrase[] {
+  return verdict?.valid === true && verdict.stats['nodes'] === 1 ? [message('single-node')] : [];
+}
+
 function check(
   history: History,
   findings: Findings,
@@ -54,6 +67,7 @@ function check(
   if (gone.length > 0) findings.markUnknown(silenceReason(gone));
   const names = new ResponseNames(history, spec);
   const isProxied = hasSingleProxy(history);
+  const isAlone = hasSingleNode(history);
   const replicas = comparedReplicas(history);
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
@@ -63,7 +77,7 @@ function check(
     const compared = isMarked ? marked : finalReads.filter((row) => nodeOf(history, row) >= 0);
     for (const reads of byRequest(history, compared)) {
       const nodes = isMarked ? reads.length : new Set(reads.map((row) => nodeOf(history, row))).size;
-      if (nodes < 2 && !isProxied) continue;
+      if (nodes < 2 && !isProxied && !isAlone) continue;
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
       const thresholds = { openUpdates, rounds };
@@ -81,7 +95,7 @@ function check(
     }
   }
   if (stats.compared === 0) findings.markUnknown(message('nothing-to-compare'));
-  return { ...stats, diverged: findings.count('diverged') };
+  return { ...stats, diverged: findings.count('diverged'), ...(isAlone && { nodes: 1 }) };
 }
 
 /** The reads grouped by request, in invocation order. */
@@ -217,7 +231,7 @@ function report(
     const [a, b] = describeDifference(first, second).map(inEnglish);
     const proof =
       outcome.kind === 'alternating'
-        ? `the proxy's response changed ${outcome.changes} times after the replicas should have converged`
+        ? `the response changed ${outcome.changes} times after the replicas should have converged`
         : outcome.rounds === 1
           ? 'both are final reads, which must agree'
           : `no node changed its value in ${outcome.rounds} rounds of reads`;

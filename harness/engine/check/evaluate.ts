@@ -1,6 +1,7 @@
 /** Runs the checkers on one input, and describes the result. */
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { atMost, shareOf } from '../../checkers/budget.ts';
+import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
 import { inEnglish, message, phraseOf, withCoded, type Coded } from '../../contract/messages/index.ts';
@@ -94,7 +95,10 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
     input.options.guarantee !== undefined &&
     `this run failed inside the cluster (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
   const writeOrder = input.recording.source.run?.claim.writeOrder;
-  const assumptions = conflictWarnings(outcome.checkers.get('no-lost-writes'), writeOrder);
+  const assumptions = [
+    ...singleNodeWarnings(outcome.checkers.get('convergence')),
+    ...conflictWarnings(outcome.checkers.get('no-lost-writes'), writeOrder),
+  ];
   const hints = [
     ...(simulatorNote ? [simulatorNote] : []),
     ...assumptions,

@@ -146,10 +146,8 @@ export const verdictMessages = {
       'la búsqueda alcanzó su límite de memoria, así que más tiempo no ayudará (prueba con valores únicos, o con menos clientes concurrentes por clave)',
   }),
   'proxy-unsettled': entry({
-    en: () =>
-      'the value read through the proxy changed so close to the end of the run that it may not have settled',
-    es: () =>
-      'el valor leído a través del proxy cambió tan cerca del final de la ejecución que puede no haberse estabilizado',
+    en: () => 'the value read changed so close to the end of the run that it may not have settled',
+    es: () => 'el valor leído cambió tan cerca del final de la ejecución que puede no haberse estabilizado',
   }),
   'nothing-to-compare': entry({
     en: () => 'nothing to compare: no key was read at two nodes after its last update and the last fault',

@@ -65,6 +65,12 @@ export const warningMessages = {
     en: () => 'the leader was unknown, so the faults may have missed it',
     es: () => 'no se conocía al líder, así que los fallos pueden no haberlo alcanzado',
   }),
+  'single-node': entry({
+    en: () =>
+      'no replicas were compared, because the cluster has one node. Convergence means only that its responses stopped changing',
+    es: () =>
+      'no se compararon réplicas, porque el clúster tiene un solo nodo. La convergencia solo significa que sus respuestas dejaron de cambiar',
+  }),
   'replicas-hidden': entry({
     en: () =>
       'the replicas were not compared, because they could not be read directly. Convergence was checked only through the proxy',

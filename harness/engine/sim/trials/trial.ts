@@ -1,6 +1,7 @@
 /** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { nodeBudget } from '../../../checkers/budget.ts';
+import { singleNodeWarnings } from '../../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../../checkers/objects/writeConflicts.ts';
 import { discardCaveats } from '../../../client/discarded.ts';
 import {
@@ -117,6 +118,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(aims),
     ...discardCaveats(history, specOfWorkload(plan.workload)?.observers),
+    ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
     ...(sampled?.warnings ?? []),
   ];

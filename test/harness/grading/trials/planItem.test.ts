@@ -120,6 +120,7 @@ describe('the plan of an item', () => {
       { model: 'crdt', options: { durable: 'off' } },
       { model: 'raft', options: { reads: 'follower' } },
       { model: 'raft', nodes: 1 },
+      { model: 'eventual', nodes: 1 },
       { model: 'leader-follower', options: { failover: 'highest-log', ack: 'none' } },
     ];
     for (const fields of weaker)
