@@ -2,6 +2,7 @@
  * Behaviour shared by all commands: results go to stdout, progress and errors go to stderr, and exit codes follow
  * harness/contract/exit.ts.
  */
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { CommanderError } from 'commander';
 import { legible } from '../../reports/data/text.ts';
@@ -64,10 +65,13 @@ function prepare(command: Command, commands: Commands, language: Language): void
 /** Names the excess arguments, which commander only counts. */
 function withExcess(text: string, { args, registeredArguments }: Command): string {
   const excess = args.slice(registeredArguments.length).join(' ');
+  const isPath = registeredArguments.length === 0 && existsSync(excess);
+  const advice = isPath
+    ? 'This command takes no path; jepsen, sim, bench and grade run your program'
+    : 'Write lists without spaces, as in a,b';
   return text.replace(
     /too many arguments\..*/,
-    () =>
-      `too many arguments: '${excess}' is not the value of any flag. Write lists without spaces, as in a,b`,
+    () => `too many arguments: '${excess}' is not the value of any flag. ${advice}`,
   );
 }
 

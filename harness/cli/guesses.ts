@@ -4,6 +4,8 @@ import type { Command } from 'commander';
 import { models } from '../../nodes/index.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 
+export const historyFile = /\.(edn|jsonl|csv|log)$/;
+
 /** Each command, and the words that other tools have for it. */
 const commandSynonyms: Readonly<Record<string, readonly string[]>> = {
   jepsen: ['test', 'run', 'verify', 'chaos'],
@@ -42,7 +44,7 @@ export function intendedCommands(name: string, args: readonly string[]): readonl
   const meant = Object.keys(commandSynonyms).filter((command) => commandSynonyms[command]!.includes(name));
   if (meant.length > 0) return meant.map((command) => lineOf([...command.split(' '), ...args]));
   if (!existsSync(name)) return [];
-  return [lineOf([/\.(edn|jsonl|csv|log)$/.test(name) ? 'check' : 'jepsen', name, ...args])];
+  return [lineOf([historyFile.test(name) ? 'check' : 'jepsen', name, ...args])];
 }
 
 /** The right spelling of an unknown flag, such as `--set r=1` for `--r 1`. */

@@ -67,6 +67,7 @@ function describeDatabase(database: Database): string[] {
 
 /** Throws UsageError for an unknown name. */
 function descriptionOf(name: string): string {
+  if (Object.hasOwn(topics, name)) return topics[name]!().join('\n');
   const database = databases.find((one) => one.name === name);
   const lines =
     database === undefined ? describeModel(choose('model', models, name)) : describeDatabase(database);
@@ -81,31 +82,45 @@ function named(items: readonly { readonly name: string; readonly meaning: string
   return items.map((item) => `  ${item.name}: ${item.meaning}`);
 }
 
-function asText(): string {
-  return [
-    'models',
-    ...models.flatMap(describeModel),
+/** The lines of each part of the list, by the name that selects it. */
+const topics: Readonly<Record<string, () => readonly string[]>> = {
+  models: () => ['models', ...models.flatMap(describeModel)],
+  workloads: () => [
     'workloads',
     ...named(workloads),
     'what each workload checks, for each model with its default options',
     ...workloadLines(workloadTable(models)),
+  ],
+  faults: () => [
     `faults (default: ${faultsDefault.join(', ')}, except any that the system does not claim to survive)`,
     ...named(faults),
+  ],
+  tests: () => [
     'directed tests (--test), and the mistake in a program that each one catches',
     ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake.text} (${models.join(', ')})`),
-    'sequential specs (check --spec)',
-    ...named(specs),
+  ],
+  specs: () => ['sequential specs (check --spec)', ...named(specs)],
+  guarantees: () => [
     'guarantees (--guarantee)',
     ...guarantees.map((level) => `  ${level}: ${meaningOf(level)}`),
+  ],
+  systems: () => [
     'real databases (--system; harness/docs/databases.md)',
     ...databases.flatMap(describeDatabase),
+  ],
+  maelstrom: () => [
     'Maelstrom programs (--maelstrom)',
     `  --workload: ${namesOf(dialects).join(', ')}`,
     `  --topology: ${topologies.join(', ')}`,
     `  --challenge: ${namesOf(challenges).join(', ')}`,
     `  --fail-if: ${metricNames.join(', ')}`,
-    'networks (--latency)',
-    `  ${networkForms}`,
+  ],
+  networks: () => ['networks (--latency)', `  ${networkForms}`],
+};
+
+function asText(): string {
+  return [
+    ...Object.values(topics).flatMap((lines) => lines()),
     'your own programs',
     '  --submission DIR: a folder with a submission.json (harness/docs/your-program.md; examples in test/submissions)',
     '',
@@ -151,7 +166,7 @@ function asJson(): unknown {
 export function listCommand(): Command {
   return new Command('list')
     .description('List models, options, bugs, workloads, faults and guarantees')
-    .argument('[name]', 'show only this model or database')
+    .argument('[name]', `show only this model or database, or: ${Object.keys(topics).join(', ')}`)
     .addOption(flag('json'))
     .action((name: string | undefined, _: unknown, command: Command) => {
       // In `jepsen list`, the parent parses the flag before this command sees it.

@@ -10,6 +10,7 @@ import type { RunSettings } from '../contract/runOptions.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellQuote } from '../text/shellQuote.ts';
+import { historyFile } from './guesses.ts';
 
 type Selection = Pick<
   RunSettings,
@@ -59,6 +60,10 @@ function kindOf(path: string, command: Command): 'submission' | 'system' | 'mael
     /\bexport\b[^;]*\bdefault\b|\bmodule\.exports\b/.test(readFileSync(path, 'utf8'))
   )
     return 'system';
+  if (historyFile.test(path))
+    throw new UsageError(
+      message('cli.history-as-target', { path, command: `npm run check -- ${shellQuote(path)}` }),
+    );
   throw new UsageError(message('cli.not-a-target', { path }));
 }
 

@@ -8,6 +8,7 @@ import { intendedFlag } from '../../../harness/cli/guesses.ts';
 import { settingsIn } from '../../../harness/cli/jepsen/flags.ts';
 import { comparedSettings } from '../../../harness/cli/pathArgument.ts';
 import { commandIn } from '../../../harness/text/commandIn.ts';
+import { runCommand } from '../../command.ts';
 
 /** The flags of each command in release 0.1.0. `=` marks those that take a value. */
 const released = JSON.parse(readFileSync('test/harness/cli/releasedFlags.json', 'utf8')) as Record<
@@ -85,6 +86,16 @@ describe('the command line', () => {
     const both = await parsed('bench', `${submission} --system etcd`);
     assert.throws(() => comparedSettings(both), /omit one/);
   });
+
+  it('names the command that takes a misplaced path', async () => {
+    const history = await parsed('jepsen', 'test/samples/stale-read.edn');
+    assert.throws(() => settingsIn(history), /check -- test\/samples/);
+    assert.match((await runCommand(['cluster', 'test'])).stderr, /takes no path; jepsen/);
+  }).timeout(60_000);
+
+  it('lists one topic', async () => {
+    assert.match((await runCommand(['list', 'faults'])).stdout, /^faults .*\n( {2}.*\n)+$/);
+  }).timeout(60_000);
 
   it('knows what a guessed flag means', async () => {
     const hints = {

@@ -19,6 +19,10 @@ export const commandLineMessages = {
     es: ({ path, command }) =>
       `${path} es una ejecución guardada, no un programa. Para repetirla: ${command}`,
   }),
+  'cli.history-as-target': entry<{ path: string; command: string }>({
+    en: ({ path, command }) => `${path} is a history, not a program. To check it: ${command}`,
+    es: ({ path, command }) => `${path} es un historial, no un programa. Para comprobarlo: ${command}`,
+  }),
   'cli.not-a-history': entry<{ path: string; command: string }>({
     en: ({ path, command }) =>
       `${path} is a program or a test, and check reads histories. To test it: ${command}`,
