@@ -17,7 +17,7 @@ export interface DemonstrationRequest {
 export interface Demonstration {
   /** In the order of their start. */
   readonly servers: readonly Server[];
-  /** The start commands that kept running without a server. */
+  /** The start commands without a server that kept running, or that came last, such as a request to join. */
   readonly portless: readonly string[];
   /** The client's connections, in each of two runs of its commands. */
   readonly takes: readonly (readonly Conversation[])[];

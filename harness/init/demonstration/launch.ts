@@ -28,7 +28,7 @@ const incidental =
 const absolutePath = /(?<=^|[=,]|:(?!\/\/)|sqlite:\/\/\/)\/[^:,]*/g;
 const temporary = /^\/(tmp|var\/tmp|dev\/shm)\//;
 
-/** Throws UsageError if the process needs a file that the start commands made. */
+/** Throws UsageError if the process hides its command, or needs a file that the start commands made. */
 export function launchOf(server: Server, stage: Stage): Launch {
   const directory = directoryOf(server, stage);
   const subfolder = relative(stage.folder, directory);
@@ -80,7 +80,7 @@ function withoutConsoleScript(words: readonly string[]): readonly string[] {
 }
 
 /** A bare name if the user's PATH leads to the same program, perhaps through a version manager's shim. */
-function executableOf(program: string, { env }: Server, stage: Stage): string {
+function executableOf(program: string, { env, words }: Server, stage: Stage): string {
   const name = basename(program);
   const foundOn = (path = ''): string | undefined =>
     path
@@ -89,6 +89,11 @@ function executableOf(program: string, { env }: Server, stage: Stage): string {
       .find((file) => isExecutable(outside(file, stage)));
   const actual = program.includes('/') ? program : (foundOn(env['PATH']) ?? program);
   const usual = foundOn(stage.env['PATH']);
+  // A title, such as Node's `process.title`, overwrites the arguments in /proc.
+  if (usual === undefined && !actual.includes('/') && words.join('') === program)
+    throw new UsageError(
+      `a server renamed itself to ${shellQuote(program)}, which hides its command. Describe one node with --run instead`,
+    );
   if (usual === undefined || isWithin(actual, stage.folder)) return actual;
   const isShimmed = basename(dirname(usual)) === 'shims' && isWithin(actual, dirname(dirname(usual)));
   return usual === actual || isShimmed ? name : actual;

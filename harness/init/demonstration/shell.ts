@@ -10,6 +10,8 @@ const linesShown = 8;
 
 export class Shell {
   readonly command: string;
+  /** Since the Unix epoch. */
+  readonly startedMs = Date.now();
   private readonly child: ChildProcess;
   private readonly log: string;
 

@@ -33,7 +33,8 @@ export async function watch(request: DemonstrationRequest, signal: AbortSignal):
   const shells = await startCluster(request, census, signal);
   const servers = census.servers();
   const portless = shells
-    .filter((shell) => shell.isRunning && !census.listening.some(({ session }) => session === shell.session))
+    .filter((shell) => shell.isRunning || servers.every(({ listenedMs }) => listenedMs <= shell.startedMs))
+    .filter((shell) => !census.listening.some(({ session }) => session === shell.session))
     .map(({ command }) => command);
   const recorded = await recordClient(request, servers, signal);
   // Last, since a request in the wrong protocol may crash a server.

@@ -130,8 +130,17 @@ describe('ordeal init with a demonstration', function () {
       'node.cjs': grpcNode,
       'api/store.proto': proto(['ReplicaPut', 'Put', 'Get'].map(method).join('')),
     });
-    const { code, stderr } = await runCommand(['init', project(), '--in-memory', '--start', 'node node.cjs']);
+    const { code, stderr } = await runCommand([
+      'init',
+      project(),
+      '--in-memory',
+      '--start',
+      'node node.cjs',
+      '--start',
+      'echo join',
+    ]);
     assert.equal(code, 0, stderr);
+    assert.match(stderr, /left out.*: echo join/);
     assert.equal(manifest().proto, 'api/store.proto');
     assert.match(
       JSON.stringify(manifest().api),

@@ -174,6 +174,13 @@ describe('the command of a demonstrated server', () => {
     assert.deepEqual(fixedFilesOf(seen, stage()), ['/var/kv.db']);
   });
 
+  it('is refused if a title has overwritten it', () => {
+    assert.throws(
+      () => launchOf({ ...server(''), words: ['kv 7001', '', ''] }, stage()),
+      /renamed itself.*--run/,
+    );
+  });
+
   it('is built once if go run started it', () => {
     const { run, compile } = launchOf(
       { ...server('/tmp/exe/kv -id 1'), parent: server('go run ./kv -id 1') },
