@@ -7,6 +7,8 @@ const packages = {
   'redis-server': 'redis-server',
   etcd: 'etcd-server',
   python3: 'python3',
+  bash: 'bash',
+  tar: 'tar',
   flake8: 'flake8',
   mypy: 'mypy',
   cc: 'gcc libc6-dev',

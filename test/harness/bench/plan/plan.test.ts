@@ -8,6 +8,7 @@ import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
 import { choose } from '../../../../harness/text/choice.ts';
 import { databases } from '../../../../harness/targets/database/index.ts';
 import { databaseTarget } from '../../../../harness/targets/database/target.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 async function planOf(flags: Partial<BenchConfig>): Promise<BenchPlan> {
   const config = { set: [], sweep: [], seed: 1, ...flags };
@@ -57,7 +58,8 @@ describe('a benchmark plan', () => {
     }
   });
 
-  it('sweeps the options of a database, and checks only what it claims', () => {
+  it('sweeps the options of a database, and checks only what it claims', function () {
+    needs(this, missingProgram('redis-server'));
     const target = databaseTarget(choose('system', databases, 'redis'), 'redis', { network: 'loopback' });
     const plan = planBench({ system: 'redis', set: [], sweep: ['wait=0..3'], seed: 1 }, target);
     assert.deepEqual(
@@ -69,7 +71,8 @@ describe('a benchmark plan', () => {
     for (const subject of plan.subjects) assert.equal(systemOf(plan, subject).config.guarantee, null);
   });
 
-  it('rejects flags that do not apply to --system', async () => {
+  it('rejects flags that do not apply to --system', async function () {
+    needs(this, missingProgram('redis-server'));
     await assert.rejects(
       planOf({ system: 'redis', latency: '5ms' }),
       /--system cannot be used with --latency/,

@@ -5,6 +5,7 @@ import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { itemGrade, submissionGrade } from './grades.ts';
 
 /** The fields that Gradescope documents. It rejects results with any others. */
@@ -54,7 +55,8 @@ describe('results for Gradescope', () => {
     }
   });
 
-  it('come from an image that is set up with apt-get or dnf, whichever it has', () => {
+  it('come from an image that is set up with apt-get or dnf, whichever it has', function () {
+    needs(this, missingProgram('bash'));
     const { 'setup.sh': script = '' } = autograder({ rubric: undefined, language: 'en' });
     for (const manager of ['apt-get', 'dnf']) {
       const stubs = [manager, 'npm', 'n', 'useradd', 'chmod'].map(

@@ -6,6 +6,7 @@ import { textIn } from '../../../../harness/contract/grading.ts';
 import { linkToClassmate } from '../../../../harness/grading/submissions/classmateLinks.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 describe('a link into another submission', () => {
   const folder = temporaryFolder();
@@ -40,7 +41,8 @@ describe('a link into another submission', () => {
     assert.match(whyWithheld('bo', ['bo']), /another submission \(ana\)/);
   });
 
-  it('is found in an archive', async () => {
+  it('is found in an archive', async function () {
+    needs(this, missingProgram('tar'));
     symlinkSync(at('ana/node.py'), at('bo/node.py'));
     execFileSync('tar', ['-C', at('bo'), '-cf', at('cy.tar'), '.']);
     const cy = { name: 'cy', path: at('cy.tar'), isArchive: true };

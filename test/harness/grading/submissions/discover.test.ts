@@ -21,6 +21,7 @@ import {
 } from '../../../../harness/grading/submissions/discover.ts';
 import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
 import { BadArchive, unpack } from '../../../../harness/grading/submissions/unpack.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 
 let root: string;
 const path = (...names: readonly string[]): string => join(root, ...names);
@@ -155,7 +156,8 @@ describe('submission discovery', () => {
 });
 
 describe('an archive', () => {
-  it('unpacks to the original files', async () => {
+  it('unpacks to the original files', async function () {
+    needs(this, missingProgram('python3'));
     makeSubmission('ana');
     const run = 'import shutil, sys; shutil.make_archive(sys.argv[1], sys.argv[2], sys.argv[3])';
     for (const [format, ending] of [
@@ -168,7 +170,8 @@ describe('an archive', () => {
     }
   });
 
-  it('writes nothing outside its folder', async () => {
+  it('writes nothing outside its folder', async function () {
+    needs(this, missingProgram('python3'));
     const run = 'import sys, zipfile; zipfile.ZipFile(sys.argv[1], "w").writestr("../outside", "x")';
     execFileSync('python3', ['-c', run, path('bad.zip')]);
     await assert.rejects(unpack(path('bad.zip'), path('into')), BadArchive);
@@ -185,14 +188,16 @@ describe('an archive', () => {
       "i = zipfile.ZipInfo('python3'); i.create_system = 3; i.external_attr = 0o120777 << 16; zipfile.ZipFile(file, 'w').writestr(i, to)",
     ],
   ] as const)
-    it(`preserves the symlinks of a virtual environment: ${ending}`, async () => {
+    it(`preserves the symlinks of a virtual environment: ${ending}`, async function () {
+      needs(this, missingProgram('python3'));
       const run = `import sys, tarfile, zipfile; _, file, to = sys.argv; ${pack}`;
       execFileSync('python3', ['-c', run, path(`a.${ending}`), '/usr/bin/env']);
       await unpack(path(`a.${ending}`), path('into'));
       assert.equal(readlinkSync(path('into', 'python3')), '/usr/bin/env');
     });
 
-  it('writes nothing through a symlink that it contains', async () => {
+  it('writes nothing through a symlink that it contains', async function () {
+    needs(this, missingProgram('python3'));
     const run = `import sys, tarfile
 t = tarfile.open(sys.argv[1], 'w')
 for name, to in (('out', sys.argv[2]), ('out/more', 'x')):
@@ -209,7 +214,8 @@ t.close()`;
     await assert.rejects(unpack(path('a.rar'), path('into')), /Submit a \.zip/);
   });
 
-  it('that is too large is rejected, without ending the grading', async () => {
+  it('that is too large is rejected, without ending the grading', async function () {
+    needs(this, missingProgram('python3'));
     const run = `import sys, tarfile; i = tarfile.TarInfo('a'); i.size = 3 << 30; open(sys.argv[1], 'wb').write(i.tobuf())`;
     execFileSync('python3', ['-c', run, path('huge.tar')]);
     await assert.rejects(unpack(path('huge.tar'), path('into')), /exceeds 100000 files or 2 GiB/);

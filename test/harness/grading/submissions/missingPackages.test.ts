@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 import { missingPackages } from '../../../../harness/grading/submissions/missingPackages.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { filesIn } from './filesIn.ts';
 
 describe('missing packages', () => {
@@ -18,7 +19,8 @@ describe('missing packages', () => {
     return missingPackages(filesIn(folder(), files), manifest).map(({ kind, name }) => `${kind} ${name}`);
   }
 
-  it('include what Python files declare or import, once each', () => {
+  it('include what Python files declare or import, once each', function () {
+    needs(this, missingProgram('python3'));
     const files = {
       'requirements.txt': '# web\r\nAbsent-One>=3 # fast\r\n-r more.txt\nwindows-only; os_name == "nt"\n',
       'pyproject.toml':
@@ -33,7 +35,8 @@ describe('missing packages', () => {
     ]);
   });
 
-  it('leave out optional imports, documentation and tests', () => {
+  it('leave out optional imports, documentation and tests', function () {
+    needs(this, missingProgram('python3'));
     const files = {
       'node.py': '"""\nimport absent_one\n"""\ntry:\n    import absent_two\nexcept ImportError:\n    pass\n',
       'test_node.py': 'import absent_three\n',
@@ -52,12 +55,14 @@ describe('missing packages', () => {
     assert.deepEqual(missingIn(files, { run: ['node', 'node.js'] }), missing);
   });
 
-  it('are only tools if a build may install the rest', () => {
+  it('are only tools if a build may install the rest', function () {
+    needs(this, missingProgram('python3'));
     const manifest = { ...python, build: ['absent-tool', 'install'] };
     assert.deepEqual(missingIn({ 'requirements.txt': 'absent-one' }, manifest), ['tool absent-tool']);
   });
 
-  it("are found without running the student's code", () => {
+  it("are found without running the student's code", function () {
+    needs(this, missingProgram('python3'));
     const mark = `open(${JSON.stringify(join(folder(), 'ran'))}, 'w')\n`;
     const files = {
       'node.py': `import absent_four\n${mark}`,
