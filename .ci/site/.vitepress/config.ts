@@ -19,6 +19,8 @@ export default {
   head: [
     ['link', { rel: 'icon', href: 'data:,' }],
     ['script', {}, forwardPlaygroundLinks],
+    // Keeps a line from breaking between a flag and its dashes.
+    ['style', {}, '.vp-doc :is(p, li, td) > code { display: inline-block; line-height: 1.3 }'],
   ],
   // The pages are written for GitHub, where braces and angle brackets are text.
   markdown: { html: false, linkify: false, attrs: { disable: true }, anchor: { slugify: anchorOf } },
