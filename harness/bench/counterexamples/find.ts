@@ -49,11 +49,17 @@ async function shrunk(
 ): Promise<Counterexample | undefined> {
   if (linearizable !== false) return undefined;
   const subject = await referenceSubject(verdictFlags(system, 'linearizable'));
+  let chosen: number | undefined;
   for (let seed = 1; seed <= runs; seed++) {
-    if (runTrial(subject.campaign, seed).kind === 'linearizable')
-      return confirmed(subject, await shrinkSeed(subject, seed, shrinkBudget));
+    if (runTrial(subject.campaign, seed).kind !== 'linearizable') continue;
+    chosen = seed;
+    // A seed shrinks much further if it also fails with its operations spelled out.
+    const { operations } = await shrinkSeed(subject, seed, { attempts: 0, steps: 0 });
+    if (operations !== null) break;
   }
-  return undefined;
+  return chosen === undefined
+    ? undefined
+    : confirmed(subject, await shrinkSeed(subject, chosen, shrinkBudget));
 }
 
 function scenarioOf({ faults, operations }: Script, nodes: number): Scenario {

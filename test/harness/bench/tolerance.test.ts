@@ -192,11 +192,13 @@ describe('the computed tolerance of a configuration', () => {
   });
 
   it('survives the loss of a region only if every key does', () => {
-    const { regions } = known('quorum 5 n=3 r=2 w=2').tolerance;
+    const { regions } = known('quorum 5 n=3 r=2 w=2 regions=one').tolerance;
     assert.deepEqual(
       regions?.map((region) => region.write),
       [false, false, true],
     );
+    // The ring spreads the replicas once it knows the regions.
+    assert(known('quorum 5 n=3 r=2 w=2').tolerance.regions?.every(({ write: writes }) => writes));
   });
 
   it('is absent where it would be a guess, or where nothing can be written', () => {
