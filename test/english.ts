@@ -1,4 +1,5 @@
 /** For tests of what Ordeal says in English. */
+import { readFileSync } from 'node:fs';
 import { isMessage, type Message } from '../harness/contract/messages/message.ts';
 
 type English<T> = T extends Message ? string : T extends string ? T : { [Name in keyof T]: English<T[Name]> };
@@ -19,3 +20,9 @@ function copy(value: unknown): unknown {
 /** Words that occur in no Spanish sentence. Names and flags, such as `write-and-read`, do not count. */
 export const englishWord =
   /(?<![\p{L}\w./'"-])(the|is|it|of|and|or|was|were|with|have|by|from|after|before|there|this|that|does|did|not|must|but|for|missing|number|string|returned|never)(?![\p{L}\w'"-])/iu;
+
+/** The text of a page, one element per line, without scripts and code. */
+export function textOfPage(file: string): string {
+  const html = readFileSync(file, 'utf8').replaceAll(/<(script|style|code)\b[^]*?<\/\1>/g, '');
+  return html.replaceAll(/<[^>]*>/g, '\n').replaceAll('&quot;', '"');
+}

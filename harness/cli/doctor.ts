@@ -14,6 +14,7 @@ import { isLinux, requirePosix, stateOf } from '../runtime/platform.ts';
 import { installProblem, versionOf } from '../targets/database/installed.ts';
 import type { Database } from '../targets/database/database.ts';
 import { HarnessError, messageOf } from '../contract/exit.ts';
+import { inEnglish, type Phrase } from '../contract/messages/index.ts';
 import { flag } from './sharedFlags.ts';
 import { print } from './terminal.ts';
 
@@ -211,8 +212,8 @@ function whyNoPowerLoss(): Promise<string | null> {
   return withTemporaryFolder('ordeal-doctor-', compileUnplug).then(() => null, messageOf);
 }
 
-function isolation(name: string, flag: string, why: string | null, good: string): Finding {
-  const so = why === null ? good : `needed only for ${flag}; ${why}`;
+function isolation(name: string, flag: string, why: Phrase | null, good: string): Finding {
+  const so = why === null ? good : `needed only for ${flag}; ${inEnglish(why)}`;
   return { name, value: why === null ? flag : null, state: why === null ? 'good' : 'note', so };
 }
 

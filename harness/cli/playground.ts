@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { Command } from 'commander';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
+import { inEnglish } from '../contract/messages/index.ts';
 import { playgroundPage } from '../playground/page.ts';
 import { makeFolder } from '../store/makeFolder.ts';
 import { languageFlag } from './language.ts';
@@ -41,7 +42,7 @@ async function writePage({ out = defaultFile, language }: Flags): Promise<void> 
   try {
     if (out.endsWith('/') || statSync(file, { throwIfNoEntry: false })?.isDirectory())
       throw new UsageError('--out must name a file, not a folder');
-    makeFolder(dirname(file), (folder, why) => `${folder}: ${why}`);
+    makeFolder(dirname(file), (folder, why) => `${folder}: ${inEnglish(why)}`);
     writeFileSync(file, page);
   } catch (error) {
     throw new UsageError(`cannot write ${file}: ${messageOf(error)}`);

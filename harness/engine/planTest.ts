@@ -1,5 +1,6 @@
 /** Plans the run that `runTest` would execute for the same settings, whatever system they select. */
 import type { RunSettings } from '../contract/runOptions.ts';
+import { message } from '../contract/messages/index.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { openTarget } from '../targets/index.ts';
 import { planDirected } from './directedPlan.ts';
@@ -7,7 +8,7 @@ import { planRun, type Plan } from './plan.ts';
 
 /** Starts nothing. Throws UsageError. */
 export async function planTest(settings: RunSettings): Promise<Plan> {
-  requirePosix('a test on real processes');
+  requirePosix(message('machine.real-test'));
   const target = await openTarget(settings);
   return settings.test === undefined ? planRun(target) : planDirected(target, settings.test);
 }

@@ -77,7 +77,7 @@ export function setUp(options: GradeOptions): {
   readonly rubric: Rubric | undefined;
   readonly sandbox: Sandbox;
 } {
-  requirePosix('grading');
+  requirePosix(message('machine.grading'));
   if (options.submissions.length === 0) throw new UsageError(message('no-submissions-given'));
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   requirePaths(options.submissions);
@@ -123,8 +123,7 @@ export async function surveyClass(
   if (roster !== undefined)
     onProgress?.({ kind: 'roster', missing: roster.matched.missing, unmatched: roster.matched.unmatched });
   const count = only === undefined ? selected.length : names.length + earlier.length;
-  if (forGradescope && count !== 1)
-    throw new UsageError(`--reporter gradescope needs exactly one submission, but got ${count}`);
+  if (forGradescope && count !== 1) throw new UsageError(message('gradescope-needs-one', { count }));
 
   const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), scratch));
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });

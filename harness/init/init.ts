@@ -19,6 +19,7 @@ import { grpcServicesIn } from './grpc.ts';
 import { copyProgram, Project } from './project.ts';
 import { simulationNotes } from './simulation.ts';
 import type { Findings } from '../contract/initTrial.ts';
+import { inEnglish } from '../contract/messages/index.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
 
 export interface InitResult extends Conclusion {
@@ -91,7 +92,7 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
     return {
       manifest,
       notes: [],
-      failure: `the program was not tried, because only namespaces keep it from other hosts, and ${why}`,
+      failure: `the program was not tried, because only namespaces keep it from other hosts, and ${inEnglish(why)}`,
     };
   const scratch = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
   const out = join(scratch, 'trial');
@@ -106,7 +107,7 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
     };
     const { notes, ...conclusion } = await tryIn(settings, draft, signal);
     keepsLogs = conclusion.failure !== undefined && !signal.aborted;
-    const unconfined = why === null ? [] : [`the trial could reach other hosts, because ${why}`];
+    const unconfined = why === null ? [] : [`the trial could reach other hosts, because ${inEnglish(why)}`];
     return {
       ...conclusion,
       notes: [...notes, ...unconfined, ...(keepsLogs ? [`the logs of the trial are in ${out}`] : [])],

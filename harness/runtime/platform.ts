@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import { orElse } from '../base/orElse.ts';
 
 export const isLinux: boolean = process.platform === 'linux';
@@ -19,11 +20,9 @@ const isWindows = process.platform === 'win32';
 export const hasPollableFifos: boolean = !isMac;
 
 /** Throws UsageError on Windows. `what` is the subject of the message. */
-export function requirePosix(what: string): void {
+export function requirePosix(what: Phrase): void {
   if (!isWindows) return;
-  throw new UsageError(
-    `${what} needs Linux or macOS. On Windows, run Ordeal inside WSL2 (wsl --install). Without WSL2, you can still use check, sim and bench --sim`,
-  );
+  throw new UsageError(message('machine.windows', { what }));
 }
 
 /** Package names that differ from Debian's, by package manager. */

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { libraryFile } from '../build/library.ts';
 import { projectFile } from '../build/projectFile.ts';
 import { HookOverdue, UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 import { callHook, describeUserError } from './userCode.ts';
 import { deadlineAdvice, deadlineOr, deadlinesMs } from './watch/deadlines.ts';
 
@@ -15,7 +16,7 @@ type Importer = (file: string, library: string) => Promise<() => Promise<unknown
  * privileges. Throws UsageError if the file is missing, does not compile, throws, or misses its deadline.
  */
 export async function importUserModule(file: string): Promise<unknown> {
-  if (!existsSync(file)) throw new UsageError(`${file} does not exist`);
+  if (!existsSync(file)) throw new UsageError(message('cli.no-module', { file }));
   const loader = projectFile('harness/build/importFile.cjs');
   const { prepareImport } = createRequire(loader)(loader) as { readonly prepareImport: Importer };
   const library = await libraryFile();
@@ -31,7 +32,7 @@ export async function importUserModule(file: string): Promise<unknown> {
       throw new HookOverdue(
         `${error.message}. Look for a top-level await that never settles. ${deadlineAdvice}`,
       );
-    throw new UsageError(`${file} cannot be loaded: ${describeUserError(error)}`);
+    throw new UsageError(message('cli.module-failed', { file, error: describeUserError(error) }));
   }
 }
 

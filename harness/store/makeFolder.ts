@@ -2,18 +2,19 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 
 /**
  * Creates one level at a time, because Node 20's recursive mkdir hangs if the system returns ENOENT under an existing
  * folder, as /proc does. `messageFor` formats the error and its remedy. Throws UsageError if a component is a file.
  */
-export function makeFolder(folder: string, messageFor: (folder: string, why: string) => string): void {
+export function makeFolder(folder: string, messageFor: (folder: string, why: Phrase) => Phrase): void {
   const parent = dirname(folder);
   if (parent !== folder) makeFolder(parent, messageFor);
   try {
     const state = statSync(folder, { throwIfNoEntry: false });
     if (state?.isDirectory()) return;
-    if (state) throw new UsageError(messageFor(folder, 'it is a file, not a folder'));
+    if (state) throw new UsageError(messageFor(folder, message('machine.not-a-folder')));
     mkdirSync(folder);
   } catch (error) {
     if (error instanceof UsageError) throw error;

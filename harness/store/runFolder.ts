@@ -34,6 +34,7 @@ import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { Recorded } from '../contract/recorded.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 
 /** In UTF-16 units, of up to three bytes each. A file name may have 255 bytes. */
 const labelLengthMax = 60;
@@ -268,8 +269,8 @@ function unwritable(path: string, error: unknown): HarnessError {
   return new HarnessError(cannotWrite(path, messageOf(error)));
 }
 
-function cannotWrite(path: string, why: string): string {
-  return `the run folder cannot be written: ${path}: ${why}. Choose another folder with --out DIR.`;
+function cannotWrite(path: string, why: Phrase): Phrase {
+  return message('machine.run-unwritable', { path, why });
 }
 
 function codeOf(error: unknown): string | undefined {

@@ -7,6 +7,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
+import { message } from '../contract/messages/index.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
@@ -96,9 +97,7 @@ function select(settings: RunSettings): { readonly kind: TargetKind; readonly va
   }
   const submission = settings.manifest === undefined ? findSubmissionAbove(process.cwd()) : '.';
   if (submission !== undefined) return select({ submission });
-  throw new UsageError(
-    `--model is missing. Choose one of ${namesOf(models)}, or test your own program with --submission DIR, or a database with --system NAME`,
-  );
+  throw new UsageError(message('cli.no-target', { models: namesOf(models) }));
 }
 
 async function openMaelstrom(program: string, settings: RunSettings): Promise<SystemUnderTest> {

@@ -25,7 +25,7 @@ export function chosenModel(settings: ModelSettings, candidates: readonly NodeMo
 }
 
 export function modelIn({ model }: ModelSettings, candidates: readonly NodeModel[] = models): NodeModel {
-  if (model === undefined) throw new UsageError(`--model is missing. Choose one of ${namesOf(candidates)}`);
+  if (model === undefined) throw new UsageError(message('cli.no-model', { models: namesOf(candidates) }));
   return choose('model', candidates, model);
 }
 

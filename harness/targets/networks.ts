@@ -3,6 +3,7 @@ import { choose } from '../text/choice.ts';
 import { networkKinds, type NetworkKind, type RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
+import { message } from '../contract/messages/index.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { NamespaceNetwork } from '../runtime/netns/namespaceNetwork.ts';
 import { whyNoNamespaces } from '../runtime/netns/machine.ts';
@@ -14,11 +15,8 @@ export function linkedNetwork({ network = 'links', sandbox }: RunSettings): Netw
   const kinds = networkKinds.map((name) => ({ name }));
   const { name } = choose('network', kinds, network);
   if (!isLinux && (sandbox === true || name === 'netns'))
-    throw new UsageError('--sandbox and --network netns need Linux; run without them');
-  if (sandbox === true && name !== 'netns')
-    throw new UsageError(
-      '--sandbox needs --network netns; otherwise nodes could still reach every port of this machine',
-    );
+    throw new UsageError(message('machine.flags-need-linux'));
+  if (sandbox === true && name !== 'netns') throw new UsageError(message('machine.sandbox-needs-netns'));
   return name;
 }
 

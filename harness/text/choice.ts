@@ -1,6 +1,7 @@
 /** Looks up a name that the user chose. Errors list the valid names and suggest the nearest one. */
 import { closest } from '../base/closest.ts';
 import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
 
 /** The names as a list for help and error messages: `raft, quorum`. */
 export function namesOf(items: readonly { readonly name: string }[]): string {
@@ -25,6 +26,5 @@ export function choose<T extends { readonly name: string }>(
 /** The error for a name that is not in `names`. */
 export function unknownName(kind: string, names: readonly string[], name: string): UsageError {
   const nearest = closest(name, names);
-  const hint = nearest === null ? '' : ` Did you mean '${nearest}'?`;
-  return new UsageError(`unknown ${kind} '${name}'.${hint} Choose from: ${names.join(', ')}`);
+  return new UsageError(message('cli.unknown-name', { kind, name, nearest, names: names.join(', ') }));
 }

@@ -31,6 +31,7 @@ const aims: Names = {
   es: new Map(
     Object.entries({
       one: 'nodo',
+      named: 'en',
       all: 'todos',
       leader: 'líder',
       sender: 'emisor',

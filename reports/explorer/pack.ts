@@ -10,6 +10,7 @@ import { dependencyLabel } from '../data/arrows.ts';
 import { describeOperation } from '../data/describe.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { errorText, shownOutcomeOf } from '../data/outcomes.ts';
+import { stateText } from '../data/stateText.ts';
 import { laneLabel, processWord, shortened } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { culpritIn, isMutual, tagOf } from '../data/violationWindow.ts';
@@ -91,7 +92,7 @@ function packed(
     errors: column(({ completion }) => idOf(completion?.error && errorText(completion.error, language))),
     orders: mapped(linearizations, (order) => ({
       key: idOf(order.key),
-      ...packedOrder(order, rowOf, short),
+      ...packedOrder(order, rowOf, (state) => short(stateText(state, language))),
     })),
   };
   return {

@@ -56,6 +56,7 @@ export function renderSubmission(page: SubmissionPage): string {
     .filter(({ points, max }) => points < max)
     .map((item, at) => shown(item, at + 1, evidence, language));
   const earned = visibleItems.filter(({ points, max }) => points === max);
+  const broken = visibleItems.flatMap(({ trials }) => trials).find(({ outcome }) => outcome === 'broken');
   const proofs = lost.flatMap(({ proof }) => proof ?? []);
   const faults = faultPlotsOf(
     proofs.flatMap(({ view }) => view.bands.map(({ fault }) => fault)),
@@ -71,6 +72,7 @@ export function renderSubmission(page: SubmissionPage): string {
           <section>
             <h2>{words.notTested}</h2>
             <pre>{visibleLines(grade.problem.explanation)}</pre>
+            {broken && <Repeat trial={broken} {...part} />}
           </section>
         )}
         {grade.problem === undefined && (
@@ -280,19 +282,29 @@ function Deduction({
           <Row key={at} label={words.hints} text={textIn(hint, language)} />
         ))}
       </dl>
-      {trial && (
-        <p class="repro">
-          <span>{words.repeat}</span>
-          <code>{visible(commandIn(trial.repeat, language), 1000)}</code>
-        </p>
-      )}
-      {trial && (
-        <p class="note">
-          {/^npx ordeal \w+ '?\./.test(trial.repeat) && `${words.evidence.where} `}
-          {trial.repeat.includes(' --rules ') && `${words.evidence.rules} `}
-          {evidenceLine(item, words)}
-        </p>
-      )}
+      {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
+    </>
+  );
+}
+
+/** The command that repeats a trial, and how to use it. */
+function Repeat({
+  trial: { repeat },
+  note,
+  words,
+  language,
+}: Part & { readonly trial: GradedTrial; readonly note?: string }): JSX.Element {
+  return (
+    <>
+      <p class="repro">
+        <span>{words.repeat}</span>
+        <code>{visible(commandIn(repeat, language), 1000)}</code>
+      </p>
+      <p class="note">
+        {/^npx ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}
+        {repeat.includes(' --rules ') && `${words.evidence.rules} `}
+        {note}
+      </p>
     </>
   );
 }

@@ -39,6 +39,7 @@ const spanishEvents = new Map(
     'node-ready': 'nodo listo',
     'node-not-ready': 'el nodo no está listo',
     'recovery-write': 'escritura tras la recuperación',
+    expected: 'resultado esperado',
     replicas: 'réplicas',
     breakpoint: 'punto de interrupción',
   }),

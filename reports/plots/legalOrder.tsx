@@ -1,8 +1,9 @@
 /** The longest valid order, drawn through the bars of a lane diagram. */
 import type { JSX } from 'preact';
 import type { FoundAnomaly } from '../data/anomalies.ts';
+import { stateText } from '../data/stateText.ts';
 import { truncated, visible } from '../data/text.ts';
-import { useWords } from '../page/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { round } from './frame.tsx';
 import { barTop, laneHeight, type LaneLayout } from './lanes.ts';
 import { laneWords } from './laneWords.ts';
@@ -21,6 +22,7 @@ export function LegalOrder({
   readonly found: FoundAnomaly;
 }): JSX.Element | null {
   const words = useWords(laneWords);
+  const language = useLanguage();
   const bars = new Map(layout.bars.map((bar) => [bar.operation.index, bar]));
   const points: { x: number; y: number; step: number; state: string }[] = [];
   let x = 0;
@@ -28,7 +30,7 @@ export function LegalOrder({
     const bar = bars.get(op);
     if (!bar) continue;
     x = Math.max(x + 3, bar.from + 5);
-    points.push({ x, y: bar.lane * laneHeight + barTop, step: at + 1, state });
+    points.push({ x, y: bar.lane * laneHeight + barTop, step: at + 1, state: stateText(state, language) });
   }
   if (points.length === 0) return null;
   return (

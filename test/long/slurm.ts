@@ -15,6 +15,7 @@ import { availableParallelism, hostname, tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { $ } from '../../harness/build/shell.ts';
 import type { Gradebook } from '../../harness/contract/grading.ts';
+import { inEnglish } from '../../harness/contract/messages/index.ts';
 import { whyNoSandbox } from '../../harness/runtime/netns/machine.ts';
 import { systemPath } from '../../harness/runtime/netns/systemPath.ts';
 import { isolatedCommand } from '../../harness/runtime/netns/isolation.ts';
@@ -129,7 +130,7 @@ export const slurmUnit: Unit = {
   seconds: 90,
   lacking: () => {
     const why = whyNoSandbox();
-    return [...missingProgram('sbatch'), ...(why === null ? [] : [`bubblewrap; ${why}`])];
+    return [...missingProgram('sbatch'), ...(why === null ? [] : [`bubblewrap; ${inEnglish(why)}`])];
   },
   run: async () => {
     const folder = mkdtempSync(join(tmpdir(), 'ordeal-slurm-'));

@@ -51,6 +51,19 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
+  it('gives a repeat command for a program that does not start, unless its item is hidden', () => {
+    const problem = { kind: 'start', explanation: 'n1 exited' } as const;
+    const trials = [
+      { ...trial, outcome: 'broken', repeat: 'npx ordeal jepsen . --seed 7', problem },
+    ] as const;
+    const pageWith = (visibility: 'visible' | 'hidden'): string => {
+      const own = { ...submissionGrade('eva', [itemGrade('starts', 0, { trials, visibility })]), problem };
+      return renderSubmission({ grade: own, book, language: 'es', evidence: new Map() });
+    };
+    assert.match(pageWith('visible'), /--seed 7 --language es.*Ejecútalo en tu carpeta/);
+    assert.doesNotMatch(pageWith('hidden'), /--seed 7/);
+  });
+
   it('names the student, lists omitted items, and separates withheld points from lost ones', () => {
     const tests = ['one', 'two'].map((name) => ({ name, why: 'needs 5 nodes' }));
     const own = {

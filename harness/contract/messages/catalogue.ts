@@ -1,5 +1,6 @@
 /** Every message, by its code. */
 import { anomalyMessages } from './areas/anomaly.ts';
+import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
 import { gapMessages } from './areas/gap.ts';
@@ -10,12 +11,16 @@ import { historyMessages } from './areas/history.ts';
 import { hostMessages } from './areas/hosts.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
+import { lockStateMessages } from './areas/lockState.ts';
+import { machineMessages } from './areas/machine.ts';
 import { manifestMessages } from './areas/manifest.ts';
 import { measureMessages } from './areas/measure.ts';
 import { mistakeMessages } from './areas/mistake.ts';
 import { planMessages } from './areas/plan.ts';
 import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
+import { refusalMessages } from './areas/refusal.ts';
+import { rubricMessages } from './areas/rubric.ts';
 import { simulatorMessages } from './areas/simulator.ts';
 import { startupMessages } from './areas/startup.ts';
 import { stateMessages } from './areas/state.ts';
@@ -25,6 +30,7 @@ import { warningMessages } from './areas/warning.ts';
 
 export const catalogue = {
   ...anomalyMessages,
+  ...checkMessages,
   ...circumstanceMessages,
   ...commandLineMessages,
   ...gapMessages,
@@ -35,12 +41,16 @@ export const catalogue = {
   ...hostMessages,
   ...invariantMessages,
   ...jsonMessages,
+  ...lockStateMessages,
+  ...machineMessages,
   ...manifestMessages,
   ...measureMessages,
   ...mistakeMessages,
   ...planMessages,
   ...playgroundMessages,
   ...preflightMessages,
+  ...refusalMessages,
+  ...rubricMessages,
   ...simulatorMessages,
   ...startupMessages,
   ...stateMessages,

@@ -6,9 +6,10 @@ import { circumstanceMessages } from './areas/circumstance.ts';
 import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { storedHostMessages } from './areas/hosts.ts';
+import { refusalMessages } from './areas/refusal.ts';
 import { startupMessages } from './areas/startup.ts';
 import { catalogue } from './catalogue.ts';
-import { joined, phrase, type Code, type Phrase } from './index.ts';
+import { joined, message, phrase, type Code, type Phrase } from './index.ts';
 import type { Entry } from './message.ts';
 
 /** Longer lines are data. */
@@ -18,6 +19,8 @@ const lengthMax = 500;
 const shapes: Readonly<Record<string, string>> = {
   node: String.raw`\S+`,
   code: String.raw`-?\d+`,
+  lineNumber: String.raw`\d+`,
+  bytes: String.raw`\d+`,
   status: String.raw`\d{3}`,
   signal: String.raw`\w+`,
   first: String.raw`\w+`,
@@ -96,3 +99,15 @@ export const storedCodes = Object.keys({
 }) as readonly Code[];
 
 export const storedPhrase = readerOf(storedCodes);
+
+export const refusalCodes = Object.keys(refusalMessages) as readonly Code[];
+
+const readRefusal = readerOf(refusalCodes);
+
+/** What a guest refused to simulate. It may end with the place in the program, as in `os.fork (at node.py:12)`. */
+export function storedRefusal(text: Phrase): Phrase {
+  if (typeof text !== 'string' || text.length > lengthMax) return text;
+  const [, feature, path = '', line = ''] = /^(.+) \(at (.+):(\d+)\)$/.exec(text) ?? [];
+  if (feature === undefined) return readRefusal(text);
+  return phrase`${readRefusal(feature)}${message('at-line', { path, line })}`;
+}

@@ -11,6 +11,7 @@ import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
 import { mergedSource, readRecording, sourceAt, type Recording, type Source } from './recording.ts';
 import { withFailure } from '../../results/internalFailure.ts';
+import { message } from '../../contract/messages/index.ts';
 
 /**
  * Files up to this size are read regardless of the budget, so that a small budget still yields a spec and a count.
@@ -56,7 +57,7 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
   } catch (error) {
     if (!(error instanceof OutOfBudget)) throw error;
     const unread = { source, history: History.of([]), warnings: [], isTimeless: false, lineOf: () => 1 };
-    const reason = `reading the file took more than the budget of ${budget} s; raise --budget`;
+    const reason = message('check.slow-reading', { budget });
     return withoutVerdict(checkInputOf(unread, options), reason, 0);
   }
   const input = checkInputOf(recording, options);
@@ -93,7 +94,7 @@ function withBudgetAdvice(checked: CheckedFile, seconds: number): CheckedFile {
   const { row, input, outcome } = checked;
   if (row.valid !== 'unknown' || !row.reasons.some((reason) => reason.includes(budgetUsedUp.text)))
     return checked;
-  const advice = `${row.file}: the time limit of ${seconds} s was not enough; raise --budget`;
+  const advice = message('check.raise-budget', { file: row.file, seconds });
   return checkedFileOf({ ...input, warnings: [...input.warnings, advice] }, outcome, row.milliseconds);
 }
 

@@ -5,9 +5,9 @@
 import type { History } from '../../history/columns/history.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { comparesTimes } from '../../verdict/levels.ts';
+import { message } from '../../contract/messages/index.ts';
 
-const reason =
-  'some operations start at exactly the time at which others end; finer timestamps are needed to order them';
+const reason = message('check.coarse-times');
 
 /** Whether none of these operations starts at the instant at which another process completed one. */
 export function isOrderProven({ events }: History, indices: readonly number[]): boolean {

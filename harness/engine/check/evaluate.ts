@@ -4,7 +4,14 @@ import { atMost, shareOf } from '../../checkers/budget.ts';
 import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../../checkers/stats.ts';
-import { inEnglish, message, phraseOf, withCoded, type Coded } from '../../contract/messages/index.ts';
+import {
+  message,
+  phrase,
+  phraseOf,
+  withCoded,
+  type Coded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import type { Gap, InternalFailure, Problem } from '../../contract/results.ts';
 import type { Anomaly, Validity } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
@@ -93,7 +100,10 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const simulatorNote =
     failure &&
     input.options.guarantee !== undefined &&
-    `this run failed inside the cluster (${failure.kind}: ${failure.explanation}); the verdict covers only the history`;
+    message('check.failed-inside', {
+      kind: failure.kind,
+      explanation: phraseOf(failure, failure.explanation),
+    });
   const writeOrder = input.recording.source.run?.claim.writeOrder;
   const assumptions = [
     ...singleNodeWarnings(outcome.checkers.get('convergence')),
@@ -103,7 +113,7 @@ export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
     ...(simulatorNote ? [simulatorNote] : []),
     ...assumptions,
     ...hintsFor(input, outcome.valid, effort),
-  ].map((hint) => `${input.recording.source.path}: ${inEnglish(hint)}`);
+  ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
   const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
   if (problem === undefined) return result;
   const reasons = [message('first-line', { text: phraseOf(problem, problem.explanation) })];
@@ -135,16 +145,14 @@ function evaluateProvenOrder(input: CheckInput, effort: Effort, planOf: PlanOf):
 /** The share of the budget for the first attempt, which starts from nil. */
 const nilAttemptShare = 0.75;
 
-const zeroStartWarnings = new Map<Validity, string>([
-  [true, 'the history is valid only if'],
-  ['unknown', 'the history is invalid unless'],
-  [false, 'these results assume that'],
+const zeroStartWarnings = new Map<Validity, Phrase>([
+  [true, message('check.valid-only-if')],
+  ['unknown', message('check.invalid-unless')],
+  [false, message('check.assuming')],
 ]);
 
-const unclearStart =
-  'the history is valid only if registers start at 0, but each read of 0 may have seen a write; pass --initial 0 or --initial nil';
-const nilStartWarning =
-  'these results assume that registers start at nil, since every read of 0 follows a write of 0; if they start at 0, pass --initial 0';
+const unclearStart = message('check.unclear-start');
+const nilStartWarning = message('check.nil-start');
 
 /**
  * Checks from nil, and if that fails, from 0. The second result counts only as far as the history supports that start
@@ -170,7 +178,10 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
   const fromZero = runChecks(history, planOf({ ...input, plan }), { ...effort, budget });
   if (zeroStart !== 'shown' && fromZero.valid === false) return { input, outcome };
   if (zeroStart === 'unsupported')
-    return { input: { ...input, warnings: [...input.warnings, `${path}: ${nilStartWarning}`] }, outcome };
+    return {
+      input: { ...input, warnings: [...input.warnings, phrase`${path}: ${nilStartWarning}`] },
+      outcome,
+    };
   if (zeroStart === 'possible') {
     const unclear = { ...input, plan: inconclusive(plan, unclearStart) };
     return { input: unclear, outcome: runChecks(history, planOf(unclear), { ...effort, budget }) };
@@ -184,7 +195,7 @@ function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf
       ? fromZero.valid === true
       : fromZero.valid !== false || (violated || anomalies) < 0;
   if (!isBetter) return { input, outcome };
-  const warning = `${path}: ${zeroStartWarnings.get(fromZero.valid)} registers start at 0 instead of nil; pass --initial to set the initial value`;
+  const warning = message('check.zero-start', { path, condition: zeroStartWarnings.get(fromZero.valid)! });
   return { input: { ...input, plan, warnings: [...input.warnings, warning] }, outcome: fromZero };
 }
 
@@ -198,31 +209,22 @@ function mayStartAtZero({ history, spec }: CheckInput): boolean {
 const hintNodesMax = 1_000_000;
 
 /** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
-function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): string[] {
+function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): Phrase[] {
   const { history, spec, options, recording } = input;
   if (recording.source.run !== undefined) return [];
   const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
   if (valid === false && isInitialUnspecified(input) && hasRegisters) {
     const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
     const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
-    if (value)
-      return [
-        `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
-      ];
+    if (value) return [message('check.maybe-initial', { value })];
   }
   if (valid !== true || spec.accesses === undefined) return [];
   if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
   const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
   const ifStrict = verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) });
   if (ifStrict === true || !observes(strict.history, spec, null)) return [];
-  if (ifStrict === 'unknown')
-    return [
-      'the check ignored reads that returned nil; if nil means that the key was empty, pass --nil-read value',
-    ];
-  return [
-    'some reads returned nil after a write, and the check ignored them; if nil means that the key was empty, the history is ' +
-      'invalid. To check it that way, pass --nil-read value',
-  ];
+  if (ifStrict === 'unknown') return [message('check.nil-ignored')];
+  return [message('check.nil-after-write')];
 }
 
 const anomalyCount = ({ checkers, deciding }: CheckOutcome): number =>
@@ -249,12 +251,11 @@ export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, millisec
     get anomalies() {
       return anomaliesOf(outcome);
     },
-    ...withCoded({ reasons: unknownReasons(outcome) }),
+    ...withCoded({ reasons: unknownReasons(outcome), warnings }),
     ...(gaps.length > 0 && { gaps }),
     format: recording.source.format.name,
     spec: spec.name,
     guarantee: { judged: plan.levels, held, violated, undecided, strongestHeld },
-    warnings,
     ...(table && { table }),
   };
   return { row, input, outcome };

@@ -1,6 +1,7 @@
 /** Applies the spec, the operation names and the initial state to a recording, and plans its check. */
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { changedWrite } from '../../history/changedWrites.ts';
 import type { History } from '../../history/columns/history.ts';
 import { withElementsOfRows } from '../../history/elementsOfRows.ts';
@@ -29,7 +30,7 @@ export interface CheckInput {
   /** The recorded history, translated to the spec's operations and values. */
   readonly history: History;
   readonly plan: CheckPlan;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Phrase[];
 }
 
 /** Throws UsageError if the history does not match the spec. */
@@ -72,13 +73,11 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const usesUntimedDefault = recording.isTimeless && (options.guarantee ?? 'strongest') === 'strongest';
   const notes = [
     given !== undefined && shapeMismatch(history, spec, initial),
-    history !== canonical &&
-      'reads of the set return whole rows, so Ordeal checked only the column that holds the element',
+    history !== canonical && message('check.whole-rows'),
     final
       ? finalReadsNote
       : options.guarantee === undefined && !recording.isTimeless && recording.claim?.reason,
-    usesUntimedDefault &&
-      `the file has no invocation times, so the guarantee defaults to ${plan.levels.join()}`,
+    usesUntimedDefault && message('check.untimed-default', { levels: plan.levels.join() }),
   ];
   return {
     recording,
@@ -86,12 +85,11 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
     spec,
     history: isAlias ? readingAsNull(history, spec, [initial]) : history,
     plan: isSkewed ? untimedPlan(subject, plan.levels) : plan,
-    warnings: [...recording.warnings, ...notes.flatMap((note) => (note ? [`${path}: ${note}`] : []))],
+    warnings: [...recording.warnings, ...notes.flatMap((note) => (note ? [phrase`${path}: ${note}`] : []))],
   };
 }
 
-const finalReadsNote =
-  'only the reads marked as final were checked, as in Maelstrom; pass --guarantee linearizable to check every read';
+const finalReadsNote = message('check.final-reads');
 
 /** Whether neither the user nor the workload specifies the initial state. */
 export function isInitialUnspecified({ recording, options }: CheckInput): boolean {

@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { clientFilesIn } from '../../history/formats/etcdReport.ts';
 import { standardInput } from '../../history/formats/fileBytes.ts';
 import { readConfig } from '../../store/runFolder.ts';
@@ -29,13 +30,13 @@ function historyIn(folder: string): string {
   );
   const file = candidates.find((candidate) => existsSync(candidate)) ?? clientFilesIn(folder)[0];
   if (file !== undefined) return file;
-  throw new UsageError(`${folder} is not a run folder: it has no history.jsonl, history.edn or history.txt`);
+  throw new UsageError(message('cli.not-a-run', { folder }));
 }
 
 function statOf(path: string): ReturnType<typeof statSync> & object {
   try {
     return statSync(path);
   } catch {
-    throw new UsageError(`${path} does not exist; expected a history file or a run folder`);
+    throw new UsageError(message('cli.no-history', { path }));
   }
 }

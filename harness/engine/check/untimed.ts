@@ -1,5 +1,6 @@
 /** Check plans for histories that give the order within each process but no times. Real-time levels are unknown. */
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { message } from '../../contract/messages/index.ts';
 import { comparesTimes, defaultLevels, type Subject } from '../../verdict/levels.ts';
 import { checkPlanOf, type CheckPlan } from '../../verdict/checkPlan.ts';
 
@@ -13,10 +14,7 @@ export function untimedPlan(subject: Subject, levels: readonly Guarantee[]): Che
   return {
     ...plan,
     checkerOf: (level) => (comparesTimes(level) ? null : plan.checkerOf(level)),
-    whyNot: (level) =>
-      comparesTimes(level)
-        ? 'this guarantee needs invocation times, which the file does not have'
-        : plan.whyNot(level),
+    whyNot: (level) => (comparesTimes(level) ? message('check.needs-times') : plan.whyNot(level)),
     // These assume that event order is time order.
     always: levels.some(comparesTimes) ? [] : plan.always,
     measures: [],

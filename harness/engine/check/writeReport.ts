@@ -6,6 +6,7 @@ import { deadlineBudget } from '../../checkers/budget.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Language } from '../../contract/language.ts';
+import { phraseIn, phraseOf } from '../../contract/messages/index.ts';
 import { Unchecked } from '../../history/formats/unchecked.ts';
 import { partitioned } from '../../history/partitioned.ts';
 import { readStates, runPaths } from '../../store/runFolder.ts';
@@ -39,7 +40,10 @@ export function reportWriter(
       problem: row.problem,
       // A violation in the history stays the subject of the report.
       failure: outcome.valid === false ? undefined : row.internalFailure,
-      warnings: [...row.warnings, ...ignoredColumnsOf(row)],
+      warnings: [
+        ...row.warnings.map((warning) => phraseIn(phraseOf(row, warning), language)),
+        ...ignoredColumnsOf(row),
+      ],
       repro,
       language,
       budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Language } from '../../contract/language.ts';
-import { withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { textOf } from '../../text/encoding.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
@@ -87,9 +87,7 @@ export function readScenario(path: string): ScenarioFile {
     stored = JSON.parse(textOf(readFileSync(file)));
   } catch (error) {
     if (error instanceof SyntaxError) throw new UsageError(`${file} is not JSON: ${error.message}`);
-    throw new UsageError(
-      `--replay needs a run folder that sim wrote, or a scenario file: ${messageOf(error)}`,
-    );
+    throw new UsageError(message('cli.nothing-to-replay', { error: messageOf(error) }));
   }
   const problems = schemaProblems('scenario', stored);
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);

@@ -1,6 +1,6 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
 import { joined, message, phraseOf, phraseOfError, withCoded } from '../../contract/messages/index.ts';
-import { storedPhrase } from '../../contract/messages/stored.ts';
+import { storedRefusal } from '../../contract/messages/stored.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
@@ -47,7 +47,7 @@ export async function programSubject(
         if (!(error instanceof Unsupported)) throw error;
         throw new UsageError(
           message('not-simulated', {
-            feature: storedPhrase(phraseOfError(error)),
+            feature: storedRefusal(phraseOfError(error)),
             command: realRunCommand(options),
           }),
         );

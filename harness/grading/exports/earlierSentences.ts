@@ -1,11 +1,12 @@
 /** Gives codes to the common sentences of a gradebook that was stored before messages had them. */
 import type { Gradebook, GradedTrial, Text } from '../../contract/grading.ts';
 import type { Coded } from '../../contract/messages/index.ts';
-import { readerOf, storedCodes } from '../../contract/messages/stored.ts';
+import { readerOf, refusalCodes, storedCodes } from '../../contract/messages/stored.ts';
 
 /** The list is frozen: newer sentences are stored with their codes. */
 const read = readerOf([
   ...storedCodes,
+  ...refusalCodes,
   'run-timed-out',
   'program-missing',
   'archive-format',

@@ -25,7 +25,7 @@ const gradebookName = 'gradebook.json';
 /** Returns the absolute path. */
 export function makeGradeFolder(path: string): string {
   const out = resolve(path);
-  makeFolder(out, (folder, why) => `cannot create ${folder}: ${why}. Choose another folder with --out`);
+  makeFolder(out, (folder, why) => message('grades-unwritable', { folder, why }));
   return out;
 }
 
@@ -164,7 +164,7 @@ export function loadRoster(
 ): MatchedRoster | undefined {
   const flags = { '--column': column, '--out-of': outOf, '--replace-grades': replaceGrades };
   const [flag] = Object.entries(flags).find(([, value]) => value !== undefined) ?? [];
-  if (file === undefined && flag !== undefined) throw new UsageError(`${flag} needs --roster`);
+  if (file === undefined && flag !== undefined) throw new UsageError(message('needs-roster', { flag }));
   if (file === undefined) return undefined;
   let text: string;
   try {

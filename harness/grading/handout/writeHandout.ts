@@ -10,6 +10,7 @@ import { loadRubric } from '../rubrics/select.ts';
 import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
 import { handoutFiles, starterOf, type Template } from './handout.ts';
 import type { Rubric } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 
 export interface HandoutOptions {
   /** Defaults to the rubric's model, or else quorum. */
@@ -28,9 +29,9 @@ export function writeHandout(options: HandoutOptions): string {
   const given = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   const { name: model } = choose('model', models, options.model ?? given?.model ?? 'quorum');
   if (given?.model !== undefined && given.model !== model)
-    throw new UsageError(`the rubric is for ${given.model}, not ${model}. Omit --model`);
+    throw new UsageError(message('rubric.other-model', { expected: given.model, model }));
   if (existsSync(out) && readdirSync(out).length > 0)
-    throw new UsageError(`${resolve(out)} is not empty. Choose a new folder with --out DIR`);
+    throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
   const spec = { rubric: given ?? assignmentFor(model), model, template, language };
   const support = supportFiles(spec.rubric, dirname(options.rubric ?? ''));
   const folder = makeGradeFolder(out);

@@ -3,11 +3,10 @@ import { isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { models } from '../../../nodes/index.ts';
 import { closest } from '../../base/closest.ts';
 import type { Json } from '../../base/json.ts';
-import { plural } from '../../../reports/data/format.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
-import { inEnglish } from '../../contract/messages/index.ts';
-import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
+import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
 
@@ -21,38 +20,37 @@ export interface KnownNames {
 }
 
 /** A path followed by a message: `items.3.points must be number`. */
-type Problem = string;
+type Problem = Phrase;
 
 /** `name` is the file name, used in error messages. Throws UsageError. */
 export function readRubric(text: string, name: string, known: KnownNames): Rubric {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
   const syntax = [
-    ...document.errors.map(({ pos: [at], message }) => `line ${lines.linePos(at).line}: ${message}`),
+    ...document.errors.map((error) => withLine(error.message, error.pos[0], lines)),
     ...aliasProblems(document, lines),
   ];
   if (syntax.length > 0) throw invalidRubric(name, syntax);
   const value = valueOf(document, name);
-  const schemaErrors = schemaProblems('rubric', value);
+  const schemaErrors = schemaMessages('rubric', value);
   const problems = schemaErrors.length > 0 ? schemaErrors : contentProblems(value as Rubric, known);
   if (problems.length > 0)
     throw invalidRubric(
       name,
-      problems.map((problem) => `${linePrefix(problem, document, lines)}${problem}`),
+      problems.map((problem) => located(problem, document, lines)),
     );
   return value as Rubric;
 }
 
 /** YAML takes unquoted text that starts with `*` for a reference. */
-function aliasProblems(document: Document, lines: LineCounter): readonly string[] {
-  const problems: string[] = [];
+function aliasProblems(document: Document, lines: LineCounter): readonly Phrase[] {
+  const problems: Phrase[] = [];
   visit(document, {
     Alias(_, alias, ancestors) {
       const target = alias.resolve(document);
-      const where = `line ${lines.linePos(alias.range?.[0] ?? 0).line}: *${alias.source}`;
-      if (target === undefined)
-        problems.push(`${where} refers to no anchor; put text that starts with * in quotes`);
-      else if (ancestors.includes(target)) problems.push(`${where} refers to a value that contains it`);
+      const where = withLine(`*${alias.source}`, alias.range?.[0] ?? 0, lines);
+      if (target === undefined) problems.push(message('rubric.no-anchor', { where }));
+      else if (ancestors.includes(target)) problems.push(message('rubric.circular', { where }));
     },
   });
   return problems;
@@ -67,21 +65,23 @@ function valueOf(document: Document, name: string): unknown {
   }
 }
 
-function invalidRubric(name: string, problems: readonly string[]): UsageError {
-  return new UsageError(
-    [`${name} is not a valid rubric:`, ...problems.map((problem) => `  ${problem}`)].join('\n'),
-  );
+function invalidRubric(name: string, problems: readonly Phrase[]): UsageError {
+  return new UsageError(joined([message('rubric.invalid', { name }), ...problems], '\n  '));
 }
 
-/** The `line N: ` prefix for the problem's path, or for its nearest existing ancestor. */
-function linePrefix(problem: Problem, document: Document, lines: LineCounter): string {
-  const [path = ''] = problem.split(' ', 1);
+function withLine(problem: Phrase, offset: number, lines: LineCounter): Phrase {
+  return message('rubric.line', { line: lines.linePos(offset).line, problem });
+}
+
+/** Adds the line of the problem's path, or of its nearest existing ancestor. */
+function located(problem: Problem, document: Document, lines: LineCounter): Phrase {
+  const [path = ''] = inEnglish(problem).split(' ', 1);
   const steps = path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
   for (let length = steps.length; length > 0; length--) {
     const node = document.getIn(steps.slice(0, length), true);
-    if (isNode(node) && node.range) return `line ${lines.linePos(node.range[0]).line}: `;
+    if (isNode(node) && node.range) return withLine(problem, node.range[0], lines);
   }
-  return '';
+  return problem;
 }
 
 /** The checks that the JSON schema cannot express. */
@@ -90,33 +90,48 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
   const ids = items.map(({ id }) => id);
   const seedCount = new Set([...(seeds.public ?? []), ...(seeds.hidden ?? [])]).size;
   return [
-    ...unknownNames('model', 'a known model', [rubric.model], known.models),
+    ...unknownNames('model', message('rubric.a-model'), [rubric.model], known.models),
     ...Object.entries(programs).flatMap(([name, { model }]) =>
-      unknownNames(`programs.${name}.model`, 'a known model', [model], known.models),
+      unknownNames(`programs.${name}.model`, message('rubric.a-model'), [model], known.models),
     ),
     ...[...programsOf(rubric)].flatMap(([program, rules]) =>
       ruleProblems(rules).map((problem) =>
-        program === undefined ? problem : `programs.${program}.${problem}`,
+        program === undefined ? problem : phrase`programs.${program}.${problem}`,
       ),
     ),
     ...items.flatMap((item, at) => {
       const path = `items.${at}`;
       return [
-        ...(ids.indexOf(item.id) < at ? [`${path}.id is a duplicate: '${item.id}'`] : []),
-        ...unknownNames(`${path}.tests`, 'a directed test', item.tests, known.tests),
+        ...(ids.indexOf(item.id) < at ? [message('rubric.duplicate', { path, id: item.id })] : []),
+        ...unknownNames(`${path}.tests`, message('rubric.a-test'), item.tests, known.tests),
         ...unknownNames(
           `${path}.random.workload`,
-          'a known workload',
+          message('rubric.a-workload'),
           [item.random?.workload],
           known.workloads,
         ),
-        ...unknownNames(`${path}.random.faults`, 'a known fault', item.random?.faults, known.faults),
-        ...unknownNames(`${path}.guarantee`, 'a known guarantee', [item.guarantee], known.guarantees),
-        ...unknownNames(`${path}.program`, 'listed under programs', [item.program], Object.keys(programs)),
-        ...unknownNames(`${path}.requires`, 'an earlier item', item.requires, ids.slice(0, at)),
+        ...unknownNames(
+          `${path}.random.faults`,
+          message('rubric.a-fault'),
+          item.random?.faults,
+          known.faults,
+        ),
+        ...unknownNames(
+          `${path}.guarantee`,
+          message('rubric.a-guarantee'),
+          [item.guarantee],
+          known.guarantees,
+        ),
+        ...unknownNames(
+          `${path}.program`,
+          message('rubric.a-program'),
+          [item.program],
+          Object.keys(programs),
+        ),
+        ...unknownNames(`${path}.requires`, message('rubric.an-item'), item.requires, ids.slice(0, at)),
         ...unknownNames(
           `${path}.random.crashesRequire`,
-          'an earlier item',
+          message('rubric.an-item'),
           item.random?.crashesRequire,
           ids.slice(0, at),
         ),
@@ -130,17 +145,14 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 function ruleProblems(rules: ProgramRules): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
   const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
-  if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors.map(inEnglish);
-  if (rules.model === undefined)
-    return ['a rubric that sets "run" must also set "model", because submission.json is then ignored'];
-  return models.some(({ name }) => name === rules.model)
-    ? manifestProblems(manifest, models).map(inEnglish)
-    : [];
+  if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
+  if (rules.model === undefined) return [message('rubric.run-without-model')];
+  return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 
 function unknownNames(
   path: string,
-  kind: string,
+  kind: Phrase,
   names: readonly (string | undefined)[] = [],
   known: readonly string[],
 ): readonly Problem[] {
@@ -148,9 +160,12 @@ function unknownNames(
     .filter((name) => name !== undefined && !known.includes(name))
     .map((name = '') => {
       const nearest = closest(name, known);
-      const expected = known.length === 0 ? 'none is defined' : `expected one of ${known.join(', ')}`;
-      const hint = nearest === null ? expected : `did you mean '${nearest}'?`;
-      return `${path} refers to '${name}', which is not ${kind}; ${hint}`;
+      const expected =
+        known.length === 0
+          ? message('rubric.none-defined')
+          : message('rubric.expected', { names: known.join(', ') });
+      const hint = nearest === null ? expected : message('did-you-mean', { name: `'${nearest}'` });
+      return message('rubric.unknown-name', { path, name, kind, hint });
     });
 }
 
@@ -159,12 +174,8 @@ function trialProblems(path: string, { tests = [], random, policy }: RubricItem,
   const trials = tests.length + runs;
   const needed = typeof policy === 'object' ? policy.atLeast : 0;
   return [
-    ...(trials === 0 ? [`${path} has no trials: add tests, random or both`] : []),
-    ...(seeds > 0 && runs > seeds
-      ? [`${path}.random.runs is ${runs}, but the rubric has only ${plural(seeds, 'seed')}`]
-      : []),
-    ...(needed > trials
-      ? [`${path}.policy.atLeast is ${needed}, but the item has only ${plural(trials, 'trial')}`]
-      : []),
+    ...(trials === 0 ? [message('rubric.no-trials', { path })] : []),
+    ...(seeds > 0 && runs > seeds ? [message('rubric.few-seeds', { path, runs, seeds })] : []),
+    ...(needed > trials ? [message('rubric.few-trials', { path, needed, trials })] : []),
   ];
 }

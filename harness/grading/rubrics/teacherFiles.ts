@@ -10,6 +10,7 @@ import type { Adapter } from '../../contract/adapter.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric } from '../../contract/grading.ts';
 import type { Manifest } from '../../contract/submission.ts';
+import { message } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { loadAdapter } from '../../targets/submission/adapter.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
@@ -30,9 +31,7 @@ export function supportFiles(rubric: Rubric, folder: string): Files {
   const add = (path: string): void => {
     if (files.has(path)) return;
     if (isAbsolute(path) || !contains(resolve(folder), resolve(folder, path)))
-      throw new UsageError(
-        `${path} must be a relative path to a file inside the rubric's folder, ${resolve(folder)}`,
-      );
+      throw new UsageError(message('rubric.file-outside', { path, folder: resolve(folder) }));
     const text = readFileSync(join(folder, path), 'utf8');
     files.set(path, text);
     for (const [, name = ''] of text.matchAll(imported)) {
@@ -45,7 +44,7 @@ export function supportFiles(rubric: Rubric, folder: string): Files {
   };
   for (const { client, proto } of programsOf(rubric).values()) {
     if (client !== undefined && !isFile(resolve(folder, client)))
-      throw new UsageError(`the rubric's adapter ${resolve(folder, client)} does not exist`);
+      throw new UsageError(message('rubric.no-adapter', { file: resolve(folder, client) }));
     if (client !== undefined) add(normalize(client));
     // A .proto file that is not in the rubric's folder comes from the submission.
     if (proto !== undefined && isFile(join(folder, proto))) add(normalize(proto));

@@ -182,7 +182,10 @@ export function selectByName(
     }
     if (found === undefined)
       throw new UsageError(
-        `--only ${parts[from]?.trim()}: no such submission. Available: ${submissions.map(({ name }) => name).join('; ')}`,
+        message('no-such-submission', {
+          name: parts[from]?.trim() ?? '',
+          names: submissions.map(({ name }) => name).join('; '),
+        }),
       );
     chosen.push(found);
     from = to;

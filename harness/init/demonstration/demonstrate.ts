@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { Demonstration } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
+import { inEnglish } from '../../contract/messages/index.ts';
 import { askWorker } from '../../engine/worker.ts';
 import { isolatedCommand } from '../../runtime/netns/isolation.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
@@ -31,7 +32,7 @@ export async function demonstratedDraft(
   const why = whyNoNamespaces();
   if (why !== null)
     throw new UsageError(
-      `--start runs commands only in namespaces, and ${why}. Describe one node with --run instead`,
+      `--start runs commands only in namespaces, and ${inEnglish(why)}. Describe one node with --run instead`,
     );
   // A misspelt model is reported before anything runs.
   if (model !== undefined) draftManifest(folder, { model, run: 'true' });

@@ -11,6 +11,7 @@ import { withHostName } from './fixedAddresses.ts';
 import { findProgram, systemPath } from './systemPath.ts';
 import { harnessScript } from './translation.ts';
 import { isolatedCommand } from './isolation.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 
 /** The Debian package of each tool. */
 const packages: Readonly<Record<string, string>> = {
@@ -48,28 +49,28 @@ const sandboxProbe =
   'prlimit --core=0 bwrap --unshare-user --unshare-pid --unshare-ipc --unshare-uts --uid 1000 --gid 1000 --die-with-parent ' +
   '--ro-bind / / --proc /proc --dev /dev --size 1048576 --tmpfs /dev/shm --remount-ro /dev --chdir / -- true';
 
-let namespaces: string | null | undefined;
-let sandboxes: string | null | undefined;
+let namespaces: Phrase | null | undefined;
+let sandboxes: Phrase | null | undefined;
 
 /** Why network namespaces are unavailable and how to fix that; null if they work. */
-export function whyNoNamespaces(): string | null {
+export function whyNoNamespaces(): Phrase | null {
   return (namespaces ??= missingPrograms(namespaceTools) ?? probeFailure(probe));
 }
 
 /** Why sandboxes are unavailable and how to fix that; null if they work. */
-export function whyNoSandbox(): string | null {
+export function whyNoSandbox(): Phrase | null {
   return (sandboxes ??=
     missingPrograms([...namespaceTools, ...sandboxTools]) ?? probeFailure(`${probe}\n${sandboxProbe}`));
 }
 
 /** Like `whyNoSandbox`, for a simulated program. It has no network, so it needs fewer tools. */
-export function whyNoOfflineSandbox(): string | null {
+export function whyNoOfflineSandbox(): Phrase | null {
   const script = sandboxProbe.replace('bwrap', 'bwrap --unshare-net');
   return missingPrograms(sandboxTools) ?? probeFailure(script, (command) => command);
 }
 
 /** Why nodes cannot get host names and how to fix that; null if they can. Call it inside a run's namespaces. */
-export function whyNoHostNames(hostsFile: string): string | null {
+export function whyNoHostNames(hostsFile: string): Phrase | null {
   const address = { host: 'probe', address: '127.0.0.1', port: 0 };
   const [program = '', ...args] = withHostName('n1' as NodeId, address, hostsFile);
   const { status, stderr, error } = spawnSync(program, [...args, 'true'], {
@@ -77,23 +78,25 @@ export function whyNoHostNames(hostsFile: string): string | null {
     timeout: probeTimeoutMs,
   });
   if (status === 0) return null;
-  const cause = error?.message ?? (stderr.trim().split('\n')[0] || `exit code ${status}`);
-  return `this machine cannot give nodes host names (${cause}): apt-get install hostname mount`;
+  const cause =
+    error?.message ??
+    (stderr.trim().split('\n')[0] || message('machine.exit-code', { status: String(status) }));
+  return message('machine.no-host-names', { cause });
 }
 
 /** A message with the install command for missing tools; null if none is missing. */
-function missingPrograms(programs: readonly string[]): string | null {
-  if (!isLinux) return 'namespaces need Linux';
+function missingPrograms(programs: readonly string[]): Phrase | null {
+  if (!isLinux) return message('machine.not-linux');
   const missing = programs.filter((program) => findProgram(program) === null);
   if (missing.length === 0) return null;
   const needed = [...new Set(missing.map((program) => packages[program]))].join(' ');
-  return `${missing.join(', ')} cannot be found: apt-get install ${needed}`;
+  return message('machine.missing-tools', { tools: missing.join(', '), needed });
 }
 
 function probeFailure(
   script: string,
   wrap: (command: readonly string[]) => readonly string[] = isolatedCommand,
-): string | null {
+): Phrase | null {
   const [program = '', ...args] = wrap(['sh', '-e', '-c', script]);
   const env = { ...process.env, PATH: systemPath() };
   const { status, stderr, error } = spawnSync(program, args, {
@@ -102,22 +105,21 @@ function probeFailure(
     timeout: probeTimeoutMs,
   });
   if (status === 0) return null;
-  if (error !== undefined) return `namespaces could not be tried: ${error.message}`;
+  if (error !== undefined) return message('machine.probe-failed', { error: error.message });
   const firstLine = stderr.trim().split('\n')[0] ?? '';
-  if (firstLine.includes('--size'))
-    return `bubblewrap is too old or setuid (${firstLine}): install bubblewrap 0.7.0 or later, without setuid`;
-  return `this system does not allow creating namespaces (${firstLine}): ${permissionHint()}`;
+  if (firstLine.includes('--size')) return message('machine.old-bubblewrap', { error: firstLine });
+  return message('machine.namespaces-forbidden', { error: firstLine, hint: permissionHint() });
 }
 
-function permissionHint(): string {
-  if (process.getuid?.() === 0) return 'in a container, start it with --privileged';
+function permissionHint(): Phrase {
+  if (process.getuid?.() === 0) return message('machine.use-privileged');
   const setting = blockingSysctls.find(({ name, allowed }) => {
     const value = readSysctl(name);
     return value !== null && value !== allowed;
   });
   return setting === undefined
-    ? 'run the command as root'
-    : `sudo sysctl -w ${setting.name}=${setting.allowed}, or run the command as root`;
+    ? message('machine.use-root')
+    : message('machine.use-sysctl', { name: setting.name, value: setting.allowed });
 }
 
 function readSysctl(setting: string): string | null {

@@ -1,6 +1,7 @@
 /** A long-lived shell inside a namespace. It keeps the namespace alive and avoids re-entering it for each command. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { systemPath } from './systemPath.ts';
 
 /** The marker after a script's output, with its exit status. */
@@ -62,7 +63,7 @@ export class NamespaceShell {
     if (this.hasEnded) this.onOutput();
     const status = await ended;
     if (status === '0') return;
-    const message = this.output.replace(endMarker, '').trim();
-    throw new HarnessError(`could not configure the cluster network (${status}): ${message}\n${script}`);
+    const error = this.output.replace(endMarker, '').trim();
+    throw new HarnessError(message('machine.network-failed', { status, error, script }));
   }
 }

@@ -10,6 +10,7 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { orElse } from '../../base/orElse.ts';
 import { isLinux, readProc } from '../platform.ts';
 import { membersOf } from './supervisor/processGroup.ts';
@@ -65,10 +66,7 @@ export async function prepareFaketime(folder: string): Promise<string> {
   const library = faketimeLibrary();
   const shim = join(separators.test(folder) ? temporaryFolder() : folder, 'monotonic.so');
   if (library === null) throw new UsageError(`clock faults need ${missingForFaketime().join(', ')}`);
-  if (separators.test(shim))
-    throw new UsageError(
-      `clock faults cannot run in ${folder}: a preloaded library needs a path without spaces or colons; choose another --out, or another TMPDIR`,
-    );
+  if (separators.test(shim)) throw new UsageError(message('machine.clock-folder', { folder }));
   try {
     const options = ['-shared', '-fPIC', '-O1', '-o', shim, sourceFile(), '-ldl'];
     await promisify(execFile)(compiler, options, { timeout: compileTimeoutMs });

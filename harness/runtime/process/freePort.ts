@@ -11,6 +11,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { orElse } from '../../base/orElse.ts';
 import { isLinux } from '../platform.ts';
 
@@ -33,16 +34,14 @@ export async function listenOnFreePort(server: Server, host: string = loopback):
     if (await tryListen(server, port, host)) return port;
     releasePort(port);
   }
-  throw new HarnessError(
-    `no free port was found in ${attemptsMax} attempts; stop some of the servers on this machine`,
-  );
+  throw new HarnessError(message('machine.no-free-port', { attempts: attemptsMax }));
 }
 
 /** Makes `server` listen on this port, retrying briefly if it is in use. */
 export async function listenOnPort(server: Server, port: number, host: string = loopback): Promise<void> {
   const deadline = performance.now() + reopenMs;
   while (!(await tryListen(server, port, host))) {
-    if (performance.now() > deadline) throw new HarnessError(`port ${port} was taken by another program`);
+    if (performance.now() > deadline) throw new HarnessError(message('machine.port-lost', { port }));
     await sleep(10);
   }
 }

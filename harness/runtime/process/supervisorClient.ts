@@ -9,6 +9,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { ObservedMessage } from '../../contract/breakpoint.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { CaptureFile } from './capture/captureFile.ts';
 import {
   lineReader,
@@ -106,7 +107,7 @@ export class SupervisorClient {
 
   /** Resolves with the order's result. Rejects if it fails or times out. */
   order<Kind extends Order['kind']>(order: Extract<Order, { kind: Kind }>): Promise<OrderResult[Kind]> {
-    if (this.hasEnded) return Promise.reject(this.deathError('earlier in the run'));
+    if (this.hasEnded) return Promise.reject(this.deathError(message('machine.earlier')));
     const id = ++this.lastId;
     const line: OrderLine = { id, order };
     const deadlineMs =
@@ -116,7 +117,7 @@ export class SupervisorClient {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         this.waiting.delete(id);
-        reject(new HarnessError(`the supervisor did not complete "${order.kind}" within ${deadlineMs} ms`));
+        reject(new HarnessError(message('machine.supervisor-late', { order: order.kind, ms: deadlineMs })));
       }, deadlineMs);
       this.waiting.set(id, { resolve: resolve as (result: unknown) => void, reject, timer });
       this.write(JSON.stringify(line));
@@ -172,10 +173,9 @@ export class SupervisorClient {
     await within(sweepMs, () => marked.kill());
   }
 
-  private deathError(why: string): HarnessError {
+  private deathError(why: Phrase): HarnessError {
     const log = tailOf(this.options.logFile).trim();
-    return new HarnessError(
-      `the supervisor of the cluster died (${why}); its nodes were killed` + (log === '' ? '' : `:\n${log}`),
-    );
+    const died = message('machine.supervisor-died', { why });
+    return new HarnessError(log === '' ? died : phrase`${died}:\n${log}`);
   }
 }

@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import { HarnessError, UsageError } from '../../contract/exit.ts';
 import { openLink } from '../../contract/runtime.ts';
+import { message } from '../../contract/messages/index.ts';
 import { loopbackAddress, loopbackAliasCommand } from '../../runtime/platform.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { LinkSetting } from '../../runtime/process/links/mesh.ts';
@@ -27,12 +28,10 @@ export class LoopbackNetwork implements Wiring {
     const errors = await Promise.all(hosts.map((host) => bindError(host, 0)));
     const missing = hosts.filter((_, at) => errors[at] === 'EADDRNOTAVAIL');
     if (missing.length > 0)
-      throw new UsageError(
-        `each node needs its own loopback address. Add them with: ${loopbackAliasCommand(missing)}`,
-      );
+      throw new UsageError(message('machine.loopback-aliases', { command: loopbackAliasCommand(missing) }));
     for (const [node, port] of ports) {
       if (port < 1024 && (await bindError(this.hostOf(node), port)) === 'EACCES')
-        throw new UsageError(`port ${port} of ${node} needs root, or --network netns`);
+        throw new UsageError(message('machine.low-port', { port, node }));
       this.ports.set(node, port);
     }
   }

@@ -5,6 +5,7 @@ import { JournalCorrupt, JournalOfAnother } from '../../../nodes/host/journalFor
 import { PortInUse, startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import type { Protocol } from '../../../nodes/kernel/protocol.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import { inEnglish } from '../../contract/messages/index.ts';
 import { makeFolder } from '../../store/makeFolder.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { watchForNamesake } from './peerNames.ts';
@@ -50,7 +51,8 @@ function createFolder(name: string): string {
   const folder = resolve(name);
   makeFolder(
     folder,
-    (where, why) => `cannot create the data folder: ${where}: ${why}; choose another one with --data`,
+    (where, why) =>
+      `cannot create the data folder: ${where}: ${inEnglish(why)}; choose another one with --data`,
   );
   return folder;
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { profiles } from '../../../harness/client/profiles/index.ts';
 import {
   inEnglish,
@@ -7,7 +8,7 @@ import {
   phraseIn,
   type Phrase,
 } from '../../../harness/contract/messages/index.ts';
-import { storedPhrase } from '../../../harness/contract/messages/stored.ts';
+import { storedPhrase, storedRefusal } from '../../../harness/contract/messages/stored.ts';
 import { schemaMessages } from '../../../harness/contract/schemas/validate.ts';
 import { failureWarnings } from '../../../harness/results/failureWarnings.ts';
 import { nodeId } from '../../../harness/base/ids.ts';
@@ -15,6 +16,7 @@ import { describeNeverReady, type NeverReady } from '../../../harness/runtime/pr
 import { manifestSchemaProblems, manifestProblems } from '../../../harness/targets/submission/manifest.ts';
 import { parseHandwritten } from '../../../harness/targets/submission/handwrittenJson.ts';
 import { models } from '../../../nodes/index.ts';
+import { stateText } from '../../../reports/data/stateText.ts';
 import { englishWord } from '../../english.ts';
 
 const failure: NeverReady = {
@@ -159,6 +161,43 @@ describe('the translation of harness messages', () => {
         'respuesta inutilizable: 200 con el error: timeout',
         '503 no leader',
       ],
+    );
+  });
+
+  it("knows each refusal in the guests' sources that is more than a name", () => {
+    const folder = 'harness/runtime/guest';
+    const sources = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /\.(py|ts)$/.test(file))
+      .map((file) => readFileSync(`${folder}/${file}`, 'utf8'));
+    const call = /(?:\b(?:refuse|refusing|cannot_follow|unsupported)\(|\("unsupported", )f?(["'`])(.*?)\1/g;
+    const refusals = [...sources.join('\n').matchAll(call)]
+      .map(([, , text = '']) => text.replace('{{dataDir}}', '{dataDir}'))
+      .filter((text) => text.includes(' '));
+    assert(refusals.length > 40);
+    assert.deepEqual(
+      refusals.filter((text) => phraseIn(storedRefusal(text), 'es') === text),
+      [],
+    );
+  });
+
+  it('reads back the places of a refusal and of a crash', () => {
+    assert.equal(
+      phraseIn(storedRefusal('the gRPC option x (at a.py:2)'), 'es'),
+      'la opción x de gRPC (en a.py:2)',
+    );
+    assert.equal(phraseIn(storedRefusal('os.fork (at a.py:2)'), 'es'), 'os.fork (en a.py:2)');
+    assert.equal(
+      phraseIn(storedPhrase('crashed with E\n  at n.mjs:1, column 7\n  at a.py:3 in f: x in y[1:2]'), 'es'),
+      'falló con E\n  en n.mjs:1, columna 7\n  en a.py:3, dentro de f: x in y[1:2]',
+    );
+  });
+
+  it("translates a lock's states, but no stored value", () => {
+    assert.deepEqual(
+      ['free, token 3', 'held by process 2', 'held by "a" 2 times', '"free"'].map((state) =>
+        stateText(state, 'es'),
+      ),
+      ['libre, token 3', 'lo tiene el proceso 2', 'lo tiene "a" 2 veces', '"free"'],
     );
   });
 

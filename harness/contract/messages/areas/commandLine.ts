@@ -1,5 +1,5 @@
 /** Mistakes in the arguments of a command. */
-import { entry } from '../message.ts';
+import { entry, type Texts } from '../message.ts';
 
 export const commandLineMessages = {
   'cli.two-targets': entry<{ path: string; other: string }>({
@@ -75,5 +75,44 @@ export const commandLineMessages = {
       `there is no report in ${path}. Name a run's folder, or the folder that you passed to --out`,
     es: ({ path }) =>
       `no hay ningún informe en ${path}. Indica la carpeta de una ejecución, o la que pasaste a --out`,
+  }),
+  'cli.no-module': entry<Texts<'file'>>({
+    en: ({ file }) => `${file} does not exist`,
+    es: ({ file }) => `${file} no existe`,
+  }),
+  'cli.module-failed': entry<Texts<'file' | 'error'>>({
+    en: ({ file, error }) => `${file} cannot be loaded: ${error}`,
+    es: ({ file, error }) => `no se puede cargar ${file}: ${error}`,
+  }),
+  'cli.no-target': entry<Texts<'models'>>({
+    en: ({ models }) =>
+      `--model is missing. Choose one of ${models}, or test your own program with --submission DIR, or a database with --system NAME`,
+    es: ({ models }) =>
+      `falta --model. Elige uno de ${models}, o prueba tu programa con --submission DIR, o una base de datos con --system NOMBRE`,
+  }),
+  'cli.no-model': entry<Texts<'models'>>({
+    en: ({ models }) => `--model is missing. Choose one of ${models}`,
+    es: ({ models }) => `falta --model. Elige uno de ${models}`,
+  }),
+  'cli.nothing-to-replay': entry<Texts<'error'>>({
+    en: ({ error }) => `--replay needs a run folder that sim wrote, or a scenario file: ${error}`,
+    es: ({ error }) =>
+      `--replay necesita una carpeta de ejecución escrita por sim, o un archivo de escenario: ${error}`,
+  }),
+  'cli.no-history': entry<Texts<'path'>>({
+    en: ({ path }) => `${path} does not exist; expected a history file or a run folder`,
+    es: ({ path }) => `${path} no existe; se esperaba un archivo de historial o una carpeta de ejecución`,
+  }),
+  'cli.not-a-run': entry<Texts<'folder'>>({
+    en: ({ folder }) => `${folder} is not a run folder: it has no history.jsonl, history.edn or history.txt`,
+    es: ({ folder }) =>
+      `${folder} no es una carpeta de ejecución: no contiene history.jsonl, history.edn ni history.txt`,
+  }),
+  'cli.unknown-name': entry<{ kind: string; name: string; nearest: string | null; names: string }>({
+    en: ({ kind, name, nearest, names }) =>
+      `unknown ${kind} '${name}'.${nearest === null ? '' : ` Did you mean '${nearest}'?`} Choose from: ${names}`,
+    // `kind` is English, and the choices show what is meant.
+    es: ({ name, nearest, names }) =>
+      `no se reconoce '${name}'.${nearest === null ? '' : ` ¿Querías decir '${nearest}'?`} Elige entre: ${names}`,
   }),
 };

@@ -71,7 +71,7 @@ export const gradingMessages = {
     en: ({ nodes, model, named, problems }) =>
       `the rubric runs ${nodes} nodes of the model ${model}${named}, which submission.json does not allow: ${problems}. Change either file, and grade again`,
     es: ({ nodes, model, named, problems }) =>
-      `la rúbrica ejecuta ${nodes} nodos del modelo ${model}${named}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y evalúa de nuevo`,
+      `la rúbrica ejecuta ${nodes} nodos del modelo ${model}${named}, y submission.json no lo permite (${problems}). Cambia uno de los dos archivos y vuelve a calificar`,
   }),
   'no-submissions-given': entry({
     en: () => 'no submissions given. Example: npm run grade -- submissions/*',
@@ -140,7 +140,7 @@ export const gradingMessages = {
     en: ({ folder }) =>
       `the grading in ${folder} is unfinished: it has no gradebook.json. Run its command again to resume it`,
     es: ({ folder }) =>
-      `la evaluación en ${folder} no ha terminado: no tiene gradebook.json. Repite su comando para reanudarla`,
+      `la calificación en ${folder} no ha terminado: no tiene gradebook.json. Repite su comando para reanudarla`,
   }),
   'no-gradebook': entry<Texts<'folder'>>({
     en: ({ folder }) => `${folder} has no gradebook.json. Pass the --out folder of each shard`,
@@ -173,7 +173,7 @@ export const gradingMessages = {
     en: ({ folder, unfinished }) =>
       `the grading in ${folder} is unfinished: it lacks ${unfinished}. Run its command again to resume it`,
     es: ({ folder, unfinished }) =>
-      `la evaluación en ${folder} no ha terminado: le falta ${unfinished}. Repite su comando para reanudarla`,
+      `la calificación en ${folder} no ha terminado: le falta ${unfinished}. Repite su comando para reanudarla`,
   }),
   'shards-differ': entry<Texts<'folder'>>({
     en: ({ folder }) =>
@@ -220,7 +220,7 @@ export const gradingMessages = {
     en: ({ folder, free, needed, another }) =>
       `the disk of ${folder} is full: ${free} can be written, and grading needs at least ${needed}. Free some space, or ${another}`,
     es: ({ folder, free, needed, another }) =>
-      `el disco de ${folder} está lleno: se pueden escribir ${free}, y la evaluación necesita al menos ${needed}. Libera espacio, o ${another}`,
+      `el disco de ${folder} está lleno: se pueden escribir ${free}, y la calificación necesita al menos ${needed}. Libera espacio, o ${another}`,
   }),
   'folder-unwritable': entry<Texts<'folder' | 'error' | 'another'>>({
     en: ({ folder, error, another }) =>
@@ -239,5 +239,25 @@ export const gradingMessages = {
       `cannot start a process (${error}). Stop other programs, or raise the limits that ulimit -a shows`,
     es: ({ error }) =>
       `no se puede iniciar un proceso (${error}). Detén otros programas, o aumenta los límites que muestra ulimit -a`,
+  }),
+  'folder-not-empty': entry<Texts<'folder'>>({
+    en: ({ folder }) => `${folder} is not empty. Choose a new folder with --out DIR`,
+    es: ({ folder }) => `la carpeta ${folder} no está vacía. Elige una nueva con --out DIR`,
+  }),
+  'gradescope-needs-one': entry<Texts<'count'>>({
+    en: ({ count }) => `--reporter gradescope needs exactly one submission, but got ${count}`,
+    es: ({ count }) => `--reporter gradescope necesita exactamente una entrega, pero hay ${count}`,
+  }),
+  'no-such-submission': entry<Texts<'name' | 'names'>>({
+    en: ({ name, names }) => `--only ${name}: no such submission. Available: ${names}`,
+    es: ({ name, names }) => `--only ${name}: no existe esa entrega. Entregas disponibles: ${names}`,
+  }),
+  'needs-roster': entry<Texts<'flag'>>({
+    en: ({ flag }) => `${flag} needs --roster`,
+    es: ({ flag }) => `${flag} necesita --roster`,
+  }),
+  'grades-unwritable': entry<Texts<'folder' | 'why'>>({
+    en: ({ folder, why }) => `cannot create ${folder}: ${why}. Choose another folder with --out`,
+    es: ({ folder, why }) => `no se puede crear ${folder}: ${why}. Elige otra carpeta con --out`,
   }),
 };

@@ -1,4 +1,4 @@
-/** What a simulated program does that the simulator lacks, and a Maelstrom program's bad messages. Both arrive as text, which stored.ts reads back. */
+/** A Maelstrom program's bad messages, and how a simulated program ended. Both arrive as text, which stored.ts reads back. */
 import { entry, type Texts } from '../message.ts';
 
 export const guestMessages = {
@@ -42,88 +42,24 @@ export const guestMessages = {
     en: () => 'message storm: check whether nodes forward values that they have already seen',
     es: () => 'tormenta de mensajes: comprueba si los nodos reenvían valores que ya han visto',
   }),
-  'stream-as-data': entry<Texts<'name'>>({
-    en: ({ name }) => `fs.${name} of a stream or an iterable`,
-    es: ({ name }) => `fs.${name} de un stream o un iterable`,
+  'javascript-frame': entry<Texts<'path' | 'lineNumber' | 'column'>>({
+    en: ({ path, lineNumber, column }) => `at ${path}:${lineNumber}, column ${column}`,
+    es: ({ path, lineNumber, column }) => `en ${path}:${lineNumber}, columna ${column}`,
   }),
-  'read-outside': entry<Texts<'path'>>({
-    en: ({ path }) => `reading ${path}, which is outside the program's folder`,
-    es: ({ path }) => `leer ${path}, que está fuera de la carpeta del programa`,
+  'python-frame': entry<Texts<'path' | 'lineNumber' | 'name' | 'source'>>({
+    en: ({ path, lineNumber, name, source }) => `at ${path}:${lineNumber} in ${name}: ${source}`,
+    es: ({ path, lineNumber, name, source }) => `en ${path}:${lineNumber}, dentro de ${name}: ${source}`,
   }),
-  chmod: entry({
-    en: () => 'fs.chmod of a directory, or one that takes access from the owner',
-    es: () => 'fs.chmod de un directorio, o que quite permisos al dueño',
+  frame: entry<Texts<'path' | 'lineNumber'>>({
+    en: ({ path, lineNumber }) => `at ${path}:${lineNumber}`,
+    es: ({ path, lineNumber }) => `en ${path}:${lineNumber}`,
   }),
-  chown: entry({
-    en: () => 'fs.chown to another user',
-    es: () => 'fs.chown a otro usuario',
+  'ended-unexpectedly': entry({
+    en: () => 'ended unexpectedly',
+    es: () => 'terminó de forma inesperada',
   }),
-  'recursive-readdir': entry({
-    en: () => 'fs.readdir with recursive',
-    es: () => 'fs.readdir con recursive',
-  }),
-  'rename-directory': entry({
-    en: () => 'renaming a directory',
-    es: () => 'renombrar un directorio',
-  }),
-  'blocking-stdin': entry({
-    en: () => 'a blocking read of stdin',
-    es: () => 'una lectura bloqueante de stdin',
-  }),
-  'file-property': entry<Texts<'name'>>({
-    en: ({ name }) => `the ${name} of a file`,
-    es: ({ name }) => `el campo ${name} de un archivo`,
-  }),
-  'computed-require': entry<Texts<'name'>>({
-    en: ({ name }) => `require('${name}') with a computed name or through createRequire`,
-    es: ({ name }) => `require('${name}') con un nombre calculado o mediante createRequire`,
-  }),
-  'bind-descriptor': entry({
-    en: () => 'binding to a descriptor',
-    es: () => 'hacer bind a un descriptor',
-  }),
-  'udp-broadcast': entry({
-    en: () => 'UDP broadcast and multicast',
-    es: () => 'broadcast ni multicast de UDP',
-  }),
-  'ipv6-lookup': entry({
-    en: () => 'IPv6 look-ups',
-    es: () => 'consultas de IPv6',
-  }),
-  'fetch-dispatcher': entry({
-    en: () => 'fetch with a dispatcher',
-    es: () => 'fetch con un dispatcher',
-  }),
-  'fetch-body': entry<Texts<'tag'>>({
-    en: ({ tag }) => `a fetch body that is a ${tag}`,
-    es: ({ tag }) => `un cuerpo de fetch que sea un ${tag}`,
-  }),
-  'fetch-compressed': entry({
-    en: () => 'fetch of a compressed response',
-    es: () => 'fetch de una respuesta comprimida',
-  }),
-  'http2-tls': entry({
-    en: () => 'HTTP/2 over TLS',
-    es: () => 'HTTP/2 sobre TLS',
-  }),
-  'listen-handle': entry({
-    en: () => 'listening on a handle',
-    es: () => 'escuchar en un handle',
-  }),
-  'unix-sockets': entry({
-    en: () => 'Unix domain sockets',
-    es: () => 'sockets de dominio Unix',
-  }),
-  'local-port': entry({
-    en: () => 'net.connect with localPort',
-    es: () => 'net.connect con localPort',
-  }),
-  'socket-option': entry<Texts<'name'>>({
-    en: ({ name }) => `net.Socket with the option ${name}`,
-    es: ({ name }) => `net.Socket con la opción ${name}`,
-  }),
-  'ephemeral-port': entry({
-    en: () => 'a fixed port in the ephemeral range',
-    es: () => 'un puerto fijo en el rango efímero',
+  'not-responding': entry<Texts<'seconds'>>({
+    en: ({ seconds }) => `not responding for ${seconds} s`,
+    es: ({ seconds }) => `no responder durante ${seconds} s`,
   }),
 };

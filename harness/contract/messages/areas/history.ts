@@ -135,14 +135,6 @@ export const historyMessages = {
     es: ({ limit, where }) =>
       `calculó durante más de ${limit} s sin esperar nada${where}. Busca un bucle que nunca termina`,
   }),
-  'blocks-in-c': entry<Texts<'where'>>({
-    en: ({ where }) => `a call that blocks in C code${where}`,
-    es: ({ where }) => `una llamada que se bloquea en código C${where}`,
-  }),
-  'socket-in-c': entry<Texts<'where'>>({
-    en: ({ where }) => `C code that opens a socket${where}`,
-    es: ({ where }) => `código C que abre un socket${where}`,
-  }),
   'ended-by': entry<Texts<'signal' | 'where'>>({
     en: ({ signal, where }) => `was ended by ${signal}${where}`,
     es: ({ signal, where }) => `terminó por la señal ${signal}${where}`,
@@ -238,5 +230,61 @@ export const historyMessages = {
   'ended-before-ready': entry<Texts<'node'>>({
     en: ({ node }) => `${node} ended before it was ready`,
     es: ({ node }) => `${node} terminó antes de estar listo`,
+  }),
+  'response-too-large': entry<Texts<'bytes'>>({
+    en: ({ bytes }) => `more than ${bytes} bytes`,
+    es: ({ bytes }) => `más de ${bytes} bytes`,
+  }),
+  'headers-too-long': entry({
+    en: () => 'response headers too long',
+    es: () => 'cabeceras de respuesta demasiado largas',
+  }),
+  'bad-length-headers': entry({
+    en: () => 'invalid or conflicting length headers',
+    es: () => 'cabeceras de longitud incorrectas o contradictorias',
+  }),
+  'chunk-without-size': entry({
+    en: () => 'a chunk without a size',
+    es: () => 'un fragmento sin tamaño',
+  }),
+  'chunk-too-long': entry({
+    en: () => 'a chunk longer than its size',
+    es: () => 'un fragmento más largo que su tamaño',
+  }),
+  'stream-without-status': entry<Texts<'code'>>({
+    en: ({ code }) => `the stream was closed without a status (code ${code})`,
+    es: ({ code }) => `el stream se cerró sin un estado (código ${code})`,
+  }),
+  'not-grpc-response': entry<Texts<'status'>>({
+    en: ({ status }) => `HTTP ${status} is not a gRPC response`,
+    es: ({ status }) => `HTTP ${status} no es una respuesta de gRPC`,
+  }),
+  'ok-without-message': entry({
+    en: () => 'the server returned OK without a message',
+    es: () => 'el servidor devolvió OK sin un mensaje',
+  }),
+  'other-response-type': entry<Texts<'expected' | 'found'>>({
+    en: ({ expected, found }) => `expected a response of type "${expected}", got ${found}`,
+    es: ({ expected, found }) => `se esperaba una respuesta de tipo "${expected}", pero llegó ${found}`,
+  }),
+  'response-lacks-field': entry<Texts<'first' | 'name'>>({
+    en: ({ first, name }) => `${first} has no "${name}" field`,
+    es: ({ first, name }) => `${first} no tiene el campo "${name}"`,
+  }),
+  'response-bad-field': entry<Texts<'first' | 'name' | 'found'>>({
+    en: ({ first, name, found }) => `${first} has an invalid "${name}": ${found}`,
+    es: ({ first, name, found }) => `${first} tiene un "${name}" incorrecto: ${found}`,
+  }),
+  'step-too-slow': entry<Texts<'first' | 'ms'>>({
+    en: ({ first, ms }) => `${first} took more than ${ms} ms`,
+    es: ({ first, ms }) => `${first} tardó más de ${ms} ms`,
+  }),
+  'reported-not-ready': entry({
+    en: () => "the client's status function reported that the node is not ready",
+    es: () => 'la función status del cliente indicó que el nodo no está listo',
+  }),
+  'no-such-method': entry<Texts<'path' | 'methods'>>({
+    en: ({ path, methods }) => `there is no method ${path}; available methods: ${methods}`,
+    es: ({ path, methods }) => `no existe el método ${path}; métodos disponibles: ${methods}`,
   }),
 };

@@ -335,7 +335,7 @@ export const mistakeMessages = {
   }),
   'mistake-lock-forgotten': entry({
     en: () => 'forgets the lock holder on restart and grants the lock again',
-    es: () => 'olvida al reiniciarse quién tiene el bloqueo, y lo concede de nuevo',
+    es: () => 'olvida al reiniciarse quién tiene el lock, y lo concede de nuevo',
   }),
   'mistake-queue-forgotten': entry({
     en: () => 'loses queued elements on restart',

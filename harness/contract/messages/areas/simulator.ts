@@ -73,10 +73,6 @@ export const simulatorMessages = {
     es: () =>
       'Busca nodos que respondan a las respuestas, reenvíen mensajes que ya han visto o reintenten sin pausa',
   }),
-  'shared-folder-in-javascript': entry({
-    en: () => 'a shared folder in JavaScript',
-    es: () => 'una carpeta compartida en JavaScript',
-  }),
   'sockets-in-maelstrom': entry({
     en: () => 'sockets in a Maelstrom program',
     es: () => 'sockets en un programa de Maelstrom',
@@ -105,19 +101,6 @@ export const simulatorMessages = {
   'sandboxed-link': entry<Texts<'link'>>({
     en: ({ link }) => `a sandboxed program that links to a file outside its folder (${link})`,
     es: ({ link }) => `un programa aislado con un enlace a un archivo fuera de su carpeta (${link})`,
-  }),
-  'only-node': entry<Texts<'runtime'>>({
-    en: ({ runtime }) => `${runtime} (only Node's API is simulated)`,
-    es: ({ runtime }) => `${runtime} (solo se simula la API de Node)`,
-  }),
-  'no-script': entry<Texts<'interpreter'>>({
-    en: ({ interpreter }) => `${interpreter} without a script`,
-    es: ({ interpreter }) => `${interpreter} sin un script`,
-  }),
-  'python-in-shared-folder': entry<Texts<'folder'>>({
-    en: ({ folder }) => `a Python program directly in ${folder} (move it to a folder of its own)`,
-    es: ({ folder }) =>
-      `un programa de Python que está directamente en ${folder} (muévelo a una carpeta propia)`,
   }),
   'not-simulated': entry<Texts<'feature' | 'command'>>({
     en: ({ feature, command }) =>

@@ -12,10 +12,11 @@ import { readRecording, tableOf } from '../recording.ts';
 import { distinct } from '../shapes.ts';
 import { untimedPlan } from '../untimed.ts';
 import { isKeyValue, isNullToken, readBeforeWritten, valueFlow } from '../valueFlow.ts';
+import { message, type Phrase } from '../../../contract/messages/index.ts';
 
 export interface Alternative {
   /** Describes the ambiguity and how to resolve it. */
-  readonly choice: string;
+  readonly choice: Phrase;
   /** The input under this alternative. Absent if only the user can supply it; it then counts as decisive. */
   readonly apply?: () => CheckInput;
   /** A warning about the file that is pointless if this alternative gives the same verdict. */
@@ -37,9 +38,10 @@ export const mappingFlag = (mapping: Mapping): string => `--mapping ${shellQuote
 export function* eventOrders({ recording, options }: CheckInput, valid: boolean): Iterable<Alternative> {
   if (recording.outOfOrderWarning === undefined || options.sort !== undefined) return;
   const sorted = { ...options, sort: 'time' } as const;
-  const [inFileOrder, inTimeOrder] = valid ? ['valid', 'invalid'] : ['invalid', 'valid'];
+  const inFileOrder = message(valid ? 'check.valid' : 'check.invalid');
+  const inTimeOrder = message(valid ? 'check.invalid' : 'check.valid');
   yield {
-    choice: `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,
+    choice: message('check.order-matters', { inFileOrder, inTimeOrder }),
     warning: recording.outOfOrderWarning,
     apply: () => checkInputOf(readRecording(recording.source, sorted), sorted),
   };
@@ -64,16 +66,18 @@ export function* statusColumns(input: CheckInput, valid: boolean): Iterable<Alte
       { 0: 'info', 1: 'ok' },
     ] as const;
     yield {
-      choice:
-        `column '${column}' may hold exit codes or booleans, which give different verdicts; pass ` +
-        `${mappingFlag({ statuses: codes })} or ${mappingFlag({ statuses: booleans })}`,
+      choice: message('check.codes-or-booleans', {
+        column,
+        codes: mappingFlag({ statuses: codes }),
+        booleans: mappingFlag({ statuses: booleans }),
+      }),
       apply: remapped(input, { statuses: { ...codes, ...options.mapping.statuses } }),
     };
   }
   const table = valid ? undefined : tableOf(recording);
   for (const error of table ? possibleErrors(table) : [])
     yield {
-      choice: `column '${error}' may hold errors, which would change the verdict; if it does, pass --columns error=${error}`,
+      choice: message('check.error-column', { column: error }),
       apply: remapped(input, { columns: { error } }),
     };
 }
@@ -94,7 +98,7 @@ export function* missingKeys(input: CheckInput, valid: boolean): Iterable<Altern
     const key = [name, table?.mapping.columns.key ?? []].flat().join('+');
     if (!valid || isRun(name))
       yield {
-        choice: `column '${name}' may be part of the key, which would change the verdict; if it is, pass --columns key=${key}`,
+        choice: message('check.key-column', { name, key }),
         apply: remapped(input, { columns: { key } }),
       };
   }
@@ -124,8 +128,13 @@ export function* nullTokens(input: CheckInput, valid: boolean): Iterable<Alterna
   yield {
     choice:
       removeOp === undefined
-        ? `a read returned ${text}, which was never written; if that is the initial value, pass --initial '${text}'; if not, pass --initial null`
-        : `${removeOp} returned ${text}, which was never added; if that value means "empty", pass ${mappingFlag({ nulls })}; if not, pass ${mappingFlag({ nulls: known })}`,
+        ? message('check.initial-or-null', { value: text })
+        : message('check.empty-token', {
+            f: removeOp,
+            value: text,
+            ifEmpty: mappingFlag({ nulls }),
+            otherwise: mappingFlag({ nulls: known }),
+          }),
     apply: remapped(input, { nulls }),
   };
 }

@@ -3,6 +3,7 @@
  * report the ambiguity.
  */
 import { unknownVerdict } from '../../../contract/verdict.ts';
+import type { Phrase } from '../../../contract/messages/index.ts';
 import { levelsIn } from '../../../verdict/strongest.ts';
 import { checkedFileOf, evaluate, verdictOf, type CheckedFile } from '../evaluate.ts';
 import type { CheckInput } from '../input.ts';
@@ -42,7 +43,7 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   // Operations may seem to have failed only because the file was read in the wrong way.
   const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
   if (valid === 'unknown') return result;
-  const pointless = new Set<string>();
+  const pointless = new Set<Phrase>();
   const choice = decisiveChoice(input, valid, kinds, effort, pointless);
   if (choice !== undefined) return withoutVerdict(input, choice, milliseconds);
   if (pointless.size === 0) return result;
@@ -50,7 +51,7 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   return checkedFileOf({ ...result.input, warnings }, result.outcome, milliseconds);
 }
 
-export function withoutVerdict(input: CheckInput, reason: string, milliseconds: number): CheckedFile {
+export function withoutVerdict(input: CheckInput, reason: Phrase, milliseconds: number): CheckedFile {
   const { history, plan } = input;
   const checkers = new Map(plan.levels.map((level) => [level, unknownVerdict(reason)]));
   return checkedFileOf(
@@ -66,8 +67,8 @@ function decisiveChoice(
   valid: boolean,
   generators: readonly Alternatives[],
   effort: Effort,
-  pointless?: Set<string>,
-): string | undefined {
+  pointless?: Set<Phrase>,
+): Phrase | undefined {
   for (const [at, alternativesOf] of generators.entries())
     for (const { choice, apply, warning } of alternativesOf(input, valid)) {
       if (apply === undefined) return choice;

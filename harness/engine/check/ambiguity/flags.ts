@@ -7,10 +7,11 @@ import type { CheckInput } from '../input.ts';
 import { tableOf } from '../recording.ts';
 import { isNullToken } from '../valueFlow.ts';
 import { mappingFlag, remapped, type Alternative } from './alternatives.ts';
+import { message, type Phrase } from '../../../contract/messages/index.ts';
 
-const meaningTexts: Readonly<Record<FlagMeaning, string>> = {
-  refused: 'was refused or found nothing',
-  info: 'may have failed',
+const meaningTexts: Readonly<Record<FlagMeaning, Phrase>> = {
+  refused: message('check.was-refused'),
+  info: message('check.may-have-failed'),
 };
 
 /** A refusal can reverse either verdict. An unknown outcome can only make a history valid. */
@@ -29,10 +30,13 @@ export function* outcomeFlags(input: CheckInput, valid: boolean): Iterable<Alter
         if (!isPlausible(mapped, name, splits, value)) continue;
         const chosen = { flags: { ...flags, [name]: { [value]: meaning } } };
         yield {
-          choice:
-            `${value} in column '${name}' may mean that an operation ${meaningTexts[meaning]}, which would change the ` +
-            `verdict; if it does, pass ${mappingFlag(chosen)}; if the column is irrelevant, pass ` +
-            mappingFlag({ flags: { ...flags, [name]: {} } }),
+          choice: message('check.flag-column', {
+            value,
+            name,
+            meaning: meaningTexts[meaning],
+            ifSo: mappingFlag(chosen),
+            otherwise: mappingFlag({ flags: { ...flags, [name]: {} } }),
+          }),
           apply: remapped(input, chosen),
         };
       }

@@ -15,6 +15,7 @@ import type { CheckInput } from '../input.ts';
 import { distinct, isNumber } from '../shapes.ts';
 import { isNullToken, kindsOf, valueFlow } from '../valueFlow.ts';
 import type { Alternative } from './alternatives.ts';
+import { message, type Phrase } from '../../../contract/messages/index.ts';
 
 /** Errors after which a request may or may not have taken effect. */
 const indefinite =
@@ -28,7 +29,7 @@ export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<
   const { operations, events, reading } = input.history;
   const whyUncertain = uncertaintyExplainer(input);
   const type = Uint8Array.from(events.type);
-  let choice: string | undefined;
+  let choice: Phrase | undefined;
   for (const [row, at] of operations.completion.entries()) {
     const reason = type[at] === okType || type[at] === failType ? whyUncertain(row, at) : undefined;
     if (reason !== undefined) type[at] = infoType;
@@ -42,7 +43,7 @@ export function* uncertainOutcomes(input: CheckInput, valid: boolean): Iterable<
 }
 
 /** Returns a function that explains why the outcome of operation `row`, completed at event `at`, is uncertain. */
-function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => string | undefined {
+function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => Phrase | undefined {
   const { history, spec, options } = input;
   const { operations, events } = history;
   const kinds = kindsOf(history, spec);
@@ -60,34 +61,35 @@ function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => s
       operations.output[row],
       events.type[at] === okType,
     ];
-    const returned = (): string => `${f} returned ${describeValue(events.values.get(result))} (op ${at})`;
+    const returned = (): Phrase =>
+      message('check.returned', { f, value: describeValue(events.values.get(result)), at });
     if (kinds[operations.f[row] ?? 0] === 'read')
       return isOk && suspects.has(result)
-        ? `${returned()}, which was never written; ${suspects.get(result)}`
+        ? message('check.suspect-value', { returned: returned(), advice: suspects.get(result)! })
         : undefined;
     if (indefinite.test(error))
-      return (
-        `${f} is recorded as ${isOk ? 'ok' : 'fail'} with error '${elideMiddle(error)}' (op ${at}), but after such an error it may or may not ` +
-        'have taken effect; record such outcomes as info, and use fail only for operations that definitely had no effect'
-      );
+      return message('check.indefinite-error', {
+        f,
+        type: isOk ? 'ok' : 'fail',
+        error: elideMiddle(error),
+        at,
+      });
     if (isOk && result === falseId && given !== falseId && infallible.test(f))
-      return `${returned()}; if that means it failed, record it as fail, or as info if the outcome is unknown`;
+      return message('check.false-result', { returned: returned() });
     if (!isOk || !isLock || f !== 'acquire') return undefined;
     const response = events.values.get(result);
     const isAmbiguous =
       response === null
         ? hasGrants
         : result !== given && typeof response === 'string' && waiting.test(response);
-    return isAmbiguous
-      ? `${returned()}, so it is unclear whether the lock was granted; record true or false instead`
-      : undefined;
+    return isAmbiguous ? message('check.unclear-grant', { returned: returned() }) : undefined;
   };
 }
 
 /**
  * Advice, by value id, for values that were never written and either look like errors or were returned by a write.
  */
-function suspectValues({ history, spec }: CheckInput): Map<number, string> {
+function suspectValues({ history, spec }: CheckInput): Map<number, Phrase> {
   const { values } = history.events;
   const { written, unwritten } = valueFlow(history, spec);
   const scalars =
@@ -108,13 +110,9 @@ function suspectValues({ history, spec }: CheckInput): Map<number, string> {
   const echoed = new Set(
     spec.accesses ? ['write', 'put'].flatMap((f) => distinct(history, f, 'output')) : [],
   );
-  const suspects = new Map<number, string>();
+  const suspects = new Map<number, Phrase>();
   for (const id of unwritten.keys())
-    if (isError(values.get(id))) suspects.set(id, 'if it is an error, record the outcome as fail');
-    else if (id > trueId && echoed.has(id))
-      suspects.set(
-        id,
-        'if the write that returned this value also stored it, record the value in that write’s invocation',
-      );
+    if (isError(values.get(id))) suspects.set(id, message('check.record-as-fail'));
+    else if (id > trueId && echoed.has(id)) suspects.set(id, message('check.record-in-invocation'));
   return suspects;
 }

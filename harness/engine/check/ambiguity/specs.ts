@@ -12,6 +12,7 @@ import { operationNames } from '../inferSpec.ts';
 import type { CheckInput } from '../input.ts';
 import { distinct } from '../shapes.ts';
 import { remapped, type Alternative } from './alternatives.ts';
+import { message } from '../../../contract/messages/index.ts';
 
 interface RelatedSpec {
   readonly of: string;
@@ -58,14 +59,14 @@ export function* relatedSpecs(input: CheckInput, valid: boolean): Iterable<Alter
     distinct(history, 'release', 'input', isDenied).includes(nullId)
   )
     yield {
-      choice: `release returned false while the lock was held; if only the holder may release the lock, pass --columns value=${client} to use each client as the owner`,
+      choice: message('check.denied-release', { client }),
       apply: remapped(input, { columns: { value: client } }),
     };
   for (const { of, spec: other, isPlausible = () => !valid } of relations) {
     if (of !== spec.name || !isPlausible(input, valid)) continue;
     const [rejecting, accepting] = valid ? [other, of] : [of, other];
     yield {
-      choice: `the history is invalid for ${rejecting} but valid for ${accepting}; choose one with --spec`,
+      choice: message('check.spec-matters', { rejecting, accepting }),
       apply: remapped(input, { spec: other }),
     };
   }

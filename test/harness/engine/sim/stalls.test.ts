@@ -7,6 +7,7 @@ import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
 import { runPaths } from '../../../../harness/store/runFolder.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { englishWord, textOfPage } from '../../../english.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython } from '../../runtime/guest/python/running.ts';
 
@@ -23,7 +24,7 @@ describe('a Python Raft in virtual time', function () {
     return writeVariant({ family, hasState, style: { name: 'edited', description: '', edits } }, folder());
   };
 
-  it('stalls if a candidate never campaigns again, and the report shows the states', async () => {
+  it('stalls if a candidate never campaigns again, and the report shows the states in either language', async () => {
     const neverRetries = replace(
       'elif time.monotonic() >',
       'elif node.role == "follower" and time.monotonic() >',
@@ -35,6 +36,18 @@ describe('a Python Raft in virtual time', function () {
     assert.match(failures[0].explanation, /no more messages arrived/);
     const page = readFileSync(runPaths(failures[0].folder!).report, 'utf8');
     assert.match(page, /<h1>The system stalled<\/h1>.*n\d: candidate.*<h2>Rounds<\/h2>/s);
+
+    const again = await simulate({ replay: failures[0].folder!, store: true, out: folder(), language: 'es' });
+    const spanish = textOfPage(runPaths(again.failures[0]!.folder!).report);
+    assert.match(spanish, /se estancó.*Rondas.*respondió en server\.py:\d+/s);
+    // The program's own errors, the fields of messages and source lines stay as they are.
+    const prose = spanish
+      .replaceAll(/not the leader|value does not match|\b(from|number):|^ *\d+ {2}.*/gm, '')
+      .split('\n');
+    assert.deepEqual(
+      prose.filter((line) => englishWord.test(line)),
+      [],
+    );
   });
 
   it('does not stall with election timeouts of 10 to 20 s that it has not declared', async () => {

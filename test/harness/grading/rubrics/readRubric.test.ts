@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
+import { errorIn } from '../../../../harness/contract/messages/index.ts';
+import type { Language } from '../../../../harness/contract/language.ts';
 import { readRubric, type KnownNames } from '../../../../harness/grading/rubrics/readRubric.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -14,12 +16,12 @@ const known: KnownNames = {
   guarantees: ['linearizable'],
 };
 
-function problemsOf(text: string): string {
+function problemsOf(text: string, language: Language = 'en'): string {
   try {
     readRubric(text, 'rubric.yaml', known);
   } catch (error) {
     assert(error instanceof UsageError);
-    return error.message;
+    return errorIn(error, language);
   }
   return '';
 }
@@ -34,6 +36,16 @@ describe('a rubric', () => {
     );
     assert.match(problemsOf('items: &all [*all]'), /line 1: \*all refers to a value that contains it/);
     assert.match(problemsOf(`a: &a [1]\nb: [${'*a, '.repeat(200)}]`), /not a valid rubric:\n.*alias/);
+  });
+
+  it('has its mistakes explained in Spanish, with their lines', () => {
+    const withItem = (fields: string): string =>
+      problemsOf(`title: x\nitems:\n  - { id: a, title: a, ${fields} }`, 'es');
+    assert.equal(
+      withItem('points: 1, tests: [stale-raed]'),
+      "rubric.yaml no es una rúbrica válida:\n  línea 3: items.0.tests se refiere a 'stale-raed', que no es una prueba dirigida; ¿querías decir 'stale-read'?",
+    );
+    assert.match(withItem('points: diez'), /línea 3: items.0.points debe ser/);
   });
 
   it('can be YAML or JSON', () => {

@@ -8,7 +8,7 @@ import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { commandIn } from '../../../../harness/text/commandIn.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { englishWord } from '../../../english.ts';
+import { englishWord, textOfPage } from '../../../english.ts';
 
 const raft = readFileSync('test/harness/runtime/guest/programs/raft.mjs', 'utf8');
 const refusing = `import { createServer } from 'node:http';
@@ -43,11 +43,6 @@ function englishIn(text: string): readonly string[] {
     .split('\n')
     .map((line) => line.trim());
   return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line)))];
-}
-
-function textOfPage(file: string): string {
-  const html = readFileSync(file, 'utf8').replaceAll(/<(script|style|code)\b[^]*?<\/\1>/g, '');
-  return html.replaceAll(/<[^>]*>/g, '\n').replaceAll('&quot;', '"');
 }
 
 describe('a Spanish grading', () => {

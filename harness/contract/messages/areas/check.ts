@@ -1,0 +1,199 @@
+/** Why `check` withholds a verdict on an ambiguous file, and which flags would change a verdict. */
+import { entry, type Texts } from '../message.ts';
+
+export const checkMessages = {
+  'check.valid': entry({
+    en: () => 'valid',
+    es: () => 'válido',
+  }),
+  'check.invalid': entry({
+    en: () => 'invalid',
+    es: () => 'inválido',
+  }),
+  'check.order-matters': entry<Texts<'inFileOrder' | 'inTimeOrder'>>({
+    en: ({ inFileOrder, inTimeOrder }) =>
+      `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,
+    es: ({ inFileOrder, inTimeOrder }) =>
+      `el historial es ${inFileOrder} en el orden del archivo, pero ${inTimeOrder} en orden temporal; usa --sort file o --sort time`,
+  }),
+  'check.codes-or-booleans': entry<Texts<'column' | 'codes' | 'booleans'>>({
+    en: ({ column, codes, booleans }) =>
+      `column '${column}' may hold exit codes or booleans, which give different verdicts; pass ${codes} or ${booleans}`,
+    es: ({ column, codes, booleans }) =>
+      `la columna '${column}' puede contener códigos de salida o booleanos, que dan veredictos distintos; usa ${codes} o ${booleans}`,
+  }),
+  'check.error-column': entry<Texts<'column'>>({
+    en: ({ column }) =>
+      `column '${column}' may hold errors, which would change the verdict; if it does, pass --columns error=${column}`,
+    es: ({ column }) =>
+      `la columna '${column}' puede contener errores, lo que cambiaría el veredicto; si es así, usa --columns error=${column}`,
+  }),
+  'check.key-column': entry<Texts<'name' | 'key'>>({
+    en: ({ name, key }) =>
+      `column '${name}' may be part of the key, which would change the verdict; if it is, pass --columns key=${key}`,
+    es: ({ name, key }) =>
+      `la columna '${name}' puede formar parte de la clave, lo que cambiaría el veredicto; si es así, usa --columns key=${key}`,
+  }),
+  'check.initial-or-null': entry<Texts<'value'>>({
+    en: ({ value }) =>
+      `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'; if not, pass --initial null`,
+    es: ({ value }) =>
+      `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'; si no, usa --initial null`,
+  }),
+  'check.empty-token': entry<Texts<'f' | 'value' | 'ifEmpty' | 'otherwise'>>({
+    en: ({ f, value, ifEmpty, otherwise }) =>
+      `${f} returned ${value}, which was never added; if that value means "empty", pass ${ifEmpty}; if not, pass ${otherwise}`,
+    es: ({ f, value, ifEmpty, otherwise }) =>
+      `${f} devolvió ${value}, que nunca se añadió; si ese valor significa "vacío", usa ${ifEmpty}; si no, usa ${otherwise}`,
+  }),
+  'check.returned': entry<Texts<'f' | 'value' | 'at'>>({
+    en: ({ f, value, at }) => `${f} returned ${value} (op ${at})`,
+    es: ({ f, value, at }) => `${f} devolvió ${value} (op. ${at})`,
+  }),
+  'check.suspect-value': entry<Texts<'returned' | 'advice'>>({
+    en: ({ returned, advice }) => `${returned}, which was never written; ${advice}`,
+    es: ({ returned, advice }) => `${returned}, que nunca se escribió; ${advice}`,
+  }),
+  'check.indefinite-error': entry<Texts<'f' | 'type' | 'error' | 'at'>>({
+    en: ({ f, type, error, at }) =>
+      `${f} is recorded as ${type} with error '${error}' (op ${at}), but after such an error it may or may not have taken effect; record such outcomes as info, and use fail only for operations that definitely had no effect`,
+    es: ({ f, type, error, at }) =>
+      `${f} consta como ${type} con el error '${error}' (op. ${at}), pero tras un error así pudo tener efecto o no; registra esos resultados como info, y usa fail solo para las operaciones que con certeza no tuvieron efecto`,
+  }),
+  'check.false-result': entry<Texts<'returned'>>({
+    en: ({ returned }) =>
+      `${returned}; if that means it failed, record it as fail, or as info if the outcome is unknown`,
+    es: ({ returned }) =>
+      `${returned}; si eso significa que falló, regístralo como fail, o como info si se desconoce el resultado`,
+  }),
+  'check.unclear-grant': entry<Texts<'returned'>>({
+    en: ({ returned }) =>
+      `${returned}, so it is unclear whether the lock was granted; record true or false instead`,
+    es: ({ returned }) =>
+      `${returned}, así que no queda claro si se concedió el lock; registra true o false en su lugar`,
+  }),
+  'check.record-as-fail': entry({
+    en: () => 'if it is an error, record the outcome as fail',
+    es: () => 'si es un error, registra el resultado como fail',
+  }),
+  'check.record-in-invocation': entry({
+    en: () =>
+      'if the write that returned this value also stored it, record the value in that write’s invocation',
+    es: () =>
+      'si la escritura que devolvió este valor también lo guardó, registra el valor en la invocación de esa escritura',
+  }),
+  'check.was-refused': entry({
+    en: () => 'was refused or found nothing',
+    es: () => 'fue rechazada o no encontró nada',
+  }),
+  'check.may-have-failed': entry({
+    en: () => 'may have failed',
+    es: () => 'pudo fallar',
+  }),
+  'check.flag-column': entry<Texts<'value' | 'name' | 'meaning' | 'ifSo' | 'otherwise'>>({
+    en: ({ value, name, meaning, ifSo, otherwise }) =>
+      `${value} in column '${name}' may mean that an operation ${meaning}, which would change the verdict; if it does, pass ${ifSo}; if the column is irrelevant, pass ${otherwise}`,
+    es: ({ value, name, meaning, ifSo, otherwise }) =>
+      `${value} en la columna '${name}' puede significar que una operación ${meaning}, lo que cambiaría el veredicto; si es así, usa ${ifSo}; si la columna no importa, usa ${otherwise}`,
+  }),
+  'check.denied-release': entry<Texts<'client'>>({
+    en: ({ client }) =>
+      `release returned false while the lock was held; if only the holder may release the lock, pass --columns value=${client} to use each client as the owner`,
+    es: ({ client }) =>
+      `release devolvió false mientras el lock estaba tomado; si solo puede liberarlo quien lo tiene, usa --columns value=${client} para que cada cliente sea el dueño`,
+  }),
+  'check.spec-matters': entry<Texts<'rejecting' | 'accepting'>>({
+    en: ({ rejecting, accepting }) =>
+      `the history is invalid for ${rejecting} but valid for ${accepting}; choose one with --spec`,
+    es: ({ rejecting, accepting }) =>
+      `el historial es inválido para ${rejecting}, pero válido para ${accepting}; elige con --spec`,
+  }),
+  'check.slow-reading': entry<Texts<'budget'>>({
+    en: ({ budget }) => `reading the file took more than the budget of ${budget} s; raise --budget`,
+    es: ({ budget }) => `leer el archivo llevó más que el límite de ${budget} s; aumenta --budget`,
+  }),
+  'check.raise-budget': entry<Texts<'file' | 'seconds'>>({
+    en: ({ file, seconds }) => `${file}: the time limit of ${seconds} s was not enough; raise --budget`,
+    es: ({ file, seconds }) => `${file}: no bastó el límite de ${seconds} s; aumenta --budget`,
+  }),
+  'check.coarse-times': entry({
+    en: () =>
+      'some operations start at exactly the time at which others end; finer timestamps are needed to order them',
+    es: () =>
+      'algunas operaciones empiezan justo cuando terminan otras; hacen falta marcas de tiempo más precisas para ordenarlas',
+  }),
+  'check.needs-times': entry({
+    en: () => 'this guarantee needs invocation times, which the file does not have',
+    es: () => 'esta garantía necesita los tiempos de invocación, y el archivo no los tiene',
+  }),
+  'check.whole-rows': entry({
+    en: () => 'reads of the set return whole rows, so Ordeal checked only the column that holds the element',
+    es: () =>
+      'las lecturas del conjunto devuelven filas enteras, así que Ordeal solo comprobó la columna que contiene el elemento',
+  }),
+  'check.untimed-default': entry<Texts<'levels'>>({
+    en: ({ levels }) => `the file has no invocation times, so the guarantee defaults to ${levels}`,
+    es: ({ levels }) =>
+      `el archivo no tiene tiempos de invocación, así que la garantía por defecto es ${levels}`,
+  }),
+  'check.final-reads': entry({
+    en: () =>
+      'only the reads marked as final were checked, as in Maelstrom; pass --guarantee linearizable to check every read',
+    es: () =>
+      'solo se comprobaron las lecturas marcadas como finales, igual que en Maelstrom; usa --guarantee linearizable para comprobarlas todas',
+  }),
+  'check.failed-inside': entry<Texts<'kind' | 'explanation'>>({
+    en: ({ kind, explanation }) =>
+      `this run failed inside the cluster (${kind}: ${explanation}); the verdict covers only the history`,
+    es: ({ kind, explanation }) =>
+      `esta ejecución falló dentro del clúster (${kind}: ${explanation}); el veredicto solo abarca el historial`,
+  }),
+  'check.valid-only-if': entry({
+    en: () => 'the history is valid only if',
+    es: () => 'el historial solo es válido si',
+  }),
+  'check.invalid-unless': entry({
+    en: () => 'the history is invalid unless',
+    es: () => 'el historial es inválido salvo si',
+  }),
+  'check.assuming': entry({
+    en: () => 'these results assume that',
+    es: () => 'estos resultados suponen que',
+  }),
+  'check.unclear-start': entry({
+    en: () =>
+      'the history is valid only if registers start at 0, but each read of 0 may have seen a write; pass --initial 0 or --initial nil',
+    es: () =>
+      'el historial solo es válido si los registros empiezan en 0, pero cada lectura de 0 pudo ver una escritura; usa --initial 0 o --initial nil',
+  }),
+  'check.nil-start': entry({
+    en: () =>
+      'these results assume that registers start at nil, since every read of 0 follows a write of 0; if they start at 0, pass --initial 0',
+    es: () =>
+      'estos resultados suponen que los registros empiezan en nil, porque toda lectura de 0 sigue a una escritura de 0; si empiezan en 0, usa --initial 0',
+  }),
+  'check.zero-start': entry<Texts<'path' | 'condition'>>({
+    en: ({ path, condition }) =>
+      `${path}: ${condition} registers start at 0 instead of nil; pass --initial to set the initial value`,
+    es: ({ path, condition }) =>
+      `${path}: ${condition} los registros empiezan en 0 en lugar de nil; usa --initial para fijar el valor inicial`,
+  }),
+  'check.maybe-initial': entry<Texts<'value'>>({
+    en: ({ value }) =>
+      `a read returned ${value}, which was never written; if that is the initial value, pass --initial '${value}'`,
+    es: ({ value }) =>
+      `una lectura devolvió ${value}, que nunca se escribió; si es el valor inicial, usa --initial '${value}'`,
+  }),
+  'check.nil-ignored': entry({
+    en: () =>
+      'the check ignored reads that returned nil; if nil means that the key was empty, pass --nil-read value',
+    es: () =>
+      'se ignoraron las lecturas que devolvieron nil; si nil significa que la clave estaba vacía, usa --nil-read value',
+  }),
+  'check.nil-after-write': entry({
+    en: () =>
+      'some reads returned nil after a write, and the check ignored them; if nil means that the key was empty, the history is invalid. To check it that way, pass --nil-read value',
+    es: () =>
+      'algunas lecturas devolvieron nil después de una escritura y se ignoraron; si nil significa que la clave estaba vacía, el historial es inválido. Para comprobarlo así, usa --nil-read value',
+  }),
+};

@@ -1,0 +1,286 @@
+/** What a simulated program does that the simulator lacks. Each completes "sim does not support…", and stored.ts reads it back. */
+import { entry, type Texts } from '../message.ts';
+
+export const refusalMessages = {
+  'stream-as-data': entry<Texts<'name'>>({
+    en: ({ name }) => `fs.${name} of a stream or an iterable`,
+    es: ({ name }) => `fs.${name} de un stream o un iterable`,
+  }),
+  'read-outside': entry<Texts<'path'>>({
+    en: ({ path }) => `reading ${path}, which is outside the program's folder`,
+    es: ({ path }) => `leer ${path}, que está fuera de la carpeta del programa`,
+  }),
+  chmod: entry({
+    en: () => 'fs.chmod of a directory, or one that takes access from the owner',
+    es: () => 'fs.chmod de un directorio, o que quite permisos al dueño',
+  }),
+  chown: entry({
+    en: () => 'fs.chown to another user',
+    es: () => 'fs.chown a otro usuario',
+  }),
+  'recursive-readdir': entry({
+    en: () => 'fs.readdir with recursive',
+    es: () => 'fs.readdir con recursive',
+  }),
+  'rename-directory': entry({
+    en: () => 'renaming a directory',
+    es: () => 'renombrar un directorio',
+  }),
+  'blocking-stdin': entry({
+    en: () => 'a blocking read of stdin',
+    es: () => 'una lectura bloqueante de stdin',
+  }),
+  'file-property': entry<Texts<'name'>>({
+    en: ({ name }) => `the ${name} of a file`,
+    es: ({ name }) => `el campo ${name} de un archivo`,
+  }),
+  'computed-require': entry<Texts<'name'>>({
+    en: ({ name }) => `require('${name}') with a computed name or through createRequire`,
+    es: ({ name }) => `require('${name}') con un nombre calculado o mediante createRequire`,
+  }),
+  'bind-descriptor': entry({
+    en: () => 'binding to a descriptor',
+    es: () => 'hacer bind a un descriptor',
+  }),
+  'udp-broadcast': entry({
+    en: () => 'UDP broadcast and multicast',
+    es: () => 'broadcast ni multicast de UDP',
+  }),
+  'ipv6-lookup': entry({
+    en: () => 'IPv6 look-ups',
+    es: () => 'consultas de IPv6',
+  }),
+  'fetch-dispatcher': entry({
+    en: () => 'fetch with a dispatcher',
+    es: () => 'fetch con un dispatcher',
+  }),
+  'fetch-body': entry<Texts<'tag'>>({
+    en: ({ tag }) => `a fetch body that is a ${tag}`,
+    es: ({ tag }) => `un cuerpo de fetch que sea un ${tag}`,
+  }),
+  'fetch-compressed': entry({
+    en: () => 'fetch of a compressed response',
+    es: () => 'fetch de una respuesta comprimida',
+  }),
+  'http2-tls': entry({
+    en: () => 'HTTP/2 over TLS',
+    es: () => 'HTTP/2 sobre TLS',
+  }),
+  'listen-handle': entry({
+    en: () => 'listening on a handle',
+    es: () => 'escuchar en un handle',
+  }),
+  'unix-sockets': entry({
+    en: () => 'Unix domain sockets',
+    es: () => 'sockets de dominio Unix',
+  }),
+  'local-port': entry({
+    en: () => 'net.connect with localPort',
+    es: () => 'net.connect con localPort',
+  }),
+  'socket-option': entry<Texts<'name'>>({
+    en: ({ name }) => `net.Socket with the option ${name}`,
+    es: ({ name }) => `net.Socket con la opción ${name}`,
+  }),
+  'ephemeral-port': entry({
+    en: () => 'a fixed port in the ephemeral range',
+    es: () => 'un puerto fijo en el rango efímero',
+  }),
+  'shared-folder-in-javascript': entry({
+    en: () => 'a shared folder in JavaScript',
+    es: () => 'una carpeta compartida en JavaScript',
+  }),
+  'only-node': entry<Texts<'runtime'>>({
+    en: ({ runtime }) => `${runtime} (only Node's API is simulated)`,
+    es: ({ runtime }) => `${runtime} (solo se simula la API de Node)`,
+  }),
+  'no-script': entry<Texts<'interpreter'>>({
+    en: ({ interpreter }) => `${interpreter} without a script`,
+    es: ({ interpreter }) => `${interpreter} sin un script`,
+  }),
+  'python-in-shared-folder': entry<Texts<'folder'>>({
+    en: ({ folder }) => `a Python program directly in ${folder} (move it to a folder of its own)`,
+    es: ({ folder }) =>
+      `un programa de Python que está directamente en ${folder} (muévelo a una carpeta propia)`,
+  }),
+  'blocks-in-c': entry<Texts<'where'>>({
+    en: ({ where }) => `a call that blocks in C code${where}`,
+    es: ({ where }) => `una llamada que se bloquea en código C${where}`,
+  }),
+  'socket-in-c': entry<Texts<'where'>>({
+    en: ({ where }) => `C code that opens a socket${where}`,
+    es: ({ where }) => `código C que abre un socket${where}`,
+  }),
+  'grpc-streams': entry<Texts<'path'>>({
+    en: ({ path }) => `gRPC streams (${path})`,
+    es: ({ path }) => `streams de gRPC (${path})`,
+  }),
+  'grpc-interceptors': entry({
+    en: () => 'gRPC interceptors',
+    es: () => 'interceptores de gRPC',
+  }),
+  'grpc-tls': entry({
+    en: () => 'gRPC over TLS (add_secure_port)',
+    es: () => 'gRPC sobre TLS (add_secure_port)',
+  }),
+  'grpc-credentials': entry({
+    en: () => 'gRPC credentials',
+    es: () => 'credenciales de gRPC',
+  }),
+  'grpc-option': entry<Texts<'name'>>({
+    en: ({ name }) => `the gRPC option ${name}`,
+    es: ({ name }) => `la opción ${name} de gRPC`,
+  }),
+  'grpc-scheme': entry<Texts<'scheme'>>({
+    en: ({ scheme }) => `gRPC targets that start with ${scheme}:`,
+    es: ({ scheme }) => `destinos de gRPC que empiecen por ${scheme}:`,
+  }),
+  'grpc-addresses': entry({
+    en: () => 'gRPC targets with several addresses',
+    es: () => 'destinos de gRPC con varias direcciones',
+  }),
+  'grpc-xds': entry({
+    en: () => "gRPC's xDS",
+    es: () => 'xDS de gRPC',
+  }),
+  'grpc-with-gevent': entry({
+    en: () => 'gRPC together with gevent',
+    es: () => 'gRPC junto con gevent',
+  }),
+  'flask-reloader': entry({
+    en: () => "a program that depends on Flask's reloader",
+    es: () => 'un programa que dependa de la recarga automática de Flask',
+  }),
+  'gevent-timer': entry({
+    en: () => "restarting a timer of gevent's loop",
+    es: () => 'reiniciar un temporizador del bucle de gevent',
+  }),
+  'gevent-watchers': entry<Texts<'name'>>({
+    en: ({ name }) => `gevent's ${name} watchers`,
+    es: ({ name }) => `los observadores ${name} de gevent`,
+  }),
+  'gevent-loop': entry({
+    en: () => "taking control of gevent's loop",
+    es: () => 'tomar el control del bucle de gevent',
+  }),
+  'gevent-late-patch': entry({
+    en: () => "gevent's patching of threads after one has started",
+    es: () => 'que gevent parchee los hilos cuando ya ha arrancado alguno',
+  }),
+  'child-processes': entry({
+    en: () => 'child processes',
+    es: () => 'procesos hijos',
+  }),
+  'call-on-socket': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} on a socket or a pipe`,
+    es: ({ name }) => `${name} sobre un socket o una tubería`,
+  }),
+  'dup-of-socket': entry({
+    en: () => 'os.dup2 on a socket or a standard stream',
+    es: () => 'os.dup2 sobre un socket o un flujo estándar',
+  }),
+  'other-sockets': entry({
+    en: () => 'sockets other than TCP and UDP',
+    es: () => 'sockets que no sean TCP o UDP',
+  }),
+  'urgent-data': entry({
+    en: () => 'urgent TCP data',
+    es: () => 'datos urgentes de TCP',
+  }),
+  'ancillary-data': entry({
+    en: () => 'ancillary data on a socket',
+    es: () => 'datos auxiliares en un socket',
+  }),
+  'datagram-pair': entry({
+    en: () => 'a pair of datagram sockets',
+    es: () => 'un par de sockets de datagramas',
+  }),
+  'receive-timeout': entry({
+    en: () => 'SO_RCVTIMEO (use settimeout)',
+    es: () => 'SO_RCVTIMEO (usa settimeout)',
+  }),
+  'sockets-on-one-port': entry({
+    en: () => 'two sockets on one port',
+    es: () => 'dos sockets en un mismo puerto',
+  }),
+  'real-sockets': entry({
+    en: () => 'real sockets',
+    es: () => 'sockets reales',
+  }),
+  'real-lookups': entry({
+    en: () => 'real name look-ups',
+    es: () => 'la resolución real de nombres',
+  }),
+  'edge-triggered': entry({
+    en: () => 'edge-triggered epoll',
+    es: () => 'epoll por flanco (EPOLLET)',
+  }),
+  'named-pipes': entry({
+    en: () => 'named pipes',
+    es: () => 'tuberías con nombre',
+  }),
+  'cpu-timers': entry({
+    en: () => 'timers of CPU time',
+    es: () => 'temporizadores de tiempo de CPU',
+  }),
+  'random-device': entry<Texts<'path'>>({
+    en: ({ path }) => `reading ${path} (use os.urandom)`,
+    es: ({ path }) => `leer ${path} (usa os.urandom)`,
+  }),
+  'write-outside': entry<Texts<'path'>>({
+    en: ({ path }) => `writing to ${path}, outside the program's folder and {dataDir}`,
+    es: ({ path }) => `escribir en ${path}, fuera de la carpeta del programa y de {dataDir}`,
+  }),
+  'disk-fault-with': entry<Texts<'what'>>({
+    en: ({ what }) => `the disk fault with ${what}`,
+    es: ({ what }) => `el fallo disk con ${what}`,
+  }),
+  'sync-flags': entry({
+    en: () => 'O_SYNC or RWF_SYNC',
+    es: () => 'O_SYNC o RWF_SYNC',
+  }),
+  'sqlite-unsynced': entry({
+    en: () => 'SQLite below synchronous=FULL, except on Linux',
+    es: () => 'SQLite por debajo de synchronous=FULL, salvo en Linux',
+  }),
+  'too-many-threads': entry({
+    en: () => 'more threads than this machine allows',
+    es: () => 'más hilos de los que permite esta máquina',
+  }),
+  'thread-in-c': entry({
+    en: () => 'C code that starts a thread',
+    es: () => 'código C que arranca un hilo',
+  }),
+  'old-python': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} (it needs CPython 3.9 or newer)`,
+    es: ({ name }) => `${name} (necesita CPython 3.9 o posterior)`,
+  }),
+  'open-device': entry<Texts<'path'>>({
+    en: ({ path }) => `opening ${path}`,
+    es: ({ path }) => `abrir ${path}`,
+  }),
+  'udp-multicast': entry({
+    en: () => 'UDP multicast',
+    es: () => 'multicast de UDP',
+  }),
+  'module-of-node': entry<Texts<'name' | 'version'>>({
+    en: ({ name, version }) => `node:${name} of Node ${version}`,
+    es: ({ name, version }) => `node:${name} de Node ${version}`,
+  }),
+  'fetch-scheme': entry<Texts<'scheme'>>({
+    en: ({ scheme }) => `fetch of a ${scheme} URL`,
+    es: ({ scheme }) => `fetch de una URL ${scheme}`,
+  }),
+  'dns-records': entry<Texts<'name'>>({
+    en: ({ name }) => `DNS records of type ${name}`,
+    es: ({ name }) => `registros DNS de tipo ${name}`,
+  }),
+  'not-in-isolation': entry<Texts<'error'>>({
+    en: ({ error }) => `this program in isolation (${error})`,
+    es: ({ error }) => `este programa en aislamiento (${error})`,
+  }),
+  'shared-memory': entry({
+    en: () => 'shared memory',
+    es: () => 'memoria compartida',
+  }),
+};
