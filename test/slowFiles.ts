@@ -1,6 +1,8 @@
 /** Test files that are light by their path, but take seconds of CPU time. Only `npm run test:all` runs them. */
 export const slowFiles: readonly string[] = [
   'test/harness/bench/counterexamples.test.ts',
+  'test/harness/bench/deployment/formula.test.ts',
+  'test/harness/bench/deployment/requirements.test.ts',
   'test/harness/bench/load/loadRun.test.ts',
   'test/harness/bench/tolerance.test.ts',
   'test/harness/checkers/linearizable/explain.test.ts',

@@ -14,6 +14,8 @@ export interface Candidate extends PricedProfile {
    * measured.
    */
   readonly stops: string | null;
+  /** No node failure has to be survived. */
+  readonly mayStop: boolean;
   readonly wasNodeDown: boolean;
   /** The share of operations that failed with all nodes up; 0 if negligible. */
   readonly failed: number;
@@ -24,6 +26,7 @@ export function candidateOf(
   name: string,
   results: SubjectResults,
   measured: Measured | undefined,
+  { position, mayStop }: Pick<Candidate, 'position' | 'mayStop'>,
 ): Candidate[] {
   const [load] = measured?.loads ?? [];
   const profile = measured && profileOf(name, results, measured);
@@ -32,10 +35,11 @@ export function candidateOf(
   const failed = failedShare(load.all) ?? 0;
   return [
     {
-      ...priced(profile, readPercentOf(load)),
+      ...priced(profile, readPercentOf(load), position),
       load,
       probes: measured.staleness,
       stops: (down && stoppedBy(down).join(' and ')) || null,
+      mayStop,
       wasNodeDown: down !== undefined,
       failed: failed < failedShareMax ? 0 : failed,
       results,
@@ -44,11 +48,12 @@ export function candidateOf(
 }
 
 /** Ranks the weaknesses that outweigh any difference in latency; 0 is best. */
-export function weaknessRank({ stops, failed }: Candidate): number {
-  return (failed > 0 ? 2 : 0) + (stops === null ? 0 : 1);
+export function weaknessRank({ stops, mayStop, failed }: Candidate): number {
+  return (failed > 0 ? 2 : 0) + (stops === null || mayStop ? 0 : 1);
 }
 
-export function describeCost({ load }: Candidate): string {
+export function describeCost({ load, isComputed, readMs, writeMs }: Candidate): string {
+  if (isComputed) return `reads take ${milliseconds(readMs)} and writes ${milliseconds(writeMs)} on average`;
   const kinds = [
     ['reads', load.read],
     ['writes', load.write],

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellCommand } from '../text/shellQuote.ts';
+import { networkNamed, regionsOf } from '../latency/networks.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
 export interface BenchConfig {
@@ -25,6 +26,18 @@ export interface BenchConfig {
   readonly latency?: string;
   /** `region` or `region=share`, comma-separated. */
   readonly clientsIn?: string;
+  /** Each is `region` or `region=nodes`, comma-separated; or `best`; or `in-turn`. */
+  readonly placement?: readonly string[];
+  /** Regions, or `best`. */
+  readonly leader?: readonly string[];
+  readonly guarantee?: string;
+  readonly surviveNodes?: number;
+  readonly surviveRegions?: number;
+  readonly surviveDisks?: number;
+  /** Such as `99.99%`. */
+  readonly availability?: string;
+  /** Such as `80ms`. */
+  readonly maxLatency?: string;
   readonly mix?: string;
   readonly keys?: string;
   /** The probability that a node is down. */
@@ -36,6 +49,16 @@ export interface BenchConfig {
    * form.
    */
   readonly isLegacy?: true;
+}
+
+/** Nodes fill the regions in the network's order, any of them may lead, and clients are next to the nodes. */
+export const inTurnPlacement = 'in-turn';
+
+/** For continuing, or comparing with, a benchmark that had no search. A placement that the user chose is kept. */
+export function withoutSearch(config: BenchConfig): BenchConfig {
+  const { latency, placement, leader } = config;
+  const hasRegions = latency !== undefined && regionsOf(networkNamed(latency)).length > 0;
+  return hasRegions && !placement && !leader ? { ...config, placement: [inTurnPlacement] } : config;
 }
 
 /** In command-line order. */
@@ -51,6 +74,14 @@ const flags: readonly (keyof BenchConfig)[] = [
   'sweep',
   'latency',
   'clientsIn',
+  'placement',
+  'leader',
+  'guarantee',
+  'surviveNodes',
+  'surviveRegions',
+  'surviveDisks',
+  'availability',
+  'maxLatency',
   'mix',
   'keys',
   'failureProbability',

@@ -35,6 +35,7 @@ function rowsOf(results: SubjectResults, failureProbability: number): Row[] {
     ['model', subject.model],
     ['nodes', subject.nodes],
     ...Object.entries(subject.options),
+    ...cellsOfPlacement(results),
   ];
   const modes = [
     ['virtual time', sim],
@@ -49,6 +50,16 @@ function rowsOf(results: SubjectResults, failureProbability: number): Row[] {
   );
   const computed = tolerance ? cellsOfTolerance(tolerance, failureProbability) : [];
   return (rows.length === 0 ? [[]] : rows).map((cells) => new Map([...subjectCells, ...cells, ...computed]));
+}
+
+function cellsOfPlacement({ subject: { placement, leader }, estimate }: SubjectResults): [string, Cell][] {
+  if (placement === undefined) return [];
+  return [
+    ['placement', placement.join(',')],
+    ['leader', leader],
+    ['reads: computed mean ms', estimate?.readMs],
+    ['writes: computed mean ms', estimate?.writeMs],
+  ];
 }
 
 /** Gives the share of the time that operations are unavailable, because six digits would round availability to 1. */

@@ -15,14 +15,14 @@ import { appendFileSync, existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { newFolder, writeAtomically, recoverLines } from '../store/runFolder.ts';
-import type { BenchConfig } from './config.ts';
+import { withoutSearch, type BenchConfig } from './config.ts';
 
 const journalName = 'journal.jsonl';
 const latestName = 'latest-bench';
 
 interface JournalHeader {
-  /** In version 1, the same flags selected one quorum grid and the long form. */
-  readonly version: 1 | 2;
+  /** In version 1, the same flags selected one quorum grid and the long form. Until version 3, nodes were placed in turn. */
+  readonly version: 1 | 2 | 3;
   readonly question: BenchConfig;
 }
 
@@ -46,7 +46,7 @@ export class BenchFolder {
     const name = `bench-${label}-${config.seed}`;
     const path = newFolder(name, latestName, { startedAt: new Date(), ...(out !== undefined && { out }) });
     const folder = new BenchFolder(path, config, new Map());
-    folder.append({ version: 2, question: config } satisfies JournalHeader);
+    folder.append({ version: 3, question: config } satisfies JournalHeader);
     return folder;
   }
 
@@ -62,7 +62,8 @@ export class BenchFolder {
       );
     const path = realpathSync(candidate);
     const { head, entries } = readJournal(join(path, journalName));
-    const config: BenchConfig = head.version === 1 ? { ...head.question, isLegacy: true } : head.question;
+    const asked = head.version < 3 ? withoutSearch(head.question) : head.question;
+    const config: BenchConfig = head.version === 1 ? { ...asked, isLegacy: true } : asked;
     return new BenchFolder(path, config, new Map(entries.map(({ step, result }) => [step, result])));
   }
 
@@ -112,7 +113,7 @@ function readJournal(file: string): {
       );
     }
   });
-  if (![1, 2].includes((head as Partial<JournalHeader> | undefined)?.version ?? 0))
+  if (![1, 2, 3].includes((head as Partial<JournalHeader> | undefined)?.version ?? 0))
     throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
   return { head: head as JournalHeader, entries: entries as JournalEntry[] };
 }

@@ -10,7 +10,7 @@ import type { BenchPlan } from './plan/plan.ts';
 import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
 import { measureOnProcesses } from './processes/measureOnProcesses.ts';
 import { recommend } from './recommendations.ts';
-import { subjectResults, type Measurements, type PhaseResults } from './results.ts';
+import { conditionsOf, subjectResults, type Measurements, type PhaseResults } from './results.ts';
 import type { SimTask } from './simulated/benchSimMain.ts';
 import type { BenchSteps } from './steps.ts';
 
@@ -92,7 +92,9 @@ async function runShortlist(
   { folder, steps, signal }: MeasureContext,
 ): Promise<PhaseResults> {
   const results = subjectResults(plan, { sim, real: new Map() });
-  const subjects = plan.modes.sim ? shortlistOf(results, recommend(results)) : plan.subjects;
+  const subjects = plan.modes.sim
+    ? shortlistOf(results, recommend(results, [], conditionsOf(plan)))
+    : plan.subjects;
   // Node data goes into the output folder, because the temporary directory may be a RAM disk. Like a run folder, it
   // is a direct child: the output folder may be inside a program's folder, and copies of a program omit the parent of
   // the cluster's folder.

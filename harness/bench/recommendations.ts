@@ -1,5 +1,6 @@
 /**
  * The two recommendations of a benchmark: the best linearizable subject, and the best one with 99.9 % fresh reads after 10 ms.
+ * With `--guarantee`, the only one is the best subject with that guarantee. Each also has to meet the user's other requirements.
  *
  * The cost of a subject is its mean response time under the primary load: the time that clients spend waiting and, by Little's
  * law, the number of requests in flight. Costs within 5 % tie; the smaller cluster then wins, and after that the linearizable
@@ -15,12 +16,15 @@ import type { Validity } from '../contract/verdict.ts';
 import {
   isFresh,
   isLinearizable,
+  keeps,
   recommendedFreshAfterMs as freshAfterMs,
 } from '../../reports/bench/choice.ts';
 import { percent, share } from '../../reports/data/format.ts';
 import { candidateOf, describeCost, weaknessRank, namesOf, type Candidate } from './candidates.ts';
 import { cheapestOf, isAboutAsCheap } from '../../reports/bench/decision/cost.ts';
 import { displayNames } from '../../reports/bench/names.ts';
+import { readPercentOf } from '../../reports/bench/decision/profile.ts';
+import { unmetNeeds, withDefaults, type Requirements } from '../../reports/bench/decision/requirements.ts';
 
 interface Requirement {
   readonly name: Recommendation['question'];
@@ -52,19 +56,39 @@ const requirements: readonly Requirement[] = [
   },
 ];
 
+function questionsFor(guarantee: Requirements['guarantee']): readonly Requirement[] {
+  if (guarantee === undefined) return requirements;
+  if (guarantee === 'linearizable') return requirements.slice(0, 1);
+  const required: Requirement = {
+    name: 'guarantee',
+    is: guarantee === 'none' ? 'configuration' : `configuration with the guarantee ${guarantee}`,
+    none: () => (guarantee === 'none' ? 'keeps its claim' : `has the guarantee ${guarantee}`),
+    decide: (results) => (guarantee === 'none' ? !isBroken(results) : keeps(results, guarantee)),
+  };
+  return [required];
+}
+
 /** `comparisons` are the significance tests on real processes, where two measurements may differ by chance. */
 export function recommend(
   subjects: readonly SubjectResults[],
   comparisons: readonly Comparison[] = [],
+  given: Partial<Requirements> = {},
 ): Recommendation[] {
   const mode = primaryMode(subjects);
   const nameOf = displayNames(subjects.map(({ subject }) => subject));
   const candidates = subjects
-    .flatMap((results) => candidateOf(nameOf(results.subject), results, results[mode]))
+    .flatMap((results, position) =>
+      candidateOf(nameOf(results.subject), results, results[mode], {
+        position,
+        mayStop: given.failures === 0,
+      }),
+    )
     .sort((a, b) => a.meanMs - b.meanMs);
   const missing = subjects.length - candidates.length;
   const isUnfinished = subjects.some((results) => !results[mode]);
+  const readPercent = candidates[0] ? readPercentOf(candidates[0].load) : 50;
   const found = {
+    wanted: withDefaults({ ...given, readPercent, guarantee: 'none' }, candidates, []),
     candidates,
     comparisons: mode === 'real' ? comparisons : [],
     isUnfinished,
@@ -74,7 +98,7 @@ export function recommend(
         ? 'configuration that responded'
         : 'configuration',
   };
-  return requirements.map((requirement) => {
+  return questionsFor(given.guarantee).map((requirement) => {
     const recommendation = recommendationFor(requirement, found);
     if (missing === 0) return recommendation;
     return {
@@ -88,6 +112,8 @@ export function recommend(
 }
 
 interface CandidatePool {
+  /** All requirements but that of consistency. */
+  readonly wanted: Requirements;
   readonly candidates: readonly Candidate[];
   readonly comparisons: readonly Comparison[];
   /** Subjects that are not measured yet may be cheaper. */
@@ -97,17 +123,23 @@ interface CandidatePool {
 }
 
 function recommendationFor(requirement: Requirement, found: CandidatePool): Recommendation {
-  const { candidates, comparisons, isUnfinished } = found;
-  const decided = candidates.map((candidate) => ({ candidate, does: requirement.decide(candidate.results) }));
-  const withVerdict = (wanted: Validity): Candidate[] =>
-    decided.filter(({ does }) => does === wanted).map(({ candidate }) => candidate);
+  const { candidates, comparisons, isUnfinished, wanted } = found;
+  const decided = candidates
+    .filter((candidate) => unmetNeeds(candidate, wanted).length === 0)
+    .map((candidate) => ({ candidate, does: requirement.decide(candidate.results) }));
+  const withVerdict = (verdict: Validity): Candidate[] =>
+    decided.filter(({ does }) => does === verdict).map(({ candidate }) => candidate);
   const [suitable, unknown] = [withVerdict(true), withVerdict('unknown')];
   const best = bestOf(suitable);
   if (!best)
     return { question: requirement.name, subject: null, ...noRecommendation(requirement, found, unknown) };
   const runnerUp = bestOf(suitable.filter((other) => other !== best));
   // Faster subjects may have lost to it on this condition alone.
-  const condition = best.wasNodeDown && best.stops === null ? ' that survives one node failure' : '';
+  const condition = survivalPhrase(best, wanted);
+  const ties = suitable.filter(
+    (other) =>
+      other !== best && weaknessRank(other) === weaknessRank(best) && isAboutAsCheap(other.meanMs, best),
+  );
   return {
     question: requirement.name,
     subject: best.results.subject.name,
@@ -120,14 +152,21 @@ function recommendationFor(requirement: Requirement, found: CandidatePool): Reco
       ...(candidates.some(wasDisturbed)
         ? ['The machine was busy during the benchmark, so another run may give a different result.']
         : []),
-      ...warningsOf(best, suitable),
+      ...warningsOf(best, suitable, ties),
       ...significanceNotes(best, suitable, comparisons),
       ...evidenceNotes(
         unknown.filter((other) => other.meanMs < best.meanMs || weaknessRank(other) < weaknessRank(best)),
       ),
     ],
     ...(runnerUp && { runnerUp: runnerUp.results.subject.name }),
+    ...(ties.length > 0 && { ties: ties.map(({ results }) => results.subject.name) }),
   };
+}
+
+function survivalPhrase(best: Candidate, { lostRegions, failures, nines, lostDisks }: Requirements): string {
+  if (failures > 1 || lostRegions > 1 || nines > 0 || lostDisks > 0) return ' that meets your requirements';
+  if (lostRegions > 0) return ' that survives the loss of a region';
+  return best.wasNodeDown && best.stops === null ? ' that survives one node failure' : '';
 }
 
 function bestOf(suitable: readonly Candidate[]): Candidate | undefined {
@@ -145,6 +184,8 @@ function noRecommendation(
       sentence: `Nothing has been measured yet, so the best ${requirement.is} is unknown.`,
       details: [],
     };
+  if (unknown.length === 0 && candidates.some(({ results }) => requirement.decide(results) !== false))
+    return { sentence: `No ${requirement.is} is known to meet all requirements.`, details: [] };
   if (unknown.length === 0)
     return {
       sentence: `No ${all} ${requirement.none(candidates)}.`,
@@ -232,7 +273,11 @@ function comparedWithFastest(
   ];
 }
 
-function warningsOf(best: Candidate, suitable: readonly Candidate[]): string[] {
+function warningsOf(
+  best: Candidate,
+  suitable: readonly Candidate[],
+  similar: readonly Candidate[],
+): string[] {
   const others = suitable.filter((other) => other !== best);
   const [unreliable] = others.filter(({ failed, meanMs }) => failed > best.failed && meanMs < best.meanMs);
   const errorNotes = unreliable
@@ -245,9 +290,6 @@ function warningsOf(best: Candidate, suitable: readonly Candidate[]): string[] {
     ];
   const [fragile] = others.filter(
     (other) => other !== unreliable && other.stops !== null && other.meanMs < best.meanMs,
-  );
-  const similar = others.filter(
-    (other) => weaknessRank(other) === weaknessRank(best) && isAboutAsCheap(other.meanMs, best),
   );
   return [
     ...errorNotes,

@@ -11,12 +11,18 @@ import { reproCommand } from './config.ts';
 import { writeCounterexamples } from './counterexamples/store.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';
-import { defaultSweeps, systemOf, type BenchPlan } from './plan/plan.ts';
+import { systemOf, type BenchPlan } from './plan/plan.ts';
 import { recommend } from './recommendations.ts';
 import { comparisonsOf } from './statistics/comparisons.ts';
 import { asReference } from './system.ts';
 import { toleranceOf } from './tolerance.ts';
 import { checkProbes } from './verdicts.ts';
+import { defaultSweeps } from './plan/setup.ts';
+import { estimateOf } from './deployment/formula.ts';
+import { protocols } from './deployment/protocols.ts';
+import { tradeOffsOf } from '../../reports/bench/decision/data.ts';
+import type { Requirements } from '../../reports/bench/decision/requirements.ts';
+import { viewOf } from '../../reports/bench/view.ts';
 
 type BySubjectName = ReadonlyMap<string, Measured>;
 
@@ -41,19 +47,29 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
   const comparisons = comparisonsOf(
     [...real].flatMap(([name, { loads }]) => loads.slice(0, 1).map(({ runs }) => ({ name, runs }))),
   );
-  return {
+  const results: BenchResults = {
     version: 1,
     seed: plan.config.seed,
     repro: spellFor(launcher, reproOf(plan)),
     effort: plan.effort.name,
     network: plan.network,
     failureProbability: plan.config.failureProbability ?? defaultFailureProbability,
+    ...(plan.requirements && { requirements: plan.requirements }),
+    ...(plan.search && { search: plan.search }),
     subjects,
     comparisons,
-    answers: recommend(subjects, comparisons),
+    answers: recommend(subjects, comparisons, conditionsOf(plan)),
     ...(isPartial && { isPartial }),
     ...(error instanceof ProgramError && { problem: error.problem }),
   };
+  const view = viewOf(results, {});
+  const answers = results.answers.map((answer) => ({ ...answer, tradeOffs: tradeOffsOf(answer, view) }));
+  return { ...results, answers };
+}
+
+/** What the recommendations have to meet. */
+export function conditionsOf({ requirements, config }: BenchPlan): Partial<Requirements> {
+  return { ...requirements, failureProbability: config.failureProbability ?? defaultFailureProbability };
 }
 
 /** The legacy default is now spelled with explicit sweeps. */
@@ -71,6 +87,8 @@ export function subjectResults(
     const system = systemOf(plan, subject);
     const { model, config, target } = system;
     const tolerance = target.isSimulatable ? toleranceOf(asReference(system)) : undefined;
+    const protocol = subject.placement && target.isSimulatable ? protocols.get(model.name) : undefined;
+    const paths = protocol?.paths(config.options, config.nodes);
     const { guarantees, because } = model.claim(config.options);
     const [sim, real] = [measurements.sim, measurements.real].map((byName) => {
       const measured = byName.get(subject.name);
@@ -85,6 +103,7 @@ export function subjectResults(
       subject,
       claim: { guarantees, because },
       ...(tolerance && { tolerance }),
+      ...(paths && { estimate: estimateOf(system.network, paths, tolerance) }),
       ...(sim && { sim }),
       ...(real && { real }),
     };

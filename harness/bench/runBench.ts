@@ -6,7 +6,7 @@ import { UsageError } from '../contract/exit.ts';
 import { spellFor } from '../engine/spelling.ts';
 import { withoutFile } from '../latency/file.ts';
 import { assess, type Assessment } from './assessment.ts';
-import { resumedConfig, type BenchConfig } from './config.ts';
+import { resumedConfig, withoutSearch, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
 import { measure, secondsToMeasure } from './measure.ts';
 import { baselineFor, readBaseline } from './plan/baselineFile.ts';
@@ -16,6 +16,7 @@ import { parseThresholds } from './plan/threshold.ts';
 import { reproOf, resultsOf, writeResults, type Measurements } from './results.ts';
 import { BenchSteps, type StepProgress } from './steps.ts';
 import { requirePosix } from '../runtime/platform.ts';
+import { lostRegionsMax } from './tolerance.ts';
 
 /** The flags of `bench` in camel case, and three options for the caller. */
 export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
@@ -57,7 +58,14 @@ export interface BenchOutcome {
 }
 
 /** Inclusive bounds of the numeric options. */
-export const benchLimits = { nodes: [1, 25], seed: [0, 999_999_999], jobs: [1, 256] } as const;
+export const benchLimits = {
+  nodes: [1, 25],
+  seed: [0, 999_999_999],
+  jobs: [1, 256],
+  surviveNodes: [0, 24],
+  surviveDisks: [0, 24],
+  surviveRegions: [0, lostRegionsMax],
+} as const;
 
 /** Throws UsageError for invalid options, before anything is measured. */
 export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome> {
@@ -80,9 +88,9 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const earlier = baselinePath === undefined ? undefined : readBaseline(baselinePath);
   // Results are comparable only if they are measured at the same rate.
   const isLegacy = earlier !== undefined && earlier.effort === undefined;
-  const config: BenchConfig = resumed
-    ? resumedConfig(resumed.config, given, resumed.path)
-    : { ...given, set, sweep, seed, ...(isLegacy && { isLegacy }) };
+  const asked: BenchConfig = { ...given, set, sweep, seed, ...(isLegacy && { isLegacy }) };
+  const comparable = earlier !== undefined && earlier.search === undefined ? withoutSearch(asked) : asked;
+  const config = resumed ? resumedConfig(resumed.config, given, resumed.path) : comparable;
   if (config.sim !== true) requirePosix('a benchmark without --sim');
   const plan = planBench(config, await loadTarget(config));
   const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath, earlier);
@@ -108,7 +116,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
 }
 
 function checkLimits(options: BenchOptions): void {
-  for (const name of ['nodes', 'seed', 'jobs'] as const) {
+  for (const name of Object.keys(benchLimits) as (keyof typeof benchLimits)[]) {
     const [min, max] = benchLimits[name];
     const value = options[name] ?? min;
     if (!Number.isInteger(value) || value < min || value > max)
@@ -120,6 +128,7 @@ function checkLimits(options: BenchOptions): void {
 }
 
 function folderLabel({ subjects }: BenchPlan): string {
-  const [first = '', ...others] = new Set(subjects.map(({ model }) => model));
+  const requested = subjects.filter(({ isAlternative }) => !isAlternative);
+  const [first = '', ...others] = new Set(requested.map(({ model }) => model));
   return others.length === 0 ? first.replace(/[^\w.-]+/g, '-') : 'models';
 }

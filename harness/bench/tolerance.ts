@@ -6,7 +6,7 @@ import type { Survival, Tolerance } from '../contract/bench.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { NetworkLatency } from '../contract/latency.ts';
 import { rosterOf } from '../contract/roster.ts';
-import { placeOf } from '../latency/networks.ts';
+import { placeOf, regionsOf } from '../latency/networks.ts';
 
 export interface Deployment {
   readonly model: NodeModel;
@@ -34,7 +34,7 @@ export function toleranceOf({ model, config, network }: Deployment): Tolerance |
     write: worstOf(placements.map(({ write }) => survivalOf(write, all.length))),
     lostDisks: Math.min(...placements.map(spareCopies)),
     ...(first.copies === null && { crashLosesWrites: true }),
-    ...(new Set(network.places).size > 1 && { regions }),
+    ...(regionsOf(network).length > 0 && { regions, lostRegions: regionsSurvived(network, all, placements) }),
   };
 }
 
@@ -48,6 +48,25 @@ function worstOf(survivals: readonly Survival[]): Survival {
     const excess = other.stoppingSets.map((sets, down) => sets - (worst.stoppingSets[down] ?? 0));
     return (excess.find((sets) => sets !== 0) ?? 0) > 0 ? other : worst;
   });
+}
+
+/** Counting tries every set of regions, so it stops here. */
+export const lostRegionsMax = 3;
+
+function regionsSurvived(
+  network: NetworkLatency,
+  all: readonly NodeId[],
+  placements: readonly Redundancy[],
+): number {
+  const regions = new Set(all.map((node) => placeOf(network, node)));
+  const groups = [...regions].map((region) => all.filter((node) => placeOf(network, node) === region));
+  const survives = (lost: readonly NodeId[], more: number, from: number): boolean => {
+    if (more === 0) return Object.values(afterLosing(lost, all, placements)).every(Boolean);
+    return groups.every((group, at) => at < from || survives([...lost, ...group], more - 1, at + 1));
+  };
+  let count = 0;
+  while (count < lostRegionsMax && survives([], count + 1, 0)) count++;
+  return count;
 }
 
 /** What holds for every key, at every node that is left. */

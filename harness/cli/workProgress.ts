@@ -6,6 +6,7 @@ import type { ByLanguage, Language } from '../contract/language.ts';
 import { canRepaint, clearStatus, printNote, showStatus } from './terminal.ts';
 
 const repaintMs = 250;
+const silenceMaxSeconds = 90;
 
 const timeLeft: ByLanguage<(time: string) => string> = {
   en: (time) => `about ${time} left`,
@@ -21,6 +22,7 @@ export class WorkProgress {
   private total: number;
   private done = 0;
   private label = '';
+  private printed = { third: -1, seconds: 0 };
 
   constructor(estimatedSeconds: number, language: Language = 'en') {
     this.language = language;
@@ -33,6 +35,15 @@ export class WorkProgress {
     this.label = label;
     if (this.isTerminal) this.paint();
     else printNote(label + this.ending());
+  }
+
+  /** Like `start`, but a file or pipe gets a line only for each third of the work, or after a long silence. */
+  startQuietly(label: string): void {
+    const third = Math.min(2, Math.floor((3 * this.done) / this.total));
+    const isDue = third > this.printed.third || this.seconds > this.printed.seconds + silenceMaxSeconds;
+    if (!this.isTerminal && !isDue) return;
+    this.printed = { third, seconds: this.seconds };
+    this.start(label);
   }
 
   /** Completes a step that had this estimated duration. */

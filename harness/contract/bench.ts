@@ -20,15 +20,32 @@ export interface BenchResults {
   readonly network: NetworkLatency;
   /** The probability that a node is down, independently of the others. Absent in files that predate it. */
   readonly failureProbability?: number;
+  /** What the answers have to meet: the flags, and across regions the defaults that the search settled on. */
+  readonly requirements?: BenchRequirements;
+  /** Present if nodes were placed by the search or by the user. A pruned search may have missed the best placement. */
+  readonly search?: { readonly deployments: number; readonly isPruned: boolean };
   /** In the requested order. */
   readonly subjects: readonly SubjectResults[];
   /** Measured on real processes. At most six. */
   readonly comparisons: readonly Comparison[];
+  /** The first is the recommendation. */
   readonly answers: readonly Recommendation[];
   /** The benchmark was interrupted, so some measurements are missing. */
   readonly isPartial?: true;
   /** Why a submission could not be measured. */
   readonly problem?: Problem;
+}
+
+export interface BenchRequirements {
+  readonly guarantee?: Guarantee | 'none';
+  /** Node failures to survive. */
+  readonly failures?: number;
+  readonly lostRegions?: number;
+  readonly lostDisks?: number;
+  /** Of availability: 3 is 99.9 %. */
+  readonly nines?: number;
+  /** The highest mean latency; 0 accepts any. */
+  readonly latencyMs?: number;
 }
 
 /** Where a subject is measured: in virtual time, or on real processes. */
@@ -44,6 +61,26 @@ export interface BenchSubject {
   readonly options: OptionValues;
   /** The values that distinguish it from other subjects: `n`, `r` and `w` as numbers, or other swept options. */
   readonly swept: OptionValues;
+  /** The name for people, which includes what the search chose. */
+  readonly label?: string;
+  /** The region of each node, from n1. */
+  readonly placement?: readonly string[];
+  /** The region of the first leader. */
+  readonly leader?: string;
+  /** The search added it to the configurations that were asked for. */
+  readonly isAlternative?: true;
+}
+
+/** Mean latencies over all clients, computed from the round trips. */
+export interface Estimate {
+  readonly readMs: number;
+  readonly writeMs: number;
+  /** After the loss of a region's nodes, with the slowest next leader. Null for operations that then fail. */
+  readonly losses: readonly {
+    readonly region: string;
+    readonly readMs: number | null;
+    readonly writeMs: number | null;
+  }[];
 }
 
 export interface SubjectResults {
@@ -51,6 +88,8 @@ export interface SubjectResults {
   readonly claim: { readonly guarantees: readonly Guarantee[]; readonly because: string };
   /** Absent if it cannot be computed exactly, as for a submission. */
   readonly tolerance?: Tolerance;
+  /** Present if it has a placement, and a formula describes its protocol. */
+  readonly estimate?: Estimate;
   /** In virtual time. */
   readonly sim?: Measured;
   /** On real processes. */
@@ -65,6 +104,8 @@ export interface Tolerance {
   readonly lostDisks: number;
   /** A crash can lose an acknowledged write although no disk is lost. */
   readonly crashLosesWrites?: true;
+  /** If the network has regions: it keeps working, and keeps its writes, without any this many. Counted up to 3. */
+  readonly lostRegions?: number;
   /** If the network has regions: what holds for every key after the loss of each region that has nodes. */
   readonly regions?: readonly {
     readonly region: string;
@@ -287,9 +328,10 @@ export interface Comparison {
   readonly isSignificant: boolean;
 }
 
-/** One of the two recommendations at the top of the report. */
+/** A recommendation at the top of the report. */
 export interface Recommendation {
-  readonly question: 'linearizable' | 'fresh';
+  /** With `--guarantee` there is one answer, and `guarantee` stands for any level but linearizable. */
+  readonly question: 'linearizable' | 'fresh' | 'guarantee';
   /** The cheapest subject that meets the requirement, or null if none does. */
   readonly subject: string | null;
   /** Starts with the name that the report gives the subject, if there is one. */
@@ -298,4 +340,8 @@ export interface Recommendation {
   readonly details: readonly string[];
   /** The next best subject that meets the requirement. */
   readonly runnerUp?: string;
+  /** The other subjects that meet the requirement, with a latency within 5 %. */
+  readonly ties?: readonly string[];
+  /** What the subject survives and gives up, or else which requirements to relax. */
+  readonly tradeOffs?: readonly string[];
 }

@@ -35,9 +35,11 @@ export interface NetworkLatency {
   readonly name: string;
   /** Node locations, assigned round-robin: n1 gets the first, n2 the second, and so on. */
   readonly places: readonly string[];
+  /** Set if a benchmark chooses the places: all regions, with or without nodes, in alphabetical order. */
+  readonly regions?: readonly string[];
   /** Indexed by the sender's location, then the receiver's. */
   readonly between: Readonly<Record<string, Readonly<Record<string, Legs>>>>;
-  /** From `bench --clients-in`. Without it, each client is next to the node that it uses. */
+  /** Where a benchmark's clients are. Without it, each client is next to the node that it uses. */
   readonly clients?: readonly ClientShare[];
 }
 

@@ -13,7 +13,7 @@ import {
 import { oneWayMs, regions, type Region } from './regions.ts';
 
 /** A mean round trip of 0.5 ms, as within a data centre. */
-const lan: Distribution = { kind: 'exponential', minMs: 0.15, meanMs: 0.1 };
+export const lan: Distribution = { kind: 'exponential', minMs: 0.15, meanMs: 0.1 };
 
 /** Measured at LinkedIn, on SSDs: P. Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012. */
 const linkedInSsd = paretoExponential(0.9122, 0.235, 10, 1.66);
@@ -75,13 +75,13 @@ export function legsBetween(network: NetworkLatency, from: NodeId, to: NodeId): 
   return legs;
 }
 
-export function placeOf({ places }: NetworkLatency, node: NodeId): string {
+export function placeOf({ places }: Pick<NetworkLatency, 'places'>, node: NodeId): string {
   return places[(nodeNumber(node) - 1 + places.length) % places.length] ?? '';
 }
 
 /** The distinct regions, or none if all nodes are in one place. */
-export function regionsOf({ places }: NetworkLatency): readonly string[] {
-  const distinct = [...new Set(places)];
+export function regionsOf({ places, regions: all }: NetworkLatency): readonly string[] {
+  const distinct = all ?? [...new Set(places)];
   return distinct.length > 1 ? distinct : [];
 }
 

@@ -60,11 +60,14 @@ function rowsOf(file: string, text: string): readonly Row[] {
   let delimiter: string | undefined;
   let titles = 0;
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
-    if (/^(?:\s*$|#\s|```)/.test(line)) continue;
-    delimiter ??= delimiterOf(line);
+    const reject: Reject = rejecting(`${file}, line ${index + 1}`);
+    const isSkipped = /^(?:\s*$|#\s|```)/.test(line);
+    if (!isSkipped) delimiter ??= delimiterOf(line);
+    if (delimiter === undefined && namesOtherUnit(line))
+      reject(`expected round trips in ms, not ${quoted(line.trim())}`);
+    if (isSkipped) continue;
     if (delimiter === undefined && ++titles > titlesMax) break;
     if (delimiter === undefined) continue;
-    const reject: Reject = rejecting(`${file}, line ${index + 1}`);
     const split = cellsOf(line, delimiter);
     if (split.isOpen) reject('a quoted cell has no closing quote');
     const cells = split.cells.map((cell) => undecorated(cell));
@@ -75,6 +78,11 @@ function rowsOf(file: string, text: string): readonly Row[] {
     rows.push({ line: index + 1, cells });
   }
   return rows;
+}
+
+/** A title may also say how the figures were measured, as in `every 30 seconds`. */
+function namesOtherUnit(title: string): boolean {
+  return otherUnit.test(title.replace(/\d seconds|not one.?way/gi, ''));
 }
 
 /** Without Markdown's bold, or a unit after a heading. */

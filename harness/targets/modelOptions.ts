@@ -56,7 +56,7 @@ export function withRegions(
 }
 
 /** The value of the option `regions`. Commas within a name are percent-encoded. */
-export function regionsOption(network: NetworkLatency, nodes: number): string {
+export function regionsOption(network: Pick<NetworkLatency, 'places'>, nodes: number): string {
   return nodeIds(nodes)
     .map((node) => placeOf(network, node).replace(/[%,]/g, encodeURIComponent))
     .join(',');

@@ -6,6 +6,7 @@ import { count } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { lineGroupOf, Lines, linesWidth, type Line } from './lines.tsx';
 import { modeNames, type BenchView, type SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 type Step = CapacityResults['steps'][number];
 type Mode = BenchView['mode'];
@@ -33,8 +34,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const yRate = scaleLinear([0, maxPerSecond * 1.05], [plotHeight, 0]);
   const yTime = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
-    <section id="capacity">
-      <h2>Throughput {modeNames[mode]}</h2>
+    <Panel id="capacity" title={`Throughput ${modeNames[mode]}`}>
       <div class="columns">
         <Lines
           id="capacity-clients"
@@ -63,7 +63,7 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
           />
         )}
       </div>
-    </section>
+    </Panel>
   );
 }
 

@@ -1,5 +1,5 @@
 /** Determines what a benchmarked subject guarantees. Shared by the recommendations and the report's controls. */
-import type { Guarantee } from '../../harness/contract/guarantee.ts';
+import { guarantees, type Guarantee } from '../../harness/contract/guarantee.ts';
 import type { SubjectResults } from '../../harness/contract/bench.ts';
 import { isBroken, measurementsOf, wasLinearizable } from './findings.ts';
 import type { Validity } from '../../harness/contract/verdict.ts';
@@ -12,6 +12,16 @@ export const recommendedFreshAfterMs = 10;
 
 export function claims({ claim }: SubjectResults, level: Guarantee): boolean {
   return claim.guarantees.some((claimed) => implies(claimed, level));
+}
+
+export function impliedBy(claimed: readonly Guarantee[]): readonly Guarantee[] {
+  return guarantees.filter((level) => claimed.some((one) => implies(one, level)));
+}
+
+/** Whether the subject claims a level, and its claim held under faults. */
+export function keeps(results: SubjectResults, level: Guarantee): Validity {
+  if (isBroken(results) || !claims(results, level)) return false;
+  return measurementsOf(results).some(({ verdict }) => verdict.valid === true) || 'unknown';
 }
 
 /** Runs without a violation prove nothing, so the subject must also claim linearizability. */

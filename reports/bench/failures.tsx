@@ -9,6 +9,7 @@ import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import { toleranceTables, type ToleranceTable } from './toleranceTables.ts';
 import type { SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 const names: Readonly<Record<FailureResults['failure'], string>> = {
   'node-down': 'one node down',
@@ -27,11 +28,10 @@ export function Failures({
   const measured = subjects.filter((subject) => failuresOf(subject).length > 0);
   if (tables.length + measured.length === 0) return null;
   return (
-    <section id="failures">
-      <h2>Availability and durability</h2>
+    <Panel id="failures" title="Availability and durability">
       {tables.length > 0 && <Computed tables={tables} subjects={subjects} />}
       {measured.length > 0 && <Observed subjects={measured} />}
-    </section>
+    </Panel>
   );
 }
 

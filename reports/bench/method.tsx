@@ -7,11 +7,12 @@ import { visible } from '../data/text.ts';
 import { Facts } from '../panels/environment.tsx';
 import { Table } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 const definitions: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
-    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; ties go to the smaller cluster, then to a linearizable configuration.',
+    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; ties go to the smaller cluster, then to a linearizable configuration. Deployments across regions are ranked by the latency computed from the round trips, which does not depend on the seed.',
   ],
   [
     'Latency',
@@ -54,8 +55,7 @@ function hasPrediction({ subjects }: BenchView): boolean {
 export function Method({ view }: { readonly view: BenchView }): JSX.Element {
   const { repro, seed, network } = view.results;
   return (
-    <section id="method">
-      <h2>Method</h2>
+    <Panel id="method" title="Method">
       <dl class="guide">
         {[...definitions, ...(hasPrediction(view) ? [prediction] : [])].map(([what, how]) => (
           <div key={what}>
@@ -86,7 +86,7 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
         <span>Reproduce</span>
         <code>{visible(repro, 2000)}</code>
       </div>
-    </section>
+    </Panel>
   );
 }
 
@@ -157,7 +157,7 @@ function sum<T>(items: readonly T[], of: (item: T) => number): number {
 
 /** One-way latencies, with one row per pair of regions that have nodes. Links are symmetric, so each is listed once. */
 function linksOf({ results: { network, subjects } }: BenchView): (readonly [string, string])[] {
-  const used = network.places.slice(0, Math.max(...subjects.map(({ subject }) => subject.nodes)));
+  const used = subjects.flatMap(({ subject }) => subject.placement ?? network.places.slice(0, subject.nodes));
   return Object.entries(network.between)
     .filter(([from]) => used.includes(from))
     .flatMap(([from, others]) =>

@@ -12,9 +12,12 @@ export function hasBothGrids(subjects: readonly BenchSubject[]): boolean {
 /** Omits the model if all names begin with it, and names the protocol if there are both. */
 export function displayNames(subjects: readonly BenchSubject[]): (subject: BenchSubject) => string {
   const prefix = `${subjects[0]?.model ?? ''} `;
-  const isShared = subjects.every(({ name }) => name.startsWith(prefix) && name !== prefix);
+  const isShared = subjects.every(
+    ({ name, isAlternative }) => isAlternative ?? (name.startsWith(prefix) && name !== prefix),
+  );
   const namesProtocol = hasBothGrids(subjects);
   return (subject) => {
+    if (subject.label !== undefined) return subject.label;
     const short = isShared ? subject.name.slice(prefix.length) : subject.name;
     return namesProtocol && protocolOf(subject) === 'ABD' ? `ABD ${short}` : short;
   };

@@ -19,8 +19,9 @@ export interface Plane {
 /** Null unless the subjects form a grid of quorum sizes. */
 export function planesOf(subjects: readonly SubjectView[]): readonly Plane[] | null {
   const groups = new Map<string, SubjectView[]>();
-  const models = new Set(subjects.map(({ results }) => results.subject.model));
-  for (const subject of subjects) {
+  const requested = subjects.filter(({ results }) => !results.subject.isAlternative);
+  const models = new Set(requested.map(({ results }) => results.subject.model));
+  for (const subject of requested) {
     if (sizeOf(subject, 'r') === null || sizeOf(subject, 'w') === null) return null;
     const { model, swept } = subject.results.subject;
     const others = Object.entries(swept).filter(([name]) => name !== 'r' && name !== 'w');
@@ -32,6 +33,8 @@ export function planesOf(subjects: readonly SubjectView[]): readonly Plane[] | n
     groups.set(name, [...(groups.get(name) ?? []), subject]);
   }
   const planes = [...groups].map(([name, members]) => planeOf(name, members));
+  // With several placements, a cell would have to show them all.
+  if (planes.some((plane) => plane.subjects.length > plane.rs.length * plane.ws.length)) return null;
   return planes.some(({ rs, ws }) => rs.length > 1 && ws.length > 1) ? planes : null;
 }
 

@@ -8,6 +8,7 @@ import { predictionColumns, predictionRows } from './predictions.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Element | null {
   const { comparisons } = view.results;
@@ -16,8 +17,7 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
   const runs = measured.flatMap(({ results }) => results.real?.loads ?? []).flatMap((load) => load.runs);
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   return (
-    <section id="real">
-      <h2>On real processes</h2>
+    <Panel id="real" title="On real processes">
       <Table head={['', 'reads: median', 'p99', 'writes: median', 'p99', 'max ops/s']}>
         {measured.map((subject) => (
           <Row key={subject.name} subject={subject} />
@@ -35,7 +35,7 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
       )}
       <Predictions subjects={measured} />
       {comparisons.length > 0 && <Comparisons view={view} />}
-    </section>
+    </Panel>
   );
 }
 

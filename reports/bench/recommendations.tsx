@@ -8,15 +8,18 @@ import { tradeOffsOf } from './decision/data.ts';
 import { isAbd, planesOf, replicasOf, sizeOf, formatQuorum } from './planes.ts';
 import { clientsSentence, networkPhrase } from './regionView.ts';
 import { alsoFresh, modeNames, repeatedRecommendation, type BenchView, type SubjectView } from './view.ts';
+import { describeDeployment } from './deploymentText.ts';
 
 /** When each recommendation applies. */
 const conditions: Readonly<Record<Recommendation['question'], string>> = {
   linearizable: 'If operations must be linearizable',
+  guarantee: 'For your requirements',
   fresh: 'If reads may be up to 10 ms stale',
 };
 
 export function headline(view: BenchView): string {
   if (view.subjects.length === 1) return 'How does it perform?';
+  if (view.results.search) return 'Which deployment is best?';
   return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which configuration is best?';
 }
 
@@ -69,6 +72,8 @@ function RecommendationCard({
   const chosen = view.subjects.find(({ results }) => results.subject.name === subject);
   const sentence = visible(recommendation.sentence, 400);
   const name = chosen && sentence.startsWith(chosen.name) ? chosen.name : '';
+  // The trade-offs begin with the deployment, which is part of the answer.
+  const shown = chosen ? describeDeployment(chosen.results).length : 0;
   const sizes = describeQuorums(chosen);
   return (
     <article class={`answer ${subject === null ? 'none' : question}`}>
@@ -77,20 +82,30 @@ function RecommendationCard({
         {name !== '' && <strong>{name}</strong>}
         {withNonBreakingSpaces(sentence.slice(name.length))}
       </p>
-      {sizes !== null && <p>{sizes}</p>}
-      {tradeOffs.length > 0 && (
-        <ul>
-          {tradeOffs.map((text) => (
-            <li key={text}>{withNonBreakingSpaces(text)}</li>
+      {shown > 0 ? <Notes notes={tradeOffs.slice(0, shown)} /> : sizes !== null && <p>{sizes}</p>}
+      {tradeOffs.length + details.length > shown && (
+        <details open={subject === null}>
+          <summary>Trade-offs and alternatives</summary>
+          <Notes notes={tradeOffs.slice(shown)} />
+          {details.map((detail) => (
+            <p key={detail} class="note">
+              {withNonBreakingSpaces(visible(detail, 600))}
+            </p>
           ))}
-        </ul>
+        </details>
       )}
-      {details.map((detail) => (
-        <p key={detail} class="note">
-          {withNonBreakingSpaces(visible(detail, 600))}
-        </p>
-      ))}
     </article>
+  );
+}
+
+function Notes({ notes }: { readonly notes: readonly string[] }): JSX.Element | null {
+  if (notes.length === 0) return null;
+  return (
+    <ul>
+      {notes.map((text) => (
+        <li key={text}>{withNonBreakingSpaces(text)}</li>
+      ))}
+    </ul>
   );
 }
 
@@ -126,7 +141,11 @@ function describeComparison({ results, mode, subjects: views }: BenchView): stri
   const description = networkDescriptions[network.name];
   const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
   const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
-  const fixed = fixedOptions(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
+  // A search sets options of its own.
+  const isSearched = subjects.some(({ subject }) => subject.label !== undefined);
+  const fixed = isSearched
+    ? []
+    : fixedOptions(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
   const [load] = views.flatMap((view) => view.load ?? []);
   return [
     `${plural(subjects.length, 'configuration')} of ${listed(models)}`,

@@ -20,7 +20,10 @@ export function regionRowsOf(subjects: readonly SubjectView[], mode: Mode): read
 /** One sentence per cluster size, such as `3 nodes: n1 and n3 in mumbai; n2 in pune; none in london.` */
 export function placements(rows: readonly RegionRow[]): readonly string[] {
   const sizeOf = ({ subject }: RegionRow): number => subject.results.subject.nodes;
-  const sorted = [...rows].sort((a, b) => sizeOf(a) - sizeOf(b));
+  // A subject with a placement of its own is described with it.
+  const sorted = rows
+    .filter(({ subject }) => !subject.results.subject.placement)
+    .sort((a, b) => sizeOf(a) - sizeOf(b));
   return [...new Set(sorted.map((row) => placementOf(sizeOf(row), row.regions)))];
 }
 
@@ -38,9 +41,11 @@ function placementOf(size: number, regions: readonly RegionResults[]): string {
 }
 
 /** Where the clients behind the overall latencies and the recommendation are. */
-export function clientsSentence({ clients }: BenchResults['network']): string {
+export function clientsSentence({ clients, regions }: BenchResults['network']): string {
   if (clients === undefined)
     return 'The overall latencies assume that each client is next to the node that it uses, even a leader. Say where yours are with --clients-in.';
+  if (clients.length === regions?.length && new Set(clients.map(({ share }) => share)).size === 1)
+    return `Clients are in all ${regions.length} regions equally; --clients-in changes that.`;
   const parts = clients.map(
     ({ region, share }) => `${visible(region)}${clients.length > 1 ? ` (${percent(share, 1)})` : ''}`,
   );

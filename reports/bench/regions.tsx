@@ -15,6 +15,7 @@ import {
 import { SubjectName } from './subjectName.tsx';
 import { Shortened } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 /** The names stay in view while the regions scroll. */
 export const regionsStyle = `#regions tr>:first-child{position:sticky;left:0;z-index:1;background:var(--panel)}
@@ -31,8 +32,7 @@ export function Regions({ view }: { readonly view: BenchView }): JSX.Element | n
   if (tables.length === 0) return null;
   const all = tables.flatMap(({ rows }) => rows);
   return (
-    <section id="regions">
-      <h2>Latency for clients in each region</h2>
+    <Panel id="regions" title="Latency for clients in each region">
       <p class="note">
         A client uses the nearest node, or the leader where the protocol needs it.{' '}
         {clientsSentence(view.results.network)}
@@ -47,7 +47,7 @@ export function Regions({ view }: { readonly view: BenchView }): JSX.Element | n
         </div>
       ))}
       <Lines lines={legendOf(all)} />
-    </section>
+    </Panel>
   );
 }
 

@@ -30,6 +30,8 @@ import { Tradeoff } from './tradeoff.tsx';
 import { Verdicts } from './verdicts.tsx';
 import { Versions } from './versions.tsx';
 import { viewOf } from './view.ts';
+import { Panel } from '../page/panel.tsx';
+import { Deployments } from './deployments.tsx';
 
 /** `environment` is a table of facts in display order. `isRunning`: the results are partial because more will follow. */
 export function renderBench(
@@ -44,18 +46,17 @@ export function renderBench(
   const main = renderToString(
     <main>
       <Recommendations view={view} isRunning={isRunning} />
-      {decision && <Controls view={view} decision={decision} />}
+      <Deployments view={view} hasGrid={planes !== null} />
       {planes ? (
         <Planes view={view} planes={planes} />
       ) : (
-        <section id="figures">
-          <h2>All configurations</h2>
+        <Panel id="figures" title="All configurations" isOpen={!results.search}>
           <MetricsTable view={view} />
-        </section>
+        </Panel>
       )}
+      {decision && <Controls view={view} decision={decision} />}
       {view.subjects.some(({ measured }) => measured) && (
-        <section id="charts">
-          <h2>Latency and freshness</h2>
+        <Panel id="charts" title="Latency and freshness">
           <div class="columns">
             <PercentileCurves groups={groups} />
             {groups.map((group) => (
@@ -63,7 +64,7 @@ export function renderBench(
             ))}
             <Tradeoff subjects={view.subjects} />
           </div>
-        </section>
+        </Panel>
       )}
       <Regions view={view} />
       <Versions subjects={view.subjects} />
@@ -80,15 +81,17 @@ export function renderBench(
     title,
     body: renderToString(<SectionLinks main={main} />) + main,
     style: style + regionsStyle + counterexampleStyle,
-    ...(decision && { packed: Buffer.from(JSON.stringify(decision)), ownScript: benchScript() }),
+    ...(decision && { packed: Buffer.from(JSON.stringify(decision)) }),
+    ownScript: benchScript(),
   });
 }
 
 const sectionNames = {
   answers: 'Recommendations',
-  controls: 'Your needs',
+  deployments: 'Deployments',
   plane: 'Configurations',
   figures: 'Configurations',
+  controls: 'Your needs',
   charts: 'Latency and freshness',
   regions: 'Regions',
   versions: 'Staleness',

@@ -4,6 +4,7 @@ import { count, milliseconds } from '../data/format.ts';
 import { replicasOf, sizeOf } from './planes.ts';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 const sizes = [
   { name: 'one', of: () => 1 },
@@ -30,8 +31,7 @@ export function Scaling({ subjects }: { readonly subjects: readonly SubjectView[
   const isAmbiguous = new Set(subjects.map(sizesOf)).size < subjects.length;
   if (ns.length < 2 || rows.length === 0 || isAmbiguous) return null;
   return (
-    <section id="scaling">
-      <h2>Scaling with the number of replicas</h2>
+    <Panel id="scaling" title="Scaling with the number of replicas">
       <p class="note">Mean latency and throughput.</p>
       <Table head={['', ...ns.map((n) => `n=${n}`)]}>
         {rows.map(({ name, members }) => (
@@ -43,7 +43,7 @@ export function Scaling({ subjects }: { readonly subjects: readonly SubjectView[
           </tr>
         ))}
       </Table>
-    </section>
+    </Panel>
   );
 }
 

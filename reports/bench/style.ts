@@ -26,7 +26,7 @@ header.answers>.note{margin:.2rem 0 0}
 .answers .columns{margin-top:14px;gap:16px}
 .answer{background:var(--panel);border:1px solid var(--line);border-top:6px solid var(--muted);border-radius:10px;padding:14px 20px 16px}
 .answer.linearizable{border-top-color:var(--good)}
-.answer.fresh{border-top-color:var(--ok)}
+.answer.guarantee,.answer.fresh{border-top-color:var(--ok)}
 .answer h2{font-size:1rem;font-weight:600;color:var(--muted);margin:0}
 .sentence{font-size:1.15rem;line-height:1.4;margin:.1rem 0 .5rem;overflow-wrap:anywhere}
 .sentence strong{display:block;font-size:2.1rem;line-height:1.25;letter-spacing:-.01em}
@@ -65,7 +65,7 @@ header.answers>.note{margin:.2rem 0 0}
 .plane tbody th{min-width:0;padding-right:6px}
 .plane td.cell{position:relative;border:2px dashed var(--line);border-radius:9px;padding:8px 12px 10px;overflow:hidden}
 .plane td.strict{border:2px solid var(--muted)}
-.plane td.linearizable,.plane td.fresh{border:4px solid var(--ok);padding:6px 10px 8px}
+.plane td.guarantee,.plane td.linearizable,.plane td.fresh{border:4px solid var(--ok);padding:6px 10px 8px}
 .plane td.linearizable{border-color:var(--good)}
 .plane td.broken{border:4px solid var(--bad)}
 .cell>*{position:relative}
@@ -115,6 +115,7 @@ ${series}
 .interval path{stroke:var(--series,var(--muted));stroke-dasharray:none;stroke-width:1.6;fill:none}
 .interval circle{fill:var(--series,var(--muted))}
 .interval.fresh path,.interval.fresh circle{stroke:var(--ok);fill:var(--ok)}
+#deployments details{margin:0}
 .stopped{color:var(--bad);font-weight:700}
 code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 #method table{margin-top:16px}

@@ -11,6 +11,7 @@ const recommendationLabels: Readonly<
   Record<Recommendation['question'], { readonly short: string; readonly long: string }>
 > = {
   linearizable: { short: 'linearizable', long: 'best linearizable' },
+  guarantee: { short: 'best', long: 'best for your requirements' },
   fresh: { short: 'fresh', long: 'best with 99.9\u00a0% fresh reads after 10\u00a0ms' },
 };
 

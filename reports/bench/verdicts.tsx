@@ -11,12 +11,12 @@ import { overlapsWithWallClocks } from './overlap.tsx';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import { modeNames, type SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
   const groups = groupsOf(subjects);
   return (
-    <section id="verdicts">
-      <h2>Do the guarantees hold?</h2>
+    <Panel id="verdicts" title="Do the guarantees hold?">
       <p class="note">
         Client histories were recorded and checked. A test can find a violation, but cannot prove that none
         exists. Linearizability is also checked where it is not claimed, so a configuration can keep its
@@ -41,7 +41,7 @@ export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView
           stale however many replicas they ask. ABD’s timestamps do not depend on clocks.
         </p>
       )}
-    </section>
+    </Panel>
   );
 }
 

@@ -10,6 +10,7 @@ import { overlapsWithWallClocks } from './overlap.tsx';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';
+import { Panel } from '../page/panel.tsx';
 
 export function Versions({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
   const all = subjects.flatMap((subject) => {
@@ -24,8 +25,7 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
     .map(({ subject }) => subject)
     .filter(overlapsWithWallClocks);
   return (
-    <section id="versions">
-      <h2>How stale are reads without faults?</h2>
+    <Panel id="versions" title="How stale are reads without faults?">
       <p class="note">
         For every read under load, the number of newer versions that had already been acknowledged when the
         read started. Writes still in flight do not count. Few reads follow a write to their key closely, so
@@ -71,7 +71,7 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
           once, so they do not see this.
         </p>
       )}
-    </section>
+    </Panel>
   );
 }
 

@@ -53,7 +53,7 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
     const protocol = namesProtocol ? protocolOf(subject.subject) : null;
     return {
       results: subject,
-      name: visible(nameOf(subject.subject), 60),
+      name: visible(nameOf(subject.subject), 300),
       protocol,
       measured,
       load: measured?.loads[0] ?? null,

@@ -2,6 +2,7 @@
 import { h, render } from 'preact';
 import { Choice, type DecisionData } from '../bench/decision/choice.tsx';
 import type { Requirements } from '../bench/decision/requirements.ts';
+import { startFolds } from './folds.ts';
 
 function readData(): DecisionData {
   const binary = atob(document.querySelector('#packed')?.textContent ?? '');
@@ -38,4 +39,5 @@ function start(choice: Element): void {
 
 const choice = document.querySelector('#choice');
 if (choice) start(choice);
+startFolds();
 document.documentElement.classList.add('scripted');

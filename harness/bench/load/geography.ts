@@ -11,8 +11,20 @@ export interface ClientRegion {
   readonly region: string;
   /** The nodes that its clients use: its own, or else those of the nearest region that has any. */
   readonly nearest: readonly NodeId[];
+  /** The round trip to those nodes. */
+  readonly nearestMs: number;
   /** What the distance to each node adds to an operation. 0 within the region. */
   readonly travelMs: ReadonlyMap<NodeId, number>;
+}
+
+/** What the distance between a client's region and a node's adds to an operation. */
+export function travelMs(network: NetworkLatency, from: string, to: string): number {
+  return from === to ? 0 : roundTripMs(network, from, to);
+}
+
+/** Under a chosen placement, all measurements serve the network's clients. Otherwise only those of latency do. */
+export function forClients(network: NetworkLatency): { readonly network?: NetworkLatency } {
+  return network.regions === undefined ? {} : { network };
 }
 
 /** Empty for a network without regions. `entrances` are the nodes that clients may use. */
@@ -21,14 +33,12 @@ export function clientRegionsOf(
   entrances: readonly NodeId[],
 ): readonly ClientRegion[] {
   return regionsOf(network).map((region) => {
-    const msTo = (node: NodeId): number => {
-      const place = placeOf(network, node);
-      return place === region ? 0 : roundTripMs(network, region, place);
-    };
+    const msTo = (node: NodeId): number => travelMs(network, region, placeOf(network, node));
     const leastMs = Math.min(...entrances.map(msTo));
     return {
       region,
       nearest: entrances.filter((node) => msTo(node) === leastMs),
+      nearestMs: leastMs,
       travelMs: new Map(entrances.map((node) => [node, msTo(node)])),
     };
   });

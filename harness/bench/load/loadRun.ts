@@ -119,6 +119,7 @@ export class LoadRun implements Run {
         timers,
         nextValue,
         onProbe,
+        nextRegion,
         prng: probePrng,
       });
     }

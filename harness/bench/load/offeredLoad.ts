@@ -93,7 +93,9 @@ export class OfferedLoad {
           isAtLeader,
           travelMs,
         });
-        onComplete?.(endNs);
+        if (onComplete === undefined) return;
+        if (travelMs === 0) onComplete(endNs);
+        else this.options.timers.set(onComplete, endNs + Math.round(travelMs * 1e6));
       },
     );
   }

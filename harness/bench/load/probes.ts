@@ -6,8 +6,9 @@
 import type { Prng } from '../../base/prng.ts';
 import type { Timers } from '../../run/timers.ts';
 import { Arrivals } from './arrivals.ts';
-import { readOf, writeOf, type TimerCallback, type Clients } from './clients.ts';
+import { readOf, writeOf, type TimerCallback, type Clients, type LoadOperation } from './clients.ts';
 import type { Probe, ProbePlan } from './loadPlan.ts';
+import type { ClientRegion } from './geography.ts';
 
 export interface ProbesOptions {
   readonly plan: ProbePlan;
@@ -17,7 +18,19 @@ export interface ProbesOptions {
   /** Returns a unique value to write. */
   readonly nextValue: () => number;
   readonly onProbe: (probe: Probe) => void;
+  /** Picks the region of a client. */
+  readonly nextRegion?: (() => ClientRegion | undefined) | undefined;
   readonly prng: Prng;
+}
+
+interface Written {
+  readonly key: string;
+  readonly value: number;
+  readonly afterMs: number;
+}
+
+function from(region: ClientRegion | undefined, operation: LoadOperation): LoadOperation {
+  return region ? { ...operation, near: region.nearest } : operation;
 }
 
 export class Probes {
@@ -52,22 +65,26 @@ export class Probes {
   };
 
   private write(nowNs: number): void {
-    const { plan, keyPrefix, clients, nextValue } = this.options;
+    const { plan, keyPrefix, clients, nextValue, nextRegion } = this.options;
     const afterMs = plan.afterMs[this.count % plan.afterMs.length] ?? 0;
     const key = `${keyPrefix}probe${this.count++}`;
     const value = nextValue();
-    clients.invoke(writeOf(key, value), nowNs, ({ type }, ackNs) => {
-      if (type === 'ok') this.readLater(key, value, afterMs, ackNs);
+    const writer = nextRegion?.();
+    clients.invoke(from(writer, writeOf(key, value)), nowNs, ({ type, node }, ackNs) => {
+      if (type === 'ok') this.readLater({ key, value, afterMs }, ackNs, writer?.travelMs.get(node) ?? 0);
     });
   }
 
-  private readLater(key: string, value: number, afterMs: number, ackNs: number): void {
-    const { timers, clients, onProbe } = this.options;
+  private readLater({ key, value, afterMs }: Written, ackNs: number, writerTravelMs: number): void {
+    const { timers, clients, onProbe, nextRegion } = this.options;
+    const reader = nextRegion?.();
+    // The write spreads while its acknowledgement travels to one client, and the read from the other.
+    const delayMs = afterMs + (writerTravelMs + (reader?.nearestMs ?? 0)) / 2;
     const read: TimerCallback = (nowNs) => {
       this.waiting--;
-      const lateMs = (nowNs - ackNs) / 1e6 - afterMs;
+      const lateMs = (nowNs - ackNs) / 1e6 - delayMs;
       clients.invoke(
-        readOf(key),
+        from(reader, readOf(key)),
         nowNs,
         (result) => {
           if (result.type === 'ok') onProbe({ afterMs, lateMs, isFresh: result.result === value });
@@ -76,7 +93,7 @@ export class Probes {
       );
     };
     this.waiting++;
-    if (afterMs === 0) read(ackNs);
-    else timers.set(read, ackNs + afterMs * 1e6);
+    if (delayMs === 0) read(ackNs);
+    else timers.set(read, ackNs + Math.round(delayMs * 1e6));
   }
 }

@@ -51,7 +51,9 @@ export class Routes {
   anyNode(nowNs: number, nodes = this.nodes): NodeId {
     const { prng, backoffUntilNs } = this;
     if (backoffUntilNs.size === 0) return prng.pick(nodes);
-    const available = nodes.filter((node) => (backoffUntilNs.get(node) ?? 0) <= nowNs);
+    const isUp = (node: NodeId): boolean => (backoffUntilNs.get(node) ?? 0) <= nowNs;
+    // Clients whose nearest nodes are down go further.
+    const available = (nodes.some(isUp) ? nodes : this.nodes).filter(isUp);
     return prng.pick(available.length > 0 ? available : nodes);
   }
 

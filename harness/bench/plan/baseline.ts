@@ -17,6 +17,8 @@ import { median } from '../statistics/median.ts';
 import { rankSum } from '../statistics/rankSum.ts';
 import { wilson } from '../statistics/wilson.ts';
 import { byText } from '../../base/byText.ts';
+import { regionsOf } from '../../latency/networks.ts';
+import { sortedName } from '../../latency/placement.ts';
 
 export interface Regression {
   readonly subject: string;
@@ -28,7 +30,7 @@ export interface Regression {
 /** The smallest relative increase in latency that counts as a regression. */
 const increaseMin = 0.05;
 
-type Planned = Pick<BenchResults, 'network'> & {
+type Planned = Pick<BenchResults, 'network' | 'search'> & {
   readonly subjects: readonly SubjectResults['subject'][];
   readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys'>[];
   readonly modes: Readonly<Record<Mode, boolean>>;
@@ -43,7 +45,8 @@ export function checkComparable(earlier: BenchResults, now: Planned, file: strin
       `${file} is not comparable with this benchmark: ${what} ${previous}, not ${planned}. The baseline's command was\n  ${earlier.repro}`,
     );
   };
-  if (earlier.network.name !== now.network.name)
+  if (methodName(earlier) !== methodName(now)) fail('its nodes were', methodName(earlier), methodName(now));
+  if (networkKey(earlier) !== networkKey(now))
     fail('its network was', earlier.network.name, now.network.name);
   const [before, after] = [clientsName(earlier.network), clientsName(now.network)];
   if (before !== after) fail('its clients were', before, after);
@@ -65,6 +68,16 @@ export function checkComparable(earlier: BenchResults, now: Planned, file: strin
     fail('it compared', abbreviatedNames(compared), abbreviatedNames(now.subjects));
 }
 
+function methodName({ search, network }: Pick<BenchResults, 'search' | 'network'>): string {
+  if (regionsOf(network).length === 0) return 'in one place';
+  return search ? 'in chosen regions' : 'placed in turn';
+}
+
+/** The order of the regions matters only to nodes that are placed in turn. */
+function networkKey({ search, network }: Pick<BenchResults, 'search' | 'network'>): string {
+  return search ? sortedName(network) : network.name;
+}
+
 function clientsName({ clients }: BenchResults['network']): string {
   const shares = clients?.map(({ region, share }) => `${region}=${Number(share.toPrecision(4))}`);
   return shares ? `in ${shares.join(',')}` : 'next to the nodes';
@@ -72,7 +85,9 @@ function clientsName({ clients }: BenchResults['network']): string {
 
 /** A shortened list of names. */
 function abbreviatedNames(subjects: readonly SubjectResults['subject'][]): string {
-  const names = subjects.map(({ name }) => name);
+  const names = subjects.map(({ name, label = name, placement }) =>
+    placement ? `${label} in ${placement.join('+')}` : label,
+  );
   return names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
 }
 
@@ -80,12 +95,12 @@ const primaryLoadNames = (measured: Measured | undefined): string[] =>
   (measured?.loads.slice(0, 1) ?? []).map(loadName);
 
 function loadName({ readShare, keys }: Pick<LoadResults, 'readShare' | 'keys'>): string {
-  return `${Math.round(readShare * 100)} % reads of ${keys} keys`;
+  return `${Number((readShare * 100).toPrecision(10))} % reads of ${keys} keys`;
 }
 
 function isSame(a: SubjectResults['subject'], b: SubjectResults['subject']): boolean {
-  const key = ({ model, nodes, options }: SubjectResults['subject']): string =>
-    JSON.stringify([model, nodes, Object.entries(options).sort(byText)]);
+  const key = ({ model, nodes, placement, options }: SubjectResults['subject']): string =>
+    JSON.stringify([model, nodes, placement, Object.entries(options).sort(byText)]);
   return key(a) === key(b);
 }
 

@@ -51,9 +51,15 @@ function firstCorruptSubject({ subjects }: BenchResults): string | undefined {
 /** Matches subjects by their effective options, so `quorum n=3 r=1 w=1` is the same as `quorum r=1 w=1`. */
 function matchSubjects(plan: BenchPlan, earlier: BenchResults): BenchResults {
   const identityOf = (subject: BenchSubject): string | null => {
+    if (subject.placement?.some((region) => !plan.network.regions?.includes(region))) return null;
     try {
       const { options } = systemOf(plan, subject).config;
-      return JSON.stringify([subject.model, subject.nodes, Object.entries(options).sort(byText)]);
+      return JSON.stringify([
+        subject.model,
+        subject.nodes,
+        subject.placement,
+        Object.entries(options).sort(byText),
+      ]);
     } catch (error) {
       if (error instanceof UsageError) return null;
       throw error;

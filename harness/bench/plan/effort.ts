@@ -1,9 +1,13 @@
-/** How much a benchmark measures. The default quorum grids and `--system` use the short form, unless `--full` is given. */
+/** How much a benchmark measures. The default quorum grids, plans across regions and `--system` use the short form, unless `--full` is given. */
 import type { BenchResults } from '../../contract/bench.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
+import type { NetworkLatency } from '../../contract/latency.ts';
+import { regionsOf, roundTripMs } from '../../latency/networks.ts';
 
 export interface Effort {
   readonly name: NonNullable<BenchResults['effort']>;
+  /** The highest rate of latency runs, in operations per second. */
+  readonly latencyRate: number;
   readonly sim: {
     readonly latencyRuns: number;
     /** The minimum length of a latency run. */
@@ -19,7 +23,7 @@ export interface Effort {
   readonly real: {
     /** Timing of the closed loop that finds the maximum throughput. */
     readonly capacity: { readonly warmUpMs: number; readonly settleMs: number; readonly stepMs: number };
-    /** The highest rate of the latency runs, in operations per second. */
+    /** The highest rate of open loops, in operations per second. */
     readonly rateMax: number;
     readonly rounds: number;
     readonly run: Pick<LoadPlan, 'keys' | 'warmUp' | 'lastsMs'>;
@@ -39,6 +43,7 @@ export interface Effort {
 
 export const longEffort: Effort = {
   name: 'long',
+  latencyRate: 1000,
   sim: {
     latencyRuns: 4,
     runMs: 2500,
@@ -65,6 +70,7 @@ export const longEffort: Effort = {
 
 export const shortEffort: Effort = {
   name: 'short',
+  latencyRate: 1000,
   sim: {
     latencyRuns: 1,
     runMs: 4400,
@@ -88,3 +94,35 @@ export const shortEffort: Effort = {
   },
   seconds: { sim: 2, capacity: 7, run: 2, overhead: 3, freshness: 6, failures: 9, verdict: 4 },
 };
+
+/** Below this rate, runs on real processes would take too long. */
+const latencyRateMin = 10;
+/** Enough for a median of each run. */
+const operationsPerRunMin = 60;
+
+/**
+ * Lowers the rate to about one operation per round trip. At a higher one, reads queue for a leader's heartbeat rounds and
+ * collide with writes, so latency would depend on the load more than on the placement.
+ */
+export function acrossRegions(effort: Effort, network: NetworkLatency): Effort {
+  const { sim, real, seconds } = effort;
+  const regions = regionsOf(network);
+  const longestMs = Math.max(...regions.flatMap((a) => regions.map((b) => roundTripMs(network, a, b))));
+  const latencyRate = Math.min(effort.latencyRate, Math.max(latencyRateMin, Math.round(1000 / longestMs)));
+  const lastsMs = Math.max(real.run.lastsMs, Math.ceil((1000 * operationsPerRunMin) / latencyRate));
+  const added = (lastsMs - real.run.lastsMs) / 1000;
+  return {
+    ...effort,
+    latencyRate,
+    sim: { ...sim, runMs: Math.ceil((sim.runMs * effort.latencyRate) / latencyRate) },
+    // Elections take longer, too.
+    real: { ...real, run: { ...real.run, lastsMs }, faultSeconds: 3 * real.faultSeconds },
+    seconds: {
+      ...seconds,
+      run: seconds.run + added,
+      overhead: seconds.overhead + added,
+      failures: 2 * seconds.failures,
+      verdict: 3 * seconds.verdict,
+    },
+  };
+}

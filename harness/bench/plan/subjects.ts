@@ -30,7 +30,7 @@ export interface SubjectSelection {
 /** More would take days. */
 const subjectsMax = 500;
 /** The general limit, since a cluster runs on one machine. */
-const nodesMax = 25;
+export const nodesMax = 25;
 
 /** The value of each option chosen so far, as typed by the user. */
 type Choice = Readonly<Record<string, string>>;

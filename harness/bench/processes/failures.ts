@@ -8,6 +8,7 @@ import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
 import { isInjectable } from '../../engine/faultChoice.ts';
 import { processRuntime } from '../../runtime/process/abilities.ts';
+import { forClients } from '../load/geography.ts';
 
 type Failure = FailureResults['failure'];
 
@@ -36,6 +37,7 @@ export async function failuresOf(system: BenchSystem, settings: FailureSettings)
     if (atLeastMs > longestOutageMs) continue;
     const observer = new Availability(outage);
     const plan = {
+      ...forClients(system.network),
       keys: 100,
       keyChoice: load.keys,
       readShare: load.readShare,

@@ -7,6 +7,7 @@ import { sampleLatenciesDuring } from './machineLatencies.ts';
 import type { FreshCluster } from './freshCluster.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
 import type { BenchSystem } from '../system.ts';
+import { forClients } from '../load/geography.ts';
 
 export interface FreshnessSettings extends Clusters {
   readonly seed: number;
@@ -49,6 +50,7 @@ async function probe(
   const counts = probedAfterMs.map((afterMs) => ({ afterMs, reads: 0, fresh: 0, lateMs: 0 }));
   for (let pass = 0, imprecise = counts; pass < passesMax && imprecise.length > 0; pass++) {
     const plan: LoadPlan = {
+      ...forClients(system.network),
       keys: 10,
       keyPrefix: nextKeyPrefix(),
       keyChoice: 'uniform',

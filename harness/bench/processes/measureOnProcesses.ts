@@ -60,6 +60,7 @@ export async function measureOnProcesses(
     return { system, runs: plan.loads.map(() => []), undelayed, ...unmeasured };
   });
   let pace = paceOf([]);
+  let latencyPace = pace;
   let error: Error | null = null;
   try {
     // Once is enough: such subjects are the same program with different options.
@@ -79,7 +80,8 @@ export async function measureOnProcesses(
       if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
       const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
-      await measureLoads(plan, responsive(), pace.perSecond, steps, clusters);
+      latencyPace = paceOf(capacities, Math.min(plan.effort.real.rateMax, plan.effort.latencyRate));
+      await measureLoads(plan, responsive(), latencyPace.perSecond, steps, clusters);
       for (const state of responsive()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
     } finally {
       await clusters.warm?.close();
@@ -89,7 +91,7 @@ export async function measureOnProcesses(
     // Ctrl-C reaches every process in the terminal, so errors after it are spurious.
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
-  return { measured: resultsOf(plan, all, pace), error };
+  return { measured: resultsOf(plan, all, latencyPace), error };
 }
 
 function resultsOf(

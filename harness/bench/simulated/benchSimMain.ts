@@ -4,7 +4,7 @@ import { HarnessError, stackOf } from '../../contract/exit.ts';
 import { serveTasks } from '../../engine/workerPool.ts';
 import type { BenchConfig } from '../config.ts';
 import { withCounterexample } from '../counterexamples/find.ts';
-import { planBench, systemOf, type BenchPlan } from '../plan/plan.ts';
+import { setupOf, systemOf, type BenchSetup } from '../plan/setup.ts';
 import { asReference } from '../system.ts';
 import { measureInSim } from './measureInSim.ts';
 
@@ -14,14 +14,14 @@ export interface SimTask {
   readonly subject: BenchSubject;
 }
 
-let plan: BenchPlan | undefined;
+let setup: BenchSetup | undefined;
 
 serveTasks(async ({ config, subject }: SimTask): Promise<Measured> => {
   try {
-    plan ??= planBench(config);
-    const system = asReference(systemOf(plan, subject));
+    setup ??= setupOf(config);
+    const system = asReference(systemOf(setup, subject));
     await system.model.prepare?.(system.config.options);
-    const measured = measureInSim(system, plan.loads, plan.effort);
+    const measured = measureInSim(system, setup.loads, setup.effort);
     return { ...measured, verdict: await withCounterexample(system, measured.verdict) };
   } catch (error) {
     throw new HarnessError(`${subject.name} could not be simulated: ${stackOf(error)}`);

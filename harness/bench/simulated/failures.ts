@@ -7,6 +7,7 @@ import { outageOf } from '../load/outage.ts';
 import { longEffort } from '../plan/effort.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { loadOf, simulateLoad, type Mix } from './simulateLoad.ts';
+import { forClients } from '../load/geography.ts';
 
 const shortestOutageMs = 3000;
 /** Proxies limit their requests in flight. Between regions, a higher rate would overload them whether or not a node is down. */
@@ -35,6 +36,7 @@ export function failureOf(
   const perSecond = ((isProxied ? proxiedPerSecond : effort.sim.failureRate) * shortestOutageMs) / atLeastMs;
   const plan = {
     ...loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, atMs + atLeastMs),
+    ...forClients(system.network),
     lastsMsMax: atMs + atMostMs,
     failure: { failure, atMs },
   };

@@ -6,6 +6,7 @@ import type { Staleness } from '../../contract/bench.ts';
 import { predictSystem } from '../staleness/predictSystem.ts';
 import { freshnessFrom, nearlyAll, standardError, type Probed } from '../staleness/results.ts';
 import { clientUs, simulateLoad, syncUs, type SimulatedSystem } from './simulateLoad.ts';
+import { forClients } from '../load/geography.ts';
 
 export interface ProbeSettings {
   /** Delays between the acknowledgement of a write and the start of its read. */
@@ -52,6 +53,7 @@ function probe(
   purpose: string,
 ): void {
   const plan = {
+    ...forClients(system.network),
     keys: 16,
     keyChoice: 'uniform',
     readShare: 0,

@@ -8,14 +8,19 @@ import { longEffort } from '../plan/effort.ts';
 import type { VersionsBehind } from '../staleness/versions.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
 
-/** Nothing queues in virtual time, so the rate matters little. */
-const perSecond = 1000;
+/** A kind of operation that is rarer than this gets fewer samples. */
+const rareShare = 0.05;
 /** Reads, and writes, across all runs: slightly more than a p99 needs, because the actual count is random. */
 const samplesPerKind = 2200;
 
 /** The length of a run, chosen so that the rarer kind of operation also has enough samples for a p99. */
-export function runDurationMs({ readShare }: Pick<Mix, 'readShare'>, { sim } = longEffort): number {
-  const rarerPerSecond = perSecond * Math.min(readShare, 1 - readShare);
+export function runDurationMs(
+  { readShare }: Pick<Mix, 'readShare'>,
+  { sim, latencyRate } = longEffort,
+): number {
+  const rarerShare = Math.min(readShare, 1 - readShare);
+  if (rarerShare === 0) return sim.runMs;
+  const rarerPerSecond = latencyRate * Math.max(rareShare, rarerShare);
   return Math.max(sim.runMs, Math.ceil((1000 * samplesPerKind) / sim.latencyRuns / rarerPerSecond));
 }
 
@@ -29,19 +34,21 @@ export function latenciesOf(
   const { model, config, network } = system;
   const roster = rosterOf(model, config.options, config.nodes);
   const lastsMs = runDurationMs(mix, effort);
+  const perSecond = effort.latencyRate;
+  // The table of regions needs operations at every node. If the clients use only some, they get a run of their own.
+  const isOneRun = network.clients?.length === network.regions?.length;
   const plan = loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, lastsMs);
   const runs = Array.from({ length: effort.sim.latencyRuns }, (_, block) => {
     const purpose = `latencies/${mix.readShare}/${mix.keys}/${block}`;
     const [times, regions] = [new RunTimes(), new RegionTimes(network, roster)];
-    const history = simulateLoad(system, plan, purpose, {
+    const history = simulateLoad(system, isOneRun ? { ...plan, network } : plan, purpose, {
       onOperation: (operation) => {
         regions.add(operation);
-        if (network.clients === undefined) times.add(operation);
+        if (isOneRun) times.add(operation);
       },
     });
     versions.add(History.of(history));
-    // That run used all nodes, as the table of regions and the staleness probes do. The user's clients may use only some.
-    if (network.clients !== undefined)
+    if (!isOneRun)
       simulateLoad(system, { ...plan, network }, purpose, {
         onOperation: (operation) => times.add(operation),
       });

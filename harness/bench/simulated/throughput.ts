@@ -4,6 +4,7 @@ import { OperationTimes } from '../load/operationTimes.ts';
 import { longEffort } from '../plan/effort.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
 import { loadOf, simulateLoad, type Mix, type SimulatedSystem } from './simulateLoad.ts';
+import { forClients } from '../load/geography.ts';
 
 const clients = 16;
 
@@ -20,7 +21,8 @@ export function throughputOf(
   const times = new OperationTimes();
   const durationNs = lastsMs * 1e6;
   let startNs = Infinity;
-  simulateLoad(system, loadOf(mix, { kind: 'closed', clients }, lastsMs, warmUpMs), 'throughput', {
+  const plan = loadOf(mix, { kind: 'closed', clients }, lastsMs, warmUpMs);
+  simulateLoad(system, { ...plan, ...forClients(system.network) }, 'throughput', {
     onMeasured: (what, nowNs) => {
       if (what === 'begin') startNs = nowNs;
     },

@@ -31,16 +31,16 @@ export function predict(system: QuorumSystem, trials: number, prng: Prng): Predi
   return new Prediction(trials, () => {
     replicas.change();
     const [writer, reader] = [replicas.coordinator(), replicas.coordinator()];
-    replicas.send(query, writer, 'other');
-    replicas.send(write, writer, 'write');
-    replicas.send(read, reader, 'other');
+    replicas.send(query, writer.node, 'other');
+    replicas.send(write, writer.node, 'write');
+    replicas.send(read, reader.node, 'other');
     for (const exchange of [query, write, read]) exchange.arrange();
 
     const [fromWriter, toReader] = [clientUs(), clientUs()];
     const queriedUs = timestamps === 'logical' ? query.untilUs(r) : 0;
     return {
       // The write keeps propagating while the acknowledgement travels to the client and the read travels back.
-      visibleUs: visibleUs(write, read, system) - fromWriter - toReader,
+      visibleUs: visibleUs(write, read, system) - fromWriter - toReader - writer.travelUs - reader.travelUs,
       writeUs: clientUs() + queriedUs + replicas.storeUs() + write.untilUs(w) + fromWriter,
       readUs: toReader + read.untilUs(responses) + clientUs(),
     };

@@ -1,12 +1,12 @@
 /** Predicts the staleness of a benchmarked system from its options and its disk and client latencies. */
 import type { System } from '../../contract/system.ts';
-import type { OptionValues } from '../../contract/system.ts';
 import { createPrng } from '../../base/prng.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { Prediction } from './prediction.ts';
 import { predict, type QuorumSystem } from './predict.ts';
+import { quorumRound } from '../deployment/protocols.ts';
 
 const trials = 100_000;
 
@@ -28,13 +28,20 @@ export function predictSystem(
   if (model.name !== 'quorum' || target.isSimulatable !== true) return null;
   const { nodes, options } = config;
   const { timestamps, readRepair } = options as Pick<QuorumSystem, 'timestamps' | 'readRepair'>;
-  const system = { nodes, network, timestamps, readRepair, ...machineLatencies, ...quorumsOf(options) };
+  const n = Number(options['n']);
+  const [read, write] = [quorumRound(options, 'read'), quorumRound(options, 'write')];
+  // The prediction knows nothing of quorums or rings that follow the regions.
+  if (read.majorityIn || write.majorityIn || (n < nodes && network.regions)) return null;
+  const system = {
+    nodes,
+    network,
+    timestamps,
+    readRepair,
+    ...machineLatencies,
+    n,
+    r: read.count,
+    w: write.count,
+  };
   // Overlapping quorums are fresh in every trial.
   return predict(system, system.r + system.w > system.n ? 1 : trials, createPrng('prediction'));
-}
-
-function quorumsOf(options: OptionValues): Pick<QuorumSystem, 'n' | 'r' | 'w'> {
-  const [n, r, w] = ['n', 'r', 'w'].map((name) => Number(options[name])) as [number, number, number];
-  if (options['level'] === 'ONE') return { n, r: 1, w: 1 };
-  return options['level'] === 'ALL' ? { n, r: n, w: n } : { n, r, w };
 }

@@ -1,10 +1,11 @@
 /** The replicas of a key and the message latencies to them, sampled anew for every trial. */
-import { nodeId } from '../../base/ids.ts';
+import { nodeId, nodeNumber } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { Distribution, Leg, Legs, NetworkLatency } from '../../contract/latency.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import { legsBetween } from '../../latency/networks.ts';
 import type { Exchange } from './exchange.ts';
+import { forClients, regionPicker } from '../load/geography.ts';
 
 export interface Cluster {
   readonly nodes: number;
@@ -22,12 +23,15 @@ export class Replicas {
   private readonly legs: readonly (readonly Legs[])[];
   /** The first n hold the key. */
   private readonly nodes: number[];
+  private readonly nextRegion: ReturnType<typeof regionPicker>;
 
   constructor(cluster: Cluster, prng: Prng) {
     this.cluster = cluster;
     this.prng = prng;
     this.nodes = Array.from({ length: cluster.nodes }, (_, node) => node);
     const ids = this.nodes.map((node) => nodeId(node + 1));
+    const { network } = forClients(cluster.network);
+    this.nextRegion = network && regionPicker(network, ids, prng);
     this.legs = ids.map((from) => ids.map((to) => legsBetween(cluster.network, from, to)));
   }
 
@@ -40,9 +44,11 @@ export class Replicas {
     }
   }
 
-  /** Any node can coordinate any key. */
-  coordinator(): number {
-    return this.prng.int(0, this.nodes.length);
+  /** Any node can coordinate any key. `travelUs` is the one-way delay from the client's region. */
+  coordinator(): { readonly node: number; readonly travelUs: number } {
+    const region = this.nextRegion?.();
+    if (region === undefined) return { node: this.prng.int(0, this.nodes.length), travelUs: 0 };
+    return { node: nodeNumber(this.prng.pick(region.nearest)) - 1, travelUs: (1000 * region.nearestMs) / 2 };
   }
 
   /** Sends a message to all replicas. The coordinator's message to itself takes no time. */

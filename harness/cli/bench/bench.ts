@@ -4,13 +4,19 @@ import { pathToFileURL } from 'node:url';
 import { Command, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { resumeCommand } from '../../bench/config.ts';
-import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/plan.ts';
+import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/setup.ts';
 import { benchJson } from '../../bench/results.ts';
-import { runBench, type BenchOptions, type BenchOutcome, type BenchProgress } from '../../bench/runBench.ts';
+import {
+  benchLimits,
+  runBench,
+  type BenchOptions,
+  type BenchOutcome,
+  type BenchProgress,
+} from '../../bench/runBench.ts';
 import { namesOf } from '../../text/choice.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
-import { probability, repeated } from '../flagValues.ts';
+import { probability, repeated, wholeNumber } from '../flagValues.ts';
 import { comparedSettings } from '../pathArgument.ts';
 import { reporterFlag, reportTo, type Reporter } from '../reporters.ts';
 import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
@@ -19,11 +25,13 @@ import { stopOnSignals } from '../stopOnSignals.ts';
 import { print, printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
 import { benchSuites } from './suites.ts';
-import { assessmentLines, benchSummary } from './summary.ts';
+import { assessmentLines } from './summary.ts';
+import { outcomeText } from './outcome.ts';
 
 const epilogue = `
 Examples:
   npm run bench                  all quorum sizes, one-round and ABD
+  npm run bench -- --sim --latency wan --availability 99.99% --mix 80%
   npm run bench -- --sim --sweep n=3,5 --sweep r=1..n --sweep w=1..n
   npm run bench -- --model raft --sweep reads=read-index,lease --latency wan
   npm run bench -- --compare raft,leader-follower,quorum,eventual
@@ -58,9 +66,10 @@ export function benchCommand(): Command {
       new Option('--real', 'only on real processes'),
     ],
     'System under test:': [flag('submission'), flag('system'), flag('nodes', { byDefault: "the model's" })],
+    'Across regions:': regionFlags(),
+    'What the recommendation has to meet:': requirementFlags(),
     'How to measure:': [
-      new Option('--clients-in <regions>', 'where the clients are, such as tokyo or tokyo=80%,ireland=20%'),
-      new Option('--mix <name>', `share of reads: ${namesOf(mixes)} (default: half)`),
+      new Option('--mix <share>', `share of reads: a percentage, ${namesOf(mixes)} (default: half)`),
       new Option('--keys <name>', `key distribution: ${namesOf(keyChoices)} (default: uniform)`),
       new Option(
         '--failure-probability <p>',
@@ -77,6 +86,7 @@ export function benchCommand(): Command {
     'Output:': [
       flag('out', { byDefault: 'runs' }),
       new Option('--resume', 'resume the latest benchmark, or the one in --out'),
+      new Option('--verbose', 'print all tables and trade-offs'),
       reporterFlag(),
       flag('json', { help: 'print bench.json' }),
     ],
@@ -85,14 +95,47 @@ export function benchCommand(): Command {
     .action(bench);
 }
 
+function regionFlags(): readonly Option[] {
+  return [
+    new Option(
+      '--clients-in <regions>',
+      'where the clients are, such as tokyo=80%,ireland=20% (default: in all regions equally)',
+    ),
+    new Option(
+      '--placement <regions>',
+      'where the nodes are, such as tokyo=2,ireland=1; repeatable (default: best)',
+    ).argParser(repeated),
+    new Option('--leader <region>', 'where the leader is; repeatable (default: best)').argParser(repeated),
+  ];
+}
+
+function requirementFlags(): readonly Option[] {
+  const { surviveNodes, surviveRegions, surviveDisks } = benchLimits;
+  return [
+    flag('guarantee', { help: 'the guarantee needed, or none', byDefault: 'linearizable' }),
+    new Option('--survive-nodes <n>', 'node failures to survive (default: 1, if possible)').argParser(
+      wholeNumber(...surviveNodes),
+    ),
+    new Option('--survive-regions <n>', 'lost regions to survive (default: 1, if possible)').argParser(
+      wholeNumber(...surviveRegions),
+    ),
+    new Option('--survive-disks <n>', 'lost disks that a write has to survive').argParser(
+      wholeNumber(...surviveDisks),
+    ),
+    new Option('--availability <share>', 'the lowest availability, such as 99.99%'),
+    new Option('--max-latency <time>', 'the highest mean latency, such as 80ms'),
+  ];
+}
+
 interface Flags extends BenchOptions {
   readonly json?: boolean;
+  readonly verbose?: boolean;
   readonly reporter: readonly Reporter[];
 }
 
 async function bench(
   _path: unknown,
-  { json = false, reporter, ...flags }: Flags,
+  { json = false, verbose = false, reporter, ...flags }: Flags,
   command: Command,
 ): Promise<void> {
   const options = { ...flags, ...comparedSettings(command) };
@@ -101,12 +144,10 @@ async function bench(
   );
   let progress: WorkProgress | undefined;
   const onProgress = (event: BenchProgress): void => {
-    if (event.type === 'step-started') return progress?.start(event.description);
+    if (event.type === 'step-started')
+      return verbose ? progress?.start(event.description) : progress?.startQuietly(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
-    if (event.type === 'simulated')
-      return printNote(
-        `simulated report  ${reportUrl(event.folder)}\nreload it when the real runs have finished`,
-      );
+    if (event.type === 'simulated') return printNote(`simulated report  ${reportUrl(event.folder)}`);
     const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
     if (event.estimatedSeconds > 0) lines.push(`estimated time: ${formatSeconds(event.estimatedSeconds)}`);
     printNote(lines.join('\n'));
@@ -123,7 +164,7 @@ async function bench(
   });
   if (json) process.stdout.write(benchJson(outcome.results));
   // A submission that cannot be tested leaves nothing to summarize or resume.
-  if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, json);
+  if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, { json, verbose });
   reportTo(reporter, 'bench', benchSuites(outcome));
   if (outcome.error !== null) throw outcome.error;
   process.exitCode = stop.signal.aborted ? exitCodes.interrupted : outcome.assessment.exitCode;
@@ -133,13 +174,16 @@ function reportUrl(folder: string): string {
   return pathToFileURL(join(folder, 'bench.html')).href;
 }
 
-function printOutcome({ results, folder, assessment }: BenchOutcome, json: boolean): void {
+function printOutcome(
+  { results, folder, assessment }: BenchOutcome,
+  { json, verbose }: Pick<Flags, 'json' | 'verbose'>,
+): void {
   const lines = [
-    ...(json ? [] : [benchSummary(results)]),
     ...assessmentLines(assessment, results.subjects.length),
     ...(results.isPartial ? [`resume  ${spelled(resumeCommand(folder))}`] : []),
     `repeat  ${results.repro}`,
     `report  ${reportUrl(folder)}`,
   ];
-  (json ? printNote : print)(lines.join('\n'));
+  if (json) printNote(lines.join('\n'));
+  else print(outcomeText(results, lines, verbose));
 }

@@ -1,16 +1,9 @@
-/** Formats the results of a benchmark for the terminal: recommendations, a compact table, thresholds and regressions. */
+/** Formats the results of a benchmark for the terminal: problems, the tables of `--verbose`, thresholds and regressions. */
 import { styleText } from 'node:util';
-import { tradeOffsOf } from '../../../reports/bench/decision/data.ts';
 import { describeOutcome } from '../../../reports/bench/failureOutcome.ts';
 import { predictionColumns, predictionRows } from '../../../reports/bench/predictions.ts';
 import { toleranceTables } from '../../../reports/bench/toleranceTables.ts';
-import {
-  alsoFresh,
-  modeNames,
-  repeatedRecommendation,
-  viewOf,
-  type SubjectView,
-} from '../../../reports/bench/view.ts';
+import { modeNames, viewOf, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
 import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
@@ -18,11 +11,9 @@ import { defaultFailureProbability } from '../../../reports/bench/availability.t
 import { worstNodeDown } from '../../../reports/bench/findings.ts';
 import { regionLines } from './regions.ts';
 
-/** Several lines, without a trailing newline. */
-export function benchSummary(results: BenchResults): string {
-  const { answers, subjects, isPartial } = results;
-  const view = viewOf(results, {});
-  const views = view.subjects;
+/** What went wrong, and has to be said however short the output is. */
+export function problemLines({ subjects: views, results }: BenchView): readonly string[] {
+  const { subjects, isPartial } = results;
   const violationLines = views.flatMap(({ name, results: { sim, real } }) =>
     [sim, real].flatMap((measured) =>
       measured?.verdict.valid === false
@@ -35,29 +26,28 @@ export function benchSummary(results: BenchResults): string {
     return verdict ? [styleText('yellow', `? ${name}: ${verdict.why ?? 'did not respond'}`)] : [];
   });
   if (isPartial && subjects.every(({ sim, real }) => !sim && !real))
-    return styleText('yellow', 'stopped early, before anything was measured');
+    return [styleText('yellow', 'stopped early, before anything was measured')];
   return [
     ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
-    ...answers.flatMap((recommendation) => [
-      styleText(
-        'bold',
-        recommendation === repeatedRecommendation(answers) ? alsoFresh : recommendation.sentence,
-      ),
-      ...[
-        ...(recommendation.subject === null ? recommendation.details : []),
-        ...(recommendation === repeatedRecommendation(answers) ? [] : tradeOffsOf(recommendation, view)),
-      ].map((detail) => `  ${detail}`),
-    ]),
     ...violationLines,
     ...unresponsiveLines,
+    ...disturbanceLines(subjects),
+  ];
+}
+
+/** Several lines, without a trailing newline. */
+export function benchSummary(results: BenchResults): string {
+  const view = viewOf(results, {});
+  const views = view.subjects;
+  return [
+    ...problemLines(view),
     ...tableLines(views, 'sim'),
     ...tableLines(views, 'real'),
     ...toleranceTables(views, results.failureProbability ?? defaultFailureProbability).flatMap(
       ({ caption, head, rows }) => table(caption, head, rows),
     ),
-    ...regionLines(viewOf(results, {})),
+    ...regionLines(view),
     ...predictionLines(views),
-    ...disturbanceLines(subjects),
   ].join('\n');
 }
 
@@ -143,14 +133,17 @@ function cellsOf(measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
     ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at[tail])}`),
     ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh)),
     down ? describeOutcome(down) : '–',
-    verdict.valid === false
-      ? '✗'
-      : verdict.linearizable === 'unknown'
-        ? '–'
-        : verdict.linearizable
-          ? 'yes'
-          : 'no',
+    linearizableCell(verdict),
   ];
+}
+
+export function linearizableCell({
+  valid,
+  linearizable,
+}: Pick<Measured['verdict'], 'valid' | 'linearizable'>): string {
+  if (valid === false) return '✗';
+  if (linearizable === 'unknown') return '–';
+  return linearizable ? 'yes' : 'no';
 }
 
 function rounded(ms: number | null): string {

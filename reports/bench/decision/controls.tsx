@@ -9,6 +9,7 @@ import type { BenchView } from '../view.ts';
 import { Choice, type DecisionData } from './choice.tsx';
 import type { Requirements } from './requirements.ts';
 import { stalenesses } from './staleness.ts';
+import { Panel } from '../../page/panel.tsx';
 
 const readPercents = [5, 25, 50, 75, 95, 99];
 const nines = [0, 2, 3, 4, 5, 6];
@@ -16,15 +17,15 @@ const nines = [0, 2, 3, 4, 5, 6];
 export function Controls(props: { readonly view: BenchView; readonly decision: DecisionData }): JSX.Element {
   const { profiles, initial } = props.decision;
   const hasProbes = props.view.subjects.some(({ measured }) => measured?.staleness);
+  const hasBothKinds = initial.readPercent % 100 !== 0;
   const tolerances = profiles.flatMap(({ tolerance }) => tolerance ?? []);
   return (
-    <section id="controls">
-      <h2>Which one fits your needs?</h2>
+    <Panel id="controls" title="Which one fits your needs?">
       <div id="requirements">
         <Control
           name="readPercent"
           legend="Share of reads"
-          values={ascending([...readPercents, initial.readPercent])}
+          values={ascending([...(hasBothKinds ? readPercents : []), initial.readPercent])}
           initial={initial}
           label={(value) => `${value} %`}
         />
@@ -40,10 +41,11 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
         <Control
           name="failures"
           legend="Node failures to survive"
-          values={ascending([0, 1, ...profiles.map(({ failures }) => failures)])}
+          values={ascending([0, 1, initial.failures, ...profiles.map(({ failures }) => failures)])}
           initial={initial}
         />
         {tolerances.length > 0 && <ToleranceControls tolerances={tolerances} initial={initial} />}
+        <FlagControls initial={initial} />
       </div>
       <noscript>
         <p class="warning">These controls need JavaScript.</p>
@@ -52,13 +54,36 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
         <Choice profiles={profiles} requirements={initial} />
       </div>
       <p class="note">
-        The mean latency combines the measured read and write latencies according to your share of reads. A
-        staleness of 10 ms means that 99.9 % of reads see a write that was acknowledged 10 ms earlier.{' '}
+        {props.view.results.search &&
+          'These controls choose among the measured deployments. To search all placements for other requirements, run the benchmark with them as flags. '}
+        The mean latency combines the read and write latencies according to your share of reads. A staleness
+        of 10 ms means that 99.9 % of reads see a write that was acknowledged 10 ms earlier.{' '}
         {tolerances.length > 0
           ? 'Availability is that of reads or of writes, whichever is lower. It assumes that nodes fail independently, and leaves out the time for failovers.'
           : 'Only failures that were measured count.'}
       </p>
-    </section>
+    </Panel>
+  );
+}
+
+/** The requirements that only flags can set. Here they can be lifted. */
+function FlagControls({ initial }: { readonly initial: Requirements }): JSX.Element {
+  const { guarantee = 'none', latencyMs = 0 } = initial;
+  return (
+    <>
+      {guarantee !== 'none' && (
+        <Control name="guarantee" legend="Guarantee" values={[guarantee, 'none']} initial={initial} />
+      )}
+      {latencyMs > 0 && (
+        <Control
+          name="latencyMs"
+          legend="Highest mean latency"
+          values={[latencyMs, 0]}
+          initial={initial}
+          label={(value) => (value === 0 ? 'any' : `${value} ms`)}
+        />
+      )}
+    </>
   );
 }
 
@@ -72,16 +97,26 @@ function ToleranceControls(props: {
       <Control
         name="lostDisks"
         legend="Lost disks to survive"
-        values={ascending([0, 1, ...tolerances.map(({ lostDisks }) => lostDisks)])}
+        values={ascending([0, 1, initial.lostDisks, ...tolerances.map(({ lostDisks }) => lostDisks)])}
         initial={initial}
       />
       {tolerances.some(({ regions }) => regions) && (
-        <Control name="lostRegions" legend="Lost regions to survive" values={[0, 1]} initial={initial} />
+        <Control
+          name="lostRegions"
+          legend="Lost regions to survive"
+          values={ascending([
+            0,
+            1,
+            initial.lostRegions,
+            ...tolerances.map(({ lostRegions = 0 }) => lostRegions),
+          ])}
+          initial={initial}
+        />
       )}
       <Control
         name="nines"
         legend="Availability needed"
-        values={nines}
+        values={ascending([...nines, initial.nines])}
         initial={initial}
         label={(value) => (value === 0 ? 'any' : availabilityText(10 ** -value))}
       />

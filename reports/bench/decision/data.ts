@@ -4,7 +4,7 @@ import { defaultFailureProbability } from '../availability.ts';
 import { isFresh, isLinearizable, recommendedFreshAfterMs } from '../choice.ts';
 import { profileOf, readPercentOf, type Profile } from './profile.ts';
 import { ranked } from './ranking.ts';
-import { downOf, type Requirements } from './requirements.ts';
+import { downOf, withDefaults, type Requirements } from './requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
 import { visible } from '../../data/text.ts';
@@ -13,23 +13,19 @@ import type { DecisionData } from './choice.tsx';
 import { describeRelaxations } from './relaxations.ts';
 import { describeTradeOffs } from './tradeOffs.ts';
 
-/** The initial requirements are those of the first recommendation: linearizable, and surviving a failure if any does. */
+/** The initial requirements are those of the first recommendation. */
 export function decisionOf({ results, subjects }: BenchView): DecisionData {
   const [load] = subjects.flatMap((subject) => subject.load ?? []);
   const profiles = subjects
     .filter(({ isBroken, failed }) => !isBroken && failed === null)
     .flatMap(({ name, results, measured }) => (measured && profileOf(name, results, measured)) ?? [])
     .map(withVisibleText);
-  const initial: Requirements = {
+  const given = {
+    ...results.requirements,
     readPercent: load ? readPercentOf(load) : 50,
     failureProbability: results.failureProbability ?? defaultFailureProbability,
-    staleness: 'linearizable',
-    failures: profiles.some(({ failures }) => failures > 0) ? 1 : 0,
-    nines: 0,
-    lostDisks: 0,
-    lostRegions: 0,
   };
-  return { profiles, initial };
+  return { profiles, initial: withDefaults(given, profiles, ['failures']) };
 }
 
 function withVisibleText({ staleBecause, tolerance, ...profile }: Profile): Profile {
@@ -49,15 +45,17 @@ export function tradeOffsOf(
   const { profiles, initial } = decisionOf(view);
   const wanted: Requirements = {
     ...initial,
-    staleness: question === 'fresh' ? recommendedFreshAfterMs : 'linearizable',
+    staleness: question === 'fresh' ? recommendedFreshAfterMs : initial.staleness,
   };
   if (subject === null) {
     // What lacks evidence may still qualify.
-    const isOpen = view.subjects.some(
-      ({ results }) =>
-        (question === 'fresh' ? isFresh(results, recommendedFreshAfterMs) : isLinearizable(results)) ===
-        'unknown',
-    );
+    const isOpen =
+      view.results.requirements === undefined &&
+      view.subjects.some(
+        ({ results }) =>
+          (question === 'fresh' ? isFresh(results, recommendedFreshAfterMs) : isLinearizable(results)) ===
+          'unknown',
+      );
     return isOpen ? [] : describeRelaxations(profiles, wanted);
   }
   const [best, second] = [subject, runnerUp].map((id) => {
@@ -88,7 +86,9 @@ function describeMostAvailable(
 
 /** Elections put a leader in any region, and a benchmark has too few runs to average that out. */
 function describeLeaders({ subjects }: BenchView): readonly string[] {
-  const led = subjects.filter(({ load }) => load?.regions?.some(({ hasLeader }) => hasLeader));
+  const led = subjects
+    .filter(({ results }) => results.subject.leader === undefined)
+    .filter(({ load }) => load?.regions?.some(({ hasLeader }) => hasLeader));
   if (led.length === 0) return [];
   const names = led.length > 3 ? 'each configuration with a leader' : listed(led.map(({ name }) => name));
   return [

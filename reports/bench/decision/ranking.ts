@@ -1,22 +1,21 @@
 /** Which configurations meet the requirements, best first; and if none does, what to relax. */
 import { cheapestOf, type Priced } from './cost.ts';
 import type { Profile } from './profile.ts';
-import { unmetNeeds, type Need, type Requirements } from './requirements.ts';
+import { meanMsOf, unmetNeeds, type Need, type Requirements } from './requirements.ts';
 
 export type PricedProfile = Profile & Priced;
 
-/** Assumes that the latency of each kind of operation does not depend on the mix. */
-export function priced(profile: Profile, readPercent: number): PricedProfile {
-  const meanMs = (readPercent * profile.readMs + (100 - readPercent) * profile.writeMs) / 100;
-  return { ...profile, meanMs, isLinearizable: profile.staleness === 'linearizable' };
+export function priced<P extends Profile>(profile: P, readPercent: number, position = 0): P & Priced {
+  const meanMs = meanMsOf(profile, readPercent);
+  return { ...profile, meanMs, position, isLinearizable: profile.staleness === 'linearizable' };
 }
 
 /** The first `count`, by the rule of the recommendations. */
-export function ranked(
-  profiles: readonly Profile[],
+export function ranked<P extends Profile>(
+  profiles: readonly P[],
   requirements: Requirements,
   count: number,
-): readonly PricedProfile[] {
+): readonly (P & Priced)[] {
   return cheapest(
     profiles.filter((profile) => unmetNeeds(profile, requirements).length === 0),
     requirements,
@@ -24,13 +23,15 @@ export function ranked(
   );
 }
 
-function cheapest(
-  profiles: readonly Profile[],
+export function cheapest<P extends Profile>(
+  profiles: readonly P[],
   { readPercent }: Requirements,
   count: number,
-): PricedProfile[] {
-  let rest = profiles.map((profile) => priced(profile, readPercent)).sort((a, b) => a.meanMs - b.meanMs);
-  const found: PricedProfile[] = [];
+): (P & Priced)[] {
+  let rest = profiles
+    .map((profile, at) => priced(profile, readPercent, at))
+    .sort((a, b) => a.meanMs - b.meanMs);
+  const found: (P & Priced)[] = [];
   for (let best = cheapestOf(rest); best && found.length < count; best = cheapestOf(rest)) {
     found.push(best);
     rest = rest.filter((other) => !found.includes(other));
@@ -38,17 +39,20 @@ function cheapest(
   return found;
 }
 
-export interface Relaxation {
+export interface Relaxation<P extends Profile = Profile> {
   readonly needs: readonly Need[];
   /** It qualifies once these needs are lowered to what it offers. */
-  readonly profile: Profile;
+  readonly profile: P;
 }
 
 /** Each way to get a result by lowering as few requirements as possible, and those as little as possible. */
-export function relaxations(profiles: readonly Profile[], requirements: Requirements): readonly Relaxation[] {
+export function relaxations<P extends Profile>(
+  profiles: readonly P[],
+  requirements: Requirements,
+): readonly Relaxation<P>[] {
   const all = profiles.map((profile) => ({ profile, needs: unmetNeeds(profile, requirements) }));
   const fewest = Math.min(...all.map(({ needs }) => needs.length));
-  const groups = new Map<string, Relaxation[]>();
+  const groups = new Map<string, Relaxation<P>[]>();
   for (const one of all.filter(({ needs }) => needs.length === fewest && fewest > 0)) {
     const key = one.needs.map(({ name }) => name).join();
     groups.set(key, [...(groups.get(key) ?? []), one]);

@@ -1,9 +1,9 @@
 /** Says which requirements to relax if no configuration meets them all. */
 import type { Profile } from './profile.ts';
 import { relaxations } from './ranking.ts';
-import { downOf, type Need, type Requirements } from './requirements.ts';
+import { downOf, meanMsOf, regionsSurvived, type Need, type Requirements } from './requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
-import { listed, plural } from '../../data/format.ts';
+import { listed, milliseconds, plural } from '../../data/format.ts';
 import { describeDurability } from './tradeOffs.ts';
 
 /** Each completes `If you accept …`, for a profile that falls short. */
@@ -24,7 +24,14 @@ const concessions: Readonly<Record<Need['name'], (profile: Profile, requirements
       if (tolerance.crashLosesWrites) return 'that a crash can lose a write';
       return `that ${plural(tolerance.lostDisks + 1, 'lost disk')} can lose a write`;
     },
-    lostRegions: () => 'depending on one region',
+    lostRegions: (profile) => {
+      if (profile.tolerance === null) return 'that it may depend on one region';
+      const regions = regionsSurvived(profile);
+      return regions === 0 ? 'depending on one region' : `surviving only ${plural(regions, 'lost region')}`;
+    },
+    guarantee: (_, { guarantee }) => `doing without the guarantee ${guarantee}`,
+    latencyMs: (profile, { readPercent }) =>
+      `a mean latency of ${milliseconds(meanMsOf(profile, readPercent))}`,
   };
 
 export function describeRelaxations(
@@ -37,6 +44,7 @@ export function describeRelaxations(
     const relaxes = (wanted: Need['name']): boolean => needs.some((need) => need.name === wanted);
     return [
       `If you accept ${listed(accepted)}, choose ${name}.`,
+      ...(profile.geography ?? []).slice(0, 1),
       ...(relaxes('staleness') && staleness !== 'any' && staleBecause !== null
         ? ['Its freshness is measured, not guaranteed.']
         : []),

@@ -4,7 +4,7 @@ import { isAboutAsCheap } from './cost.ts';
 import { availabilityText, downtimeText, percentageOf } from '../../data/availability.ts';
 import { listed, milliseconds, plural } from '../../data/format.ts';
 import type { Profile } from './profile.ts';
-import { downOf, survivesAnyRegion, type Requirements } from './requirements.ts';
+import { downOf, regionsSurvived, survivesAnyRegion, type Requirements } from './requirements.ts';
 import { strictnessOf, type Staleness } from './staleness.ts';
 import { interruptionMinMs } from '../failureOutcome.ts';
 
@@ -14,6 +14,7 @@ export function describeTradeOffs(
   requirements: Requirements,
 ): readonly string[] {
   return [
+    ...(best.geography ?? []),
     ...describeSurvival(best, requirements),
     ...(best.failures > 0 && best.interruptionMs >= interruptionMinMs
       ? [`A node failure interrupted it for ${milliseconds(best.interruptionMs)}.`]
@@ -31,7 +32,7 @@ export function describeStaleness(staleness: Staleness): string {
   return staleness === 'any' ? 'no known bound' : `99.9 % fresh after ${staleness} ms`;
 }
 
-function describeSurvival(profile: Profile, requirements: Requirements): readonly string[] {
+export function describeSurvival(profile: Profile, requirements: Requirements): readonly string[] {
   const down = downOf(profile, requirements);
   if (profile.tolerance === null || down === null) return [];
   const { regions = [] } = profile.tolerance;
@@ -110,7 +111,7 @@ function advantages(one: Profile, other: Profile, requirements: Requirements): r
     ...compare('tolerance of lost disks', ({ tolerance }) => tolerance?.lostDisks ?? null, isMore, String),
     ...compare(
       'tolerance of lost regions',
-      (profile) => (profile.tolerance?.regions ? Number(survivesAnyRegion(profile)) : null),
+      (profile) => (profile.tolerance?.regions ? regionsSurvived(profile) : null),
       isMore,
       String,
     ),

@@ -43,6 +43,22 @@ describe('runBench', () => {
     assert.equal((await runBench({ ...question, baseline, out, signal })).results.repro, results.repro);
   });
 
+  it('places nodes in turn for a journal or baseline without a search, and compares it with nothing else', async () => {
+    const signal = AbortSignal.abort();
+    const question = { sim: true, model: 'raft', latency: 'wan', set: [], sweep: [], seed: 1 };
+    const lines = [
+      { version: 2, question },
+      { step: 'sim raft', result: measured({ loads: [] }) },
+    ];
+    writeFileSync(join(out, 'journal.jsonl'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    const { results } = await runBench({ resume: true, out, signal });
+    assert.match(results.repro, /--placement in-turn/);
+    assert.deepEqual([results.subjects.length, results.network.clients], [1, undefined]);
+    const compared = { ...question, baseline: out, out, signal };
+    assert.equal((await runBench(compared)).results.repro, results.repro);
+    await assert.rejects(runBench({ ...compared, placement: ['best'] }), /its nodes were placed in turn/);
+  });
+
   it('writes the simulated report before it starts real processes', async () => {
     const controller = new AbortController();
     const config = { model: 'raft', set: [], sweep: [], seed: 1 };

@@ -21,6 +21,7 @@ const name = 'regions:mumbai=0,pune=6.5/0,new york=190/194/0';
 describe('a file of round trips', () => {
   const variations: Record<string, string | Buffer> = {
     CSV: table,
+    'a title with the interval of the pings': `Pinged every 30 seconds\n${table}`,
     JSON: json(JSON.parse('[[0, 6.5, 190], [6.5, null, "194 ms"], [190, 194, "-"]]')),
     'a triangle in JSON': json([[], [6.5], [190, 194]]),
     'a byte order mark and CRLF': `\uFEFF${table.replaceAll('\n', '\r\n')}`,
@@ -57,6 +58,7 @@ describe('a file of round trips', () => {
     'an unquoted comma': [table.replace('190', '1,200'), /cell E2: '200' has no region/],
     'a shifted row': [',a,b\na\nb,1,200', /cell C3 \(b to b\)/],
     'directions that disagree': [table.replace('190', '19'), /cell B4 .* 19 ms .* cell D2/],
+    'seconds in a title': [`Round trip (seconds)\n${table}`, /line 1: expected round trips in ms/],
     'one-way delays': [`one-way ms${table}`, /cell A1: expected round trips/],
     'an escape sequence': [table.replaceAll('pune', '\u001B[2Jx'), /cell C1: the region '\\u\{1b\}\[2Jx'/],
     'a short row': [json([[0, 6, 9], [6, 0], []]), /roundTripMs\[1\] \(from 'pune'\): expected a list of 3/],

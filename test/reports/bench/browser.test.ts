@@ -26,10 +26,25 @@ const clashes = `[...document.querySelectorAll('svg.chart')].flatMap((chart) => 
 })`;
 
 describe('the benchmark page in a browser', () => {
-  const open = pageOpener();
+  const openFolded = pageOpener();
+  const open: typeof openFolded = async (...args) => {
+    const opened = await openFolded(...args);
+    await opened.page.evaluate(
+      `document.querySelectorAll('.panel>details').forEach((one) => (one.open = true))`,
+    );
+    return opened;
+  };
   const html = renderBench(quorumBench(1, [3]), {});
 
   it('opens without console messages', async () => assert.deepEqual((await open(html)).consoleMessages, []));
+
+  it('opens on the recommendation and the grid, and unfolds a section for its link', async () => {
+    const { page } = await openFolded(html);
+    const isShown = (selector: string): Promise<boolean> => page.locator(selector).first().isVisible();
+    assert.deepEqual(await Promise.all(['.answer', '.cell', '#choice'].map(isShown)), [true, true, false]);
+    await page.getByRole('link', { name: 'Your needs' }).click();
+    await page.locator('#choice').waitFor();
+  });
 
   it('shows the selected metric, using only CSS', async () => {
     const { page } = await open(html);

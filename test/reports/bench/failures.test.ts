@@ -70,7 +70,13 @@ describe('availability for people', () => {
 
   it('shows the loss of each region', () => {
     const summary = summaryOf(
-      benchOf({ model: 'leader-follower', set: ['ack=none'], latency: 'wan:tokyo,oregon' }),
+      benchOf({
+        model: 'leader-follower',
+        set: ['ack=none'],
+        latency: 'wan:tokyo,oregon',
+        placement: ['tokyo=2,oregon'],
+        leader: ['tokyo'],
+      }),
     );
     assert.match(summary, /tokyo +oregon\n.* both fail \* +survives$/m);
   });

@@ -130,7 +130,7 @@ describe('the report of a benchmark', () => {
   });
 
   it('shows how many versions behind reads were, only for subjects with stale reads', () => {
-    const [, section = ''] = /<section id="versions">(.*?)<\/section>/s.exec(page) ?? [];
+    const [, section = ''] = /<section id="versions" class="panel">(.*?)<\/section>/s.exec(page) ?? [];
     assert.match(section, /without faults.*No stale read in this load: r=1 w=3, r=2 w=2, .* and r=3 w=3\./);
     assert.deepEqual(
       [...section.matchAll(/<span class="subject">([^<]*)/g)].map(([, name]) => name),

@@ -19,7 +19,18 @@ const latency = 'regions:a=0,b=10/0,c=60/70/0,<i>=90/80/30/0';
 const oneRound = ['r=1', 'w=2', 'readRepair=off', 'timestamps=wall'];
 
 function measured(model: string, set: readonly string[], more = {}): BenchResults {
-  const plan = planBench({ sim: true, model, latency, nodes: 3, set, sweep: [], seed: 1, ...more });
+  const placement = ['in-turn'];
+  const plan = planBench({
+    sim: true,
+    model,
+    latency,
+    placement,
+    nodes: 3,
+    set,
+    sweep: [],
+    seed: 1,
+    ...more,
+  });
   const sim = plan.subjects.map((subject) => {
     const system = asReference(systemOf(plan, subject));
     const load = latenciesOf(system, { readShare: 0.5, keys: 'uniform' }, new VersionsBehind(), shortEffort);
@@ -85,7 +96,7 @@ describe('latency by region', () => {
   });
 
   it('is absent without regions', () => {
-    const results = measured('quorum', oneRound, { latency: 'lan' });
+    const results = measured('quorum', oneRound, { latency: 'lan', placement: undefined });
     assert.ok(!('regions' in loadOf(results)));
     assert.deepEqual(regionLines(viewOf(results, {})), []);
   });

@@ -1,8 +1,9 @@
 /** Systems to be measured in virtual time. */
 import { asReference, type ReferenceSystem } from '../../../../harness/bench/system.ts';
 import { planBench, systemOf } from '../../../../harness/bench/plan/plan.ts';
+import { networkNamed } from '../../../../harness/latency/networks.ts';
 
-/** `set` as on the command line: `r=1`. */
+/** `set` as on the command line: `r=1`. Nodes fill the regions in turn. */
 export function systemNamed(
   model: string,
   latency: string,
@@ -10,10 +11,10 @@ export function systemNamed(
   nodes = 3,
   seed = 1,
 ): ReferenceSystem {
-  const plan = planBench({ model, latency, nodes, set, sweep: [], seed });
+  const plan = planBench({ model, nodes, set, sweep: [], seed });
   const [subject] = plan.subjects;
   if (subject === undefined) throw new RangeError(`${model} cannot be ${set.join(', ')}`);
-  return asReference(systemOf(plan, subject));
+  return asReference(systemOf({ ...plan, network: networkNamed(latency) }, subject));
 }
 
 /** Quorums without repair, handoff or anti-entropy, as the staleness prediction assumes. */

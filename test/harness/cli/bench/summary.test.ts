@@ -7,6 +7,7 @@ import { assessmentLines, benchSummary } from '../../../../harness/cli/bench/sum
 import { assess } from '../../../../harness/bench/assessment.ts';
 import type { SubjectResults } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, subject, times } from '../../bench/plan/measured.ts';
+import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 
 const linesOf = (...subjects: readonly SubjectResults[]): readonly string[] =>
   stripVTControlCharacters(benchSummary(results(...subjects))).split('\n');
@@ -35,10 +36,10 @@ describe('the summary of a benchmark', () => {
     const answers = (['linearizable', 'fresh'] as const).map((question) => ({
       ...{ question, subject: 'raft', sentence: `raft is ${question}.`, details: [] },
     }));
-    const text = benchSummary({ ...results(subject('raft', { sim: measured() })), answers });
+    const text = outcomeText({ ...results(subject('raft', { sim: measured() })), answers }, []);
     assert.match(
       stripVTControlCharacters(text),
-      /^raft is linearizable\.\nIt is also the best choice if 99\.9 % of reads/,
+      /^raft is linearizable\.\nIt is also the best choice if 99\.9 % of reads/m,
     );
   });
 
@@ -79,7 +80,7 @@ describe('the summary of a benchmark', () => {
       { ...run, block: 1 },
     ];
     const lines = linesOf(subject('raft', { real: measured({ loads: [load({ runs })] }) }));
-    assert.match(lines.at(-1) ?? '', /^the machine was busy during 1 of 2 runs/);
+    assert.match(lines[0] ?? '', /^the machine was busy during 1 of 2 runs/);
   });
 
   it('is one line when nothing was measured', () => {

@@ -1,0 +1,149 @@
+/** What all subjects of a benchmark share: the systems under test, the network, the loads and the effort. Throws UsageError. */
+import type { BenchResults, LoadResults, BenchSubject } from '../../contract/bench.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { NetworkLatency } from '../../contract/latency.ts';
+import { applicableFaults } from '../../engine/faultChoice.ts';
+import { planRun } from '../../engine/plan.ts';
+import { withClients } from '../../latency/clients.ts';
+import { quoted } from '../../latency/measured.ts';
+import { networkNamed, regionsOf } from '../../latency/networks.ts';
+import { withPlacement } from '../../latency/placement.ts';
+import { processRuntime } from '../../runtime/process/abilities.ts';
+import { optionsForWorkload } from '../../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
+import { choose } from '../../text/choice.ts';
+import { flagArgs } from '../../text/flags.ts';
+import { inTurnPlacement, type BenchConfig } from '../config.ts';
+import { hasRegionalLevel, tunedOptions } from '../deployment/tuning.ts';
+import type { BenchSystem } from '../system.ts';
+import { acrossRegions, longEffort, shortEffort, type Effort } from './effort.ts';
+import { shareIn } from './requirements.ts';
+import { defaultModel, targetsOf, type NamedTarget } from './targets.ts';
+
+export interface BenchSetup {
+  readonly config: BenchConfig;
+  readonly targets: readonly NamedTarget[];
+  readonly network: BenchResults['network'];
+  /** The first is the primary load, on which recommendations and thresholds are based. */
+  readonly loads: readonly Pick<LoadResults, 'readShare' | 'keys' | 'isCustom'>[];
+  readonly effort: Effort;
+  /** Whether nodes are placed in regions by the search or by the user, and not in turn. */
+  readonly isPlanned: boolean;
+}
+
+export const mixes = [
+  { name: 'half', readShare: 0.5 },
+  { name: 'mostly-reads', readShare: 0.95 },
+] as const;
+export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
+/** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
+export const defaultNetwork = 'lnkd-disk';
+/** The nodes of a `--system` connect directly. */
+const loopback = { name: 'loopback', places: ['this machine'], between: {} };
+
+/** `loaded` is the result of `loadTarget`. */
+export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSetup {
+  const isSystem = config.system !== undefined;
+  const links = isSystem ? loopback : networkNamed(config.latency ?? defaultNetwork);
+  const isPlanned = plansRegions(config, links);
+  const network = isPlanned ? withClientsEverywhere(links) : links;
+  const isDefault = defaultSweeps(config).length > 0;
+  const isShort = (isSystem || isDefault || isPlanned) && !config.full && !config.isLegacy;
+  const effort = isShort ? shortEffort : longEffort;
+  const isAnyModel = isPlanned && isDefault && config.model === undefined && config.set.length === 0;
+  return {
+    config,
+    isPlanned,
+    targets: targetsOf(isAnyModel ? { ...config, compare: `${defaultModel},raft` } : config, loaded),
+    network: config.clientsIn === undefined ? network : withClients(network, config.clientsIn),
+    effort: isPlanned ? acrossRegions(effort, network) : effort,
+    loads: loadsOf(config, loaded !== undefined && workloadOf(loaded) !== 'register'),
+  };
+}
+
+function plansRegions(config: BenchConfig, network: NetworkLatency): boolean {
+  const { placement = [], leader = [] } = config;
+  const hasRegions = regionsOf(network).length > 0;
+  const [flag] = flagArgs(config, ['placement', 'leader']);
+  if (!hasRegions && flag !== undefined)
+    throw new UsageError(`${flag} needs a network with several regions: add --latency wan or --latency FILE`);
+  if (!placement.includes(inTurnPlacement)) return hasRegions;
+  if (placement.length + leader.length > 1)
+    throw new UsageError(
+      `--placement ${inTurnPlacement} cannot be used with --leader or another --placement`,
+    );
+  return false;
+}
+
+function withClientsEverywhere(network: NetworkLatency): NetworkLatency {
+  const regions = [...regionsOf(network)].sort();
+  const share = Number((1 / regions.length).toPrecision(12));
+  return { ...network, regions, clients: regions.map((region) => ({ region, share })) };
+}
+
+function readShareIn(mix: string): number {
+  if (!/\d/.test(mix)) return choose('mix', mixes, mix).readShare;
+  const share = shareIn(mix);
+  if (share <= 1) return share;
+  throw new UsageError(`--mix ${quoted(mix)}: expected a share of reads from 0% to 100%, such as 80%`);
+}
+
+function loadsOf(config: BenchConfig, isCustom: boolean): BenchSetup['loads'] {
+  if (isCustom && config.mix !== undefined)
+    throw new UsageError('--mix does not apply to a test with its own operations: change its `generate`');
+  const readShare = readShareIn(config.mix ?? 'half');
+  const { name: keys } = choose('key distribution', keyChoices, config.keys ?? 'uniform');
+  const others = (isCustom ? [{ readShare }] : mixes)
+    .flatMap((mix) => keyChoices.map(({ name }) => ({ readShare: mix.readShare, keys: name })))
+    .filter((load) => load.readShare !== readShare || load.keys !== keys);
+  const loads = [{ readShare, keys }, ...(config.full ? others : [])];
+  return loads.map((load) => ({ ...load, ...(isCustom && { isCustom }) }));
+}
+
+/** For the quorum model alone, the default is to sweep r and w. */
+export function defaultSweeps(config: BenchConfig): readonly string[] {
+  const { model = defaultModel, compare, submission, system, sweep } = config;
+  if (sweep.length > 0 || model !== defaultModel || (compare ?? submission ?? system) !== undefined)
+    return [];
+  return ['r', 'w'].filter((name) => !isFixed(config, name)).map((name) => `${name}=1..n`);
+}
+
+export function isFixed({ set }: BenchConfig, option: string): boolean {
+  return set.some((pair) => pair.startsWith(`${option}=`));
+}
+
+/** Reads and writes, unless a user's test brings its own operations. */
+function workloadOf({ model }: SystemUnderTest): string {
+  return model.workloads[0] === 'custom' ? 'custom' : 'register';
+}
+
+export function systemOf(setup: BenchSetup, subject: BenchSubject): BenchSystem {
+  const { config, targets, effort } = setup;
+  const { placement, options } = subject;
+  const { open } = choose('model', targets, subject.model);
+  const target = open({});
+  const isInTurn = config.placement?.includes(inTurnPlacement) === true;
+  if (isInTurn && hasRegionalLevel(options))
+    throw new UsageError(
+      `nodes that are placed in turn do not know their regions: choose another --placement`,
+    );
+  const network = placement ? withPlacement(setup.network, placement) : setup.network;
+  const tuned = placement && target.isSimulatable ? tunedOptions(target.model, options, network) : {};
+  const set = Object.entries({ ...tuned, ...options }).map(([name, value]) => `${name}=${value}`);
+  const workload = workloadOf(target);
+  // A user's test may request partitions, which are not possible on the loopback interface.
+  const faults = target.model.faultsDefault?.filter((fault) =>
+    applicableFaults(target, optionsForWorkload(target.model, set, workload), processRuntime).includes(fault),
+  );
+  const plan = planRun(
+    open({
+      ...{ workload, set, nodes: subject.nodes, seed: config.seed, concurrency: 10 },
+      ...(isInTurn && { ignoresRegions: true }),
+      timeLimit: effort.real.faultSeconds,
+      faultInterval: effort.real.faultSeconds / 4,
+      ...(faults && { faults: faults.join(',') || 'none' }),
+      ...(config.system === undefined && { latency: network.name }),
+    }),
+  );
+  return { ...plan, subject, network };
+}

@@ -1,0 +1,34 @@
+/** Orders the subjects for a short table: the recommendation, then those that meet the requirements, the fastest first. */
+import { decisionOf } from './decision/data.ts';
+import { priced, type PricedProfile } from './decision/ranking.ts';
+import { unmetNeeds } from './decision/requirements.ts';
+import type { BenchView, SubjectView } from './view.ts';
+
+export interface Standing {
+  readonly subject: SubjectView;
+  /** Undefined if it was not measured, had errors or violated its guarantee. */
+  readonly profile: PricedProfile | undefined;
+  readonly isSuitable: boolean;
+}
+
+export function standingsOf(view: BenchView): readonly Standing[] {
+  const { profiles, initial } = decisionOf(view);
+  const standings = view.subjects.map((subject) => {
+    const found = profiles.find(({ name }) => name === subject.name);
+    const unmet = found ? unmetNeeds(found, initial).length : Number.MAX_SAFE_INTEGER;
+    const isBest = subject.results.subject.name === view.results.answers[0]?.subject;
+    const profile = found && priced(found, initial.readPercent);
+    return { subject, profile, isSuitable: unmet === 0, rank: isBest ? -1 : unmet };
+  });
+  return standings.sort((a, b) => a.rank - b.rank || (a.profile?.meanMs ?? 0) - (b.profile?.meanMs ?? 0));
+}
+
+/** The worst that the loss of one region does. */
+export function describeRegionLoss({ results: { tolerance } }: SubjectView): string {
+  const regions = tolerance?.regions;
+  if (regions === undefined) return '–';
+  if (regions.some(({ read, write }) => !read && !write)) return 'may stop';
+  if (regions.some(({ write }) => !write)) return 'no writes';
+  if (regions.some(({ read }) => !read)) return 'no reads';
+  return regions.every(({ keepsWrites }) => keepsWrites) ? 'survives' : 'loses data';
+}

@@ -1,0 +1,99 @@
+/** From flags to a recommendation, in bench.json, the terminal and the page. */
+import assert from 'node:assert/strict';
+import { stripVTControlCharacters } from 'node:util';
+import type { BenchConfig } from '../../../../harness/bench/config.ts';
+import { checkComparable } from '../../../../harness/bench/plan/baseline.ts';
+import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { renderBench } from '../../../../reports/bench/report.tsx';
+import { planOf, resultsFor } from './planned.ts';
+
+type Cases<Expected> = readonly (readonly [Partial<BenchConfig>, Expected])[];
+
+const clientsIn = 'mumbai=70%,singapore=30%';
+
+describe('the requirements of a benchmark', () => {
+  const answers: Cases<string> = [
+    [{ clientsIn }, 'raft n=3'],
+    [{ clientsIn, availability: '99.99%' }, 'raft n=5'],
+    [{ clientsIn, compare: 'raft,quorum', mix: '95' }, 'ABD n=3 r=2 w=2'],
+    [{ clientsIn, model: 'raft', surviveDisks: 3 }, 'raft n=6'],
+    [{ model: 'raft', sweep: ['nodes=3,5'], latency: 'wan', surviveRegions: 2 }, 'raft nodes=5'],
+    [{ model: 'raft', nodes: 3, leader: ['london', 'Mumbai'] }, 'raft n=3 led from mumbai'],
+    [{ compare: 'raft,eventual', guarantee: 'convergence', surviveRegions: 0 }, 'eventual n=3'],
+    [{ latency: 'lan', surviveNodes: 2 }, 'ABD n=5 r=3 w=3'],
+  ];
+  for (const [flags, name] of answers)
+    it(`give ${name} everywhere for ${JSON.stringify(flags)}`, () => {
+      const results = resultsFor(flags);
+      assert.deepEqual(
+        schemaProblems('bench', {
+          ...results,
+          subjects: results.subjects.map(({ sim: _, ...rest }) => rest),
+        }),
+        [],
+      );
+      const best = results.subjects.find(({ subject }) => subject.name === results.answers[0]?.subject);
+      assert.equal(best?.subject.label, name);
+      const text = stripVTControlCharacters(outcomeText(results, ['repeat', 'report']));
+      const lines = text.split('\n');
+      assert(lines.length <= 32 && lines.every(({ length }) => length <= 80), text);
+      assert(text.lastIndexOf(`\n${name} is the best`) > text.indexOf('\nreport'), text);
+      const page = renderBench(results, {});
+      assert(page.includes(`<strong>${name}</strong>`) && page.includes(`<b>${name}</b> is the best choice`));
+    });
+
+  it('apply to the candidates for fresh reads too', () => {
+    const { subjects } = planOf({ clientsIn, availability: '99.99%' });
+    assert(subjects.some(({ label }) => label === 'one-round n=5 r=3 w=3'));
+  });
+
+  it('say what to relax if nothing meets them', () => {
+    const results = resultsFor({ clientsIn, model: 'raft', maxLatency: '30ms' });
+    assert.equal(results.answers[0]?.subject, null);
+    for (const text of [
+      JSON.stringify(results.answers),
+      outcomeText(results, []),
+      renderBench(results, {}),
+    ]) {
+      assert.match(text, /If you accept depending on one region, choose raft/);
+      assert.match(text, /If you accept a mean latency of 75\.6\sms, choose raft/);
+    }
+  });
+
+  it('include the loss of a region only if some deployment survives it', () => {
+    const lostRegions = ['wan:tokyo,oregon', 'wan:tokyo,oregon,seoul'].map(
+      (latency) => planOf({ model: 'raft', latency }).requirements?.lostRegions,
+    );
+    assert.deepEqual(lostRegions, [0, 1]);
+  });
+
+  const refusals: Cases<RegExp> = [
+    [{ placement: ['paris'] }, /unknown region for --placement/],
+    [{ placement: ['mumbai=1e9'] }, /expected a number of nodes/],
+    [{ placement: ['mumbai=99999999999'] }, /at most 25 nodes/],
+    [{ placement: ['mumbai=2'], nodes: 3 }, /omit --nodes/],
+    [{ placement: ['mumbai=3'], leader: ['london'] }, /london has no node/],
+    [{ model: 'quorum', leader: ['london'] }, /needs a built-in model with a leader/],
+    [{ model: 'raft', set: ['firstLeader=n2'] }, /use --leader/],
+    [{ latency: 'lan', leader: ['london'] }, /needs a network with several regions/],
+    [{ availability: '4' }, /such as 99\.99%/],
+    [{ maxLatency: '80' }, /with its unit/],
+    [{ mix: '101' }, /from 0% to 100%/],
+    [{ guarantee: 'linearisable' }, /Did you mean 'linearizable'/],
+  ];
+  for (const [flags, message] of refusals)
+    it(`reject ${JSON.stringify(flags)}`, () => assert.throws(() => planOf(flags), message));
+});
+
+describe('a baseline across regions', () => {
+  it('may list the regions in another order, but needs the same placement', () => {
+    const flags = { model: 'raft', nodes: 3, latency: 'wan:tokyo,oregon,seoul' };
+    const earlier = resultsFor(flags);
+    checkComparable(earlier, planOf({ ...flags, latency: 'wan:seoul,tokyo,oregon' }), 'old');
+    assert.throws(
+      () => checkComparable(earlier, planOf({ ...flags, leader: ['oregon'] }), 'old'),
+      /it compared/,
+    );
+  });
+});
