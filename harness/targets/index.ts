@@ -7,7 +7,6 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import { message } from '../contract/messages/index.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
