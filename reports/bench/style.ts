@@ -68,6 +68,7 @@ header.answers>.note{margin:.2rem 0 0}
 .plane td.guarantee,.plane td.linearizable,.plane td.fresh{border:4px solid var(--ok);padding:6px 10px 8px}
 .plane td.linearizable{border-color:var(--good)}
 .plane td.broken{border:4px solid var(--bad)}
+.cell a{color:inherit}
 .cell>*{position:relative}
 .cell>.shown{display:none;position:static}
 .shown b{position:relative;white-space:nowrap;font-size:1.6rem;line-height:1.3;letter-spacing:-.01em}

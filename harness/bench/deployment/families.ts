@@ -88,7 +88,9 @@ function selected(setup: BenchSetup, grid: readonly string[], given?: Family['pl
     const target = choose('model', targets, subject.model).open({});
     const model = target.isSimulatable ? (target.model as NodeModel) : undefined;
     const places = isPlaced ? inTurn(network.places, subject.nodes).sort() : given;
-    const variesOptions = model !== undefined && subjects.length <= variedSubjectsMax;
+    // A user's program has one size, and the models that it is compared with keep that size too.
+    const variesOptions =
+      model !== undefined && config.submission === undefined && subjects.length <= variedSubjectsMax;
     const isSized = !variesOptions || (config.nodes ?? places) !== undefined || fixesSize(subject);
     const sizes = isSized ? [subject.nodes] : searchedSizes;
     const leaders = model && !model.leaderless ? leadersIn(setup, places) : [undefined];
