@@ -23,10 +23,12 @@ export interface FinalRead {
   readonly f: string;
   readonly value: (key: string) => Json;
   readonly isUnordered?: boolean;
+  /** A field named `values` holds no siblings. */
+  readonly isExact?: boolean;
 }
 
 const agreeingRounds = 2;
-const quietIntervals = 5;
+export const quietIntervals = 5;
 
 /** The state of an unsettled key. `names` holds the canonical name of each node's last response. */
 interface Watched {
@@ -153,10 +155,7 @@ function afterEvent(plan: Plan, state: State, event: Op): State {
   const { key = '', node, type, value } = event;
   const responses = new Map(state.responses);
   if (type === 'ok' && node !== undefined)
-    responses.set(
-      key,
-      new Map(responses.get(key)).set(node, canonicalName(value, plan.read.isUnordered === true)),
-    );
+    responses.set(key, new Map(responses.get(key)).set(node, canonicalName(value, plan.read)));
   const after = { ...state, responses, open: Math.max(0, state.open - 1) };
   return after.open > 0 || after.targets.length > 0 ? after : finishRound(plan, after, event.timeNs);
 }
@@ -188,7 +187,8 @@ function afterRound(key: Watched, names: ReadonlyMap<NodeId, string>, nodes: num
 }
 
 /** A canonical name for a response, ignoring the order of siblings and of unordered lists. */
-function canonicalName(output: Json, isUnordered: boolean): string {
+function canonicalName(output: Json, { isUnordered = false, isExact = false }: FinalRead): string {
+  if (isExact) return nameOfValue(output);
   const isSiblings = typeof output === 'object' && output !== null && Object.hasOwn(output, 'values');
   const list = isSiblings ? (output as { readonly values: Json }).values : output;
   if (!Array.isArray(list) || !(isSiblings || isUnordered)) return nameOfValue(output);

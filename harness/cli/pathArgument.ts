@@ -7,6 +7,7 @@ import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
+import { pointToPackagedExample } from '../targets/packagedExample.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellQuote } from '../text/shellQuote.ts';
@@ -46,6 +47,7 @@ function rejectSecondChoice(path: string, command: Command, names: readonly (key
 }
 
 function kindOf(path: string, command: Command): 'submission' | 'system' | 'maelstrom' {
+  pointToPackagedExample(path);
   const found = orElse(() => statSync(path), undefined);
   if (found === undefined) throw strayWord(path, command);
   if (isSimulatedRun(path))

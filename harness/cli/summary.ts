@@ -100,7 +100,7 @@ function violationLines(
 /** Without a violation, the summary shows how much was tested. */
 function measurementLines(results: Results, language: Language): string[] {
   const words = summaryWords[language];
-  const { valid, reasons, workload, operations } = results;
+  const { valid, reasons, workload, operations, untriedFaults = [] } = results;
   const gaps = (results.gaps ?? []).map(({ text }) => text);
   // The first gap is in the headline.
   const unknown =
@@ -118,6 +118,7 @@ function measurementLines(results: Results, language: Language): string[] {
     ...heldLines(results, language),
     ...metricLines(results, language),
     ...faultLines(results, language),
+    ...(untriedFaults.length > 0 ? [`  ${words.untried}: --faults ${untriedFaults.join(',')}`] : []),
   ];
 }
 

@@ -24,6 +24,7 @@ const english = {
   leaderHit: 'leader hit',
   leaderUnknown: 'leader unknown',
   faults: 'faults',
+  untried: 'not tried',
   claimViolated: "the system's own claim is violated",
   cannotCheck: 'this workload cannot check',
 };
@@ -53,6 +54,7 @@ export const summaryWords: ByLanguage<typeof english> = {
     leaderHit: 'afectó al líder',
     leaderUnknown: 'líder desconocido',
     faults: 'fallos',
+    untried: 'sin probar',
     claimViolated: 'el sistema no cumple lo que promete',
     cannotCheck: 'esta carga de trabajo no puede comprobar',
   },

@@ -187,6 +187,8 @@ export interface Results extends Coded {
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   readonly figures?: RunMetrics;
   readonly faults: Readonly<Record<string, FaultReport>>;
+  /** For a database or a user's test that passed: the faults that it could have had, and did not. */
+  readonly untriedFaults?: readonly string[];
   /** Counts of notable events, such as leader changes and retries. */
   readonly probes: Readonly<Record<string, number>>;
   /** Findings that do not affect the verdict, such as a fault with no effect or an unexpected node exit. */

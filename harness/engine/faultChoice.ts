@@ -21,6 +21,17 @@ export function applicableFaults(
   return survivedBy(target.model, options).filter((fault) => isInjectable(fault, target, runtime));
 }
 
+/** The faults that a database or a user's test could have had besides `tried`. A power loss is never among its claims. */
+export function untriedFaults(
+  target: FaultTarget,
+  options: OptionValues,
+  runtime: RuntimeAbilities,
+  tried: readonly string[],
+): readonly string[] {
+  const known = new Set([...survivedBy(target.model, options), 'disk']);
+  return [...known].filter((fault) => !tried.includes(fault) && isInjectable(fault, target, runtime));
+}
+
 export function isInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): boolean {
   return whyNotInjectable(fault, target, runtime) === undefined;
 }

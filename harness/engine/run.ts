@@ -3,10 +3,13 @@ import { languages } from '../../reports/story/languages.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
 import { message } from '../contract/messages/index.ts';
+import type { Results } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
+import { untriedFaults } from './faultChoice.ts';
 import { MessageCapture, messageLogBytes } from './messageCapture.ts';
 import type { Plan } from './plan.ts';
 import { explainStored } from './explainStored.ts';
@@ -59,7 +62,7 @@ async function runIn(
 
   if (execution) onProgress({ kind: 'checking' });
   const checked = resultsOf(plan, outcome);
-  const results = { ...checked, repro: spellFor(launcher, checked.repro) };
+  const results = { ...withUntried(checked, plan), repro: spellFor(launcher, checked.repro) };
   const result = { ...results, folder: folder.paths.folder };
   // The data may explain a violation or a failed recovery. On a full disk, the results need the space.
   if (results.valid === true || execution?.writeError || (execution?.interrupted && results.valid !== false))
@@ -74,6 +77,12 @@ async function runIn(
     throw new HarnessError(message('history-unwritable', { error: execution.writeError.message }));
   if (execution && written.status === 'rejected') throw written.reason;
   return result;
+}
+
+function withUntried(results: Results, { target, config }: Plan): Results {
+  if (results.valid !== true || config.system === undefined) return results;
+  const tried = config.faults.filter((fault) => (results.faults[fault]?.injected ?? 0) > 0);
+  return { ...results, untriedFaults: untriedFaults(target, config.options, processRuntime, tried) };
 }
 
 /** Planning loads the user's file, which may wait for a long time. */

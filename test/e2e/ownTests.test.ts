@@ -1,6 +1,6 @@
 /** `verify` and `--repeat` on users' tests, with real processes. */
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -11,7 +11,7 @@ import { libraryFile } from '../../harness/build/library.ts';
 import { VerificationError, verify, type RunResult } from '../../harness/index.ts';
 import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
-import { runCommand } from '../command.ts';
+import { commandLine, runCommand } from '../command.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
@@ -61,6 +61,26 @@ describe('a user’s own test', () => {
     const result = await verify(file, { schedule, timeLimit: 8, rate: 20, out: folder() });
     const history = readFileSync(join(result.folder, 'history.jsonl'), 'utf8');
     assert.deepEqual(history.match(/node-(not-)?ready/g), ['node-ready']);
+  });
+
+  it('runs overlapping commands without root, returns their output, and names the untried faults', async () => {
+    const file = write(`nodes: { app: { port: 8080, dropRoot: true, env: (node) => ({ HOST: node.address }),
+      command: () => ['node', '-e', 'assert(process.getuid() > 0);' + server],
+      async prepare(node) {
+        const lines = ['until [ -e b ]; do sleep 0.05; done; echo first; echo noise >&2', 'touch b; id -u'];
+        const outputs = await Promise.all(lines.map((line) => node.run(['sh', '-c', line])));
+        appendFileSync(import.meta.filename + '.outputs', outputs.join(''));
+      } } },`);
+    const { untriedFaults = [] } = await verify(file, { timeLimit: 1, rate: 20, seed: 1, out: folder() });
+    assert.match(readFileSync(`${file}.outputs`, 'utf8'), /^first\n[1-9]\d*\n$/);
+    assert.ok(untriedFaults.includes('kill') && !untriedFaults.includes('partition'), untriedFaults.join());
+  });
+
+  it('says where an example is, outside a clone', () => {
+    const example = 'test/examples/gallery/redlock.ordeal.ts';
+    const args = [resolve(commandLine), 'jepsen', example];
+    const { stderr } = spawnSync(process.execPath, args, { cwd: folder(), encoding: 'utf8' });
+    assert.equal(resolve(folder(), /comes with Ordeal: use (.*)/.exec(stderr)?.[1] ?? ''), resolve(example));
   });
 
   it('finds the oversell in the inventory example, with a report and a repro command', async function () {

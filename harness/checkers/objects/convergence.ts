@@ -38,6 +38,8 @@ import { downNodes, silenceReason } from './silence.ts';
 export interface ConvergenceOptions {
   /** The number of unchanged rounds after which disagreement counts as permanent. */
   readonly rounds?: number;
+  /** Only equal responses agree. For a user's operations, whose results may merely look like sets or siblings. */
+  readonly isExact?: boolean;
 }
 
 const roundsDefault = 2;
@@ -47,7 +49,8 @@ export function convergence(spec: SequentialSpec, options: ConvergenceOptions = 
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
   return objectChecker(
     { name: 'convergence', meaning: 'after the last update, all replicas converge to the same value' },
-    (history, findings, budget) => check(history, findings, budget, spec, rounds),
+    (history, findings, budget) =>
+      check(history, findings, budget, spec, { rounds, isExact: options.isExact === true }),
   );
 }
 
@@ -61,11 +64,11 @@ function check(
   findings: Findings,
   budget: Budget,
   spec: SequentialSpec,
-  rounds: number,
+  { rounds, isExact }: Required<ConvergenceOptions>,
 ): Stats | Phrase {
   const gone = downNodes(history);
   if (gone.length > 0) findings.markUnknown(silenceReason(gone));
-  const names = new ResponseNames(history, spec);
+  const names = new ResponseNames(history, isExact ? null : spec);
   const isProxied = hasSingleProxy(history);
   const isAlone = hasSingleNode(history);
   const replicas = comparedReplicas(history);

@@ -12,10 +12,11 @@ import { siblingsIn } from './siblings.ts';
 /** Canonical names for responses: equivalent responses have the same name. */
 export class ResponseNames {
   private readonly history: History;
-  private readonly spec: SequentialSpec;
+  /** Null if responses are equivalent only when they are equal. */
+  private readonly spec: SequentialSpec | null;
   private readonly names = new Map<number, string>();
 
-  constructor(history: History, spec: SequentialSpec) {
+  constructor(history: History, spec: SequentialSpec | null) {
     this.history = history;
     this.spec = spec;
   }
@@ -37,6 +38,7 @@ export class ResponseNames {
 
   /** The canonical name of a response. */
   nameOf(response: Json): string {
+    if (this.spec === null) return nameOfValue(response);
     const siblings = siblingsIn(response);
     if (siblings) return `siblings ${siblings.map(nameOfValue).sort().join()}`;
     const elements =
@@ -47,7 +49,7 @@ export class ResponseNames {
 
   /** If a read returns the whole state, the name of that state. This equates null with 0, or with the empty list. */
   private nameByState(response: Json): string | undefined {
-    if (!wholeStateSpecs.includes(this.spec.name)) return undefined;
+    if (this.spec === null || !wholeStateSpecs.includes(this.spec.name)) return undefined;
     try {
       return `state ${this.spec.nameOf(this.spec.init(response))}`;
     } catch {

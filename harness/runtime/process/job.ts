@@ -15,7 +15,7 @@ import { markVariable } from './supervisor/marked.ts';
 import { SupervisorClient } from './supervisorClient.ts';
 
 export interface Job {
-  /** Must differ from every node id. */
+  /** Must differ from every node id, and from the name of every running job. */
   readonly name: string;
   readonly command: readonly string[];
   readonly workingDirectory: string;
@@ -23,6 +23,8 @@ export interface Job {
   readonly env: Readonly<Record<string, string>>;
   /** The file that receives stdout and stderr. */
   readonly output: string;
+  /** Receives stderr instead. */
+  readonly errors?: string;
   readonly timeoutMs: number;
   /** See `Launch.sandbox`. */
   readonly sandbox?: Launch['sandbox'];
@@ -74,7 +76,7 @@ export async function runJob(
   const timer = setTimeout(() => end({ kind: 'timed-out' }), timeoutMs);
   signal?.addEventListener('abort', onAbort);
   try {
-    const files = { stdout: output, stderr: output };
+    const files = { stdout: output, stderr: job.errors ?? output, awaitsOutput: true };
     const { sandbox = null } = job;
     const defaults = { port: null, model: null, stdin: '' };
     const launch = { node, command, env, workingDirectory, sandbox, ...defaults, ...files };

@@ -4,7 +4,7 @@ import type { Json } from '../../base/json.ts';
 import type { Checker } from '../../checkers/checker.ts';
 import type { Connector, NodeAddress, Operations } from '../../contract/clientDefinition.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import type { ServerProgram } from '../database/database.ts';
+import type { CommandOutput, ServerProgram } from '../database/database.ts';
 
 /**
  * A node, as passed to a test's functions. Nodes of an already running cluster have no `folder`, `run` or `program`.
@@ -30,8 +30,8 @@ export interface TestNode<Role extends string = string, Option extends string = 
   nodesOf(role: Role): readonly TestNode<Role, Option>[];
   /** The path of one of the role's `programs`. */
   readonly program: (name: string) => string;
-  /** Runs a command in the node's network and data folder. Rejects with its output if it fails. */
-  run(command: readonly string[]): Promise<void>;
+  /** Runs a command in the node's network and data folder, and resolves to its stdout. Rejects with its output if it fails. */
+  run(command: readonly string[]): Promise<CommandOutput>;
 }
 
 /** A group of nodes that run your command. Each node has its own address, so all use the same port. */
@@ -44,6 +44,8 @@ export interface ServerRole<Node = TestNode> {
   command(node: Node): readonly string[];
   /** Environment variables, in addition to PATH and HOME. */
   env?(node: Node): Readonly<Record<string, string>>;
+  /** For a server that refuses to run as root, which everyone is inside namespaces. Also applies to `node.run`. */
+  readonly dropRoot?: boolean;
   /** Required executables. A missing executable is reported with the package that provides it. */
   readonly programs?: readonly ServerProgram[];
   /** Runs before each start of a node, for example to write its configuration. */
@@ -312,11 +314,13 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly timeoutMs?: number;
   /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */
   readonly readySeconds?: number;
+  /** For `convergence`: nodes have diverged once their results differ and stay the same for this long. Default: 5. */
+  readonly convergeSeconds?: number;
 }
 
 type NodeOf<Role extends string, Option extends string> = TestNode<NoInfer<Role>, NoInfer<Option>>;
 
-/** A test with its own operations. It needs a `spec`, `checkers`, or both. */
+/** A test with its own operations. It needs a `spec`, `checkers`, or the guarantee `convergence`. */
 export interface CustomTest<
   Connection = unknown,
   Ops = CustomOperations<Connection>,
@@ -340,7 +344,7 @@ export interface CustomTest<
   readonly finalSeconds?: number;
   /** An inline spec, the result of `defineSpec`, or the name of a built-in spec. */
   readonly spec?: TestSpec<State, NoInfer<Ops>> | Pick<SequentialSpec, 'name' | 'describe'> | string;
-  /** The guarantee to check against `spec`. Default: linearizable. */
+  /** The guarantee to check against `spec`. Default: linearizable. `convergence` needs only a `final` that reads. */
   readonly guarantee?: Guarantee;
   readonly checkers?: Readonly<Record<string, RunCheck<NoInfer<Ops>>>> | readonly Checker[];
 }

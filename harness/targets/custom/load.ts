@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { importUserModule } from '../../runtime/userModule.ts';
 import type { Database } from '../database/database.ts';
+import { pointToPackagedExample } from '../packagedExample.ts';
 import { systemWithDeadlines, testWithDeadlines } from './deadlines.ts';
 import type { TestDefinition } from './defineTest.ts';
 import { validateSystem, validateTest } from './validate.ts';
@@ -21,6 +22,7 @@ const indexFiles = ['index.js', 'index.mjs', 'index.cjs', 'index.ts'];
 
 /** Executes the file. Throws UsageError. */
 export async function loadDefinition(path: string): Promise<Loaded> {
+  pointToPackagedExample(path);
   const file = fileAt(path);
   return definitionOf(await importUserModule(file), file);
 }

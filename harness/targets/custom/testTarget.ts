@@ -26,6 +26,7 @@ import { startDeployment } from '../deployment/start.ts';
 import type { SystemUnderTest, TargetFields } from '../systemUnderTest.ts';
 import { attach } from './attach.ts';
 import { checkersOf, withCheckers } from './checkers.ts';
+import { convergenceAssumptions } from './convergence.ts';
 import type { CustomOperations, TestDefinition } from './defineTest.ts';
 import { declaredFaults, ownFaults, validateFaults } from './declaredFaults.ts';
 import { withCustomFaults } from './faults.ts';
@@ -52,6 +53,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     throw new UsageError(`${name} tests a running cluster, which is unreachable with --network netns`);
   const customFaults = custom.map((fault) => fault.name);
   const declared = declaredFaults(test);
+  const assumptions = convergenceAssumptions(test);
   const model = {
     ...(test.protocol === undefined ? base.model : withLeader(base.model)),
     customFaults,
@@ -63,6 +65,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
     model,
     baseModel: model,
     ...(urls && { runsAt: urls.map((url) => new URL(url).host) }),
+    assumptions,
     state: test.state && stateFunction(test.protocol === 'raft'),
     workloadFor: (requested, builtIn) =>
       withCheckers(
@@ -99,7 +102,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
       ...base.runnerOptions?.(config),
       entrances: membersOf(roles, clientGroupOf(roles)?.name, config.nodes),
     }),
-    warnings: (config) => (urls === undefined ? (base.warnings?.(config) ?? []) : []),
+    warnings: (config) => [...assumptions, ...(urls === undefined ? (base.warnings?.(config) ?? []) : [])],
   };
 }
 
@@ -168,7 +171,7 @@ function clientOf({ test, name }: LoadedTest): RoleClient {
   ): Promise<unknown> =>
     await custom[action.f]?.(connection, structuredClone(action.value), action.key, node);
   const operations = test.workload === undefined ? { call } : (client.operations as RoleClient['operations']);
-  return { ...client, name, operations, operate: undefined };
+  return { ...client, name, operations, operate: undefined, setsUpAnywhere: true };
 }
 
 type TestClient = Connector<unknown, NodeOfTest> &

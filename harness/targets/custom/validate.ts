@@ -23,6 +23,7 @@ const kinds = {
   string: ['a string', (value) => typeof value === 'string' && value !== ''],
   number: ['a positive number', isPositive],
   integer: ['a positive whole number', (value) => isPositive(value) && Number.isInteger(value)],
+  boolean: ['true or false', (value) => typeof value === 'boolean'],
   array: ['an array', Array.isArray],
   object: ['an object', isObject],
   spec: ['an object or a name', (value) => isObject(value) || typeof value === 'string'],
@@ -79,6 +80,7 @@ const test = {
   checkers: 'object',
   state: 'function',
   protocol: 'string',
+  convergeSeconds: 'number',
 } as const;
 const withOperations: Shape<CustomTest> = {
   ...test,
@@ -90,7 +92,7 @@ const withOperations: Shape<CustomTest> = {
   guarantee: 'string',
 };
 const withWorkload: Shape<WorkloadTest> = { ...test, workload: 'string!', guarantee: 'string!' };
-const serverRole: Shape<ServerRole> = { ...server, port: 'integer', count: 'integer' };
+const serverRole: Shape<ServerRole> = { ...server, port: 'integer', count: 'integer', dropRoot: 'boolean' };
 const databaseRole: Shape<DatabaseRole> = { system: 'string!', count: 'integer', set: 'object' };
 const hostFields: Shape<Hosts> = {
   shell: 'function!',
@@ -113,12 +115,12 @@ export function validateSystem(definition: Fields): Findings {
 export function validateTest(definition: Fields): Findings {
   const findings: Findings = { problems: [], warnings: [] };
   const { problems } = findings;
-  const { workload, spec, checkers = {}, options = {}, operations = {}, nodes, faults = [] } = definition;
+  const { workload, checkers = {}, options = {}, operations = {}, nodes, faults = [] } = definition;
   checkShape(definition, workload === undefined ? withOperations : withWorkload, '', findings);
   if (problems.length > 0) return findings;
   if (workload !== undefined) checkBuiltInOperations(definition, findings);
-  else if (spec === undefined && Object.keys(checkers as Fields).length === 0)
-    problems.push('the test checks nothing: add a spec or checkers');
+  else if (checksNothing(definition))
+    problems.push('the test checks nothing: add a spec, checkers or the guarantee convergence');
   if ((definition['protocol'] ?? 'raft') !== 'raft') problems.push("protocol must be 'raft'");
   if (definition['protocol'] !== undefined && definition['state'] === undefined)
     problems.push('protocol needs a state function');
@@ -140,6 +142,10 @@ export function validateTest(definition: Fields): Findings {
     findings,
   );
   return findings;
+}
+
+function checksNothing({ spec, checkers = {}, guarantee }: Fields): boolean {
+  return spec === undefined && Object.keys(checkers as Fields).length === 0 && guarantee !== 'convergence';
 }
 
 function checkNodes(nodes: Fields, findings: Findings): void {

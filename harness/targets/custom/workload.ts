@@ -6,6 +6,7 @@ import type { Json } from '../../base/json.ts';
 import { finalReads, onKeys } from '../../../workloads/singleKey.ts';
 import type { Checker } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizable/linearizable.ts';
+import { convergence } from '../../checkers/objects/convergence.ts';
 import { sequential } from '../../checkers/sequential/sequential.ts';
 import { copyAsJson } from '../../client/userResults.ts';
 import { choose, unknownName } from '../../text/choice.ts';
@@ -18,6 +19,7 @@ import { defineSpec, specs, type SpecDefinition } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf } from '../../verdict/levels.ts';
 import { Clients } from './clients.ts';
+import { convergenceTiming, specForConvergence } from './convergence.ts';
 import type { CustomTest, Random, TestClient, TestDefinition } from './defineTest.ts';
 import { drains, type NextFinal } from './drain.ts';
 import { asUsageError, guarded } from './guard.ts';
@@ -31,7 +33,10 @@ const finalSecondsDefault = 60;
 
 /** Builds the test's workload, excluding its `checkers`. Throws UsageError. */
 export function customWorkload(test: CustomTest, name: string): Workload {
-  const spec = test.spec === undefined ? undefined : specOf(test.spec, name);
+  const given = test.spec === undefined ? undefined : specOf(test.spec, name);
+  // A built-in spec knows which responses are equivalent.
+  const isExact = test.guarantee === 'convergence' && !specs.some((one) => one === given);
+  const spec = isExact ? specForConvergence(test, given) : given;
   const { generate } = guarded(test, ['generate'], asUsageError);
   const nextFinal = nextFinalOf(test);
   const final = nextFinal ? nextFinal([]) : test.final && invocationOf(test, test.final, 'final');
@@ -52,13 +57,16 @@ export function customWorkload(test: CustomTest, name: string): Workload {
     generator: (options) => mainGenerator(next, spec?.byKey === false, options),
     finalGenerator: (options, keys) => {
       if (nextFinal) return drains(keys, options.concurrency, nextFinal);
-      return final ? finalReads(keys, options, { f: final.f, value: () => final.value }) : exhausted;
+      return final ? finalReads(keys, options, { f: final.f, value: () => final.value, isExact }) : exhausted;
     },
     ...(nextFinal && { finalMs: 1000 * (test.finalSeconds ?? finalSecondsDefault) }),
     mayWrite: ({ f }) => f !== final?.f || Object.keys(test.operations).length === 1,
     action: ({ f, key = '', value }) => ({ kind: 'call', f, key, value }),
     completed: (_, result) => result,
-    checker: (level) => (spec ? checkerFor(spec, level) : null),
+    checker: (level) => {
+      if (spec && isExact && level === 'convergence') return convergence(spec, { isExact });
+      return given ? checkerFor(given, level) : null;
+    },
     always: [],
   };
 }
@@ -76,8 +84,10 @@ function mainGenerator(generate: Generate, isSingleObject: boolean, options: Wor
     });
   const key = (index: number): string => `k${index}`;
   const onlyKey = isSingleObject ? key(0) : null;
+  // Slow replicas would make `onKeys` add reads, which the test may not have.
+  const { converges: _timing, ...unpaced } = options;
   return clients.watching(
-    onKeys({ key, generator: (_, name) => onOneKey(name), operationsMax, onlyKey }, options),
+    onKeys({ key, generator: (_, name) => onOneKey(name), operationsMax, onlyKey }, unpaced),
   );
 }
 
@@ -142,8 +152,9 @@ export function claimOf(test: TestDefinition, workload: Workload | undefined): C
   if (workload?.checker(guarantee) === null)
     throw new UsageError(
       hasSpec
-        ? `this spec cannot be checked for ${guarantee}; a spec of your own supports linearizable and sequential`
+        ? `this spec cannot be checked for ${guarantee}; a spec of your own supports linearizable, sequential and convergence`
         : `checking ${guarantee} needs a spec`,
     );
-  return { guarantees: [guarantee], because: '' };
+  const timing = guarantee === 'convergence' && { converges: convergenceTiming(test) };
+  return { guarantees: [guarantee], because: '', ...timing };
 }

@@ -101,8 +101,12 @@ export interface DatabaseNode {
   readonly losesPower?: boolean;
   /** The path of one of the definition's `programs`. */
   program(name: string): string;
-  /** Runs a command in the node's network and folder. Rejects with its output if it fails. */
-  run(command: readonly string[]): Promise<void>;
+  /** Runs a command in the node's network and folder, and resolves to its stdout. Rejects with its output if it fails. */
+  run(command: readonly string[]): Promise<CommandOutput>;
 }
 
 export type { Status };
+
+/** A string. It is not declared as one, so that code which passes the result on as a `Promise<void>` still compiles. */
+// oxlint-disable-next-line typescript/no-explicit-any
+export type CommandOutput = any;

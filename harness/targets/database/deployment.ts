@@ -18,6 +18,8 @@ export interface Server
     Pick<Database, 'programs' | 'readySeconds' | 'first' | 'workingDirectory' | 'syncsInstantly' | 'url'> {
   /** A worker has none. */
   readonly port?: number | undefined;
+  /** Precedes `command`, and those of `node.run`. Only real processes get it. */
+  readonly commandPrefix?: () => readonly string[];
   command(node: RoleNode): readonly string[];
   env?(node: RoleNode): Readonly<Record<string, string>>;
 }
@@ -71,6 +73,7 @@ function roleOf({ name, server, count, options, client }: ServerGroup, before: n
     ...{ name, options, programs, client },
     members: nodesAfter(before, count).map((node) => ({ node, port: port ?? 0 })),
     readyMs: readyMsOf(server),
+    commandPrefix: server.commandPrefix,
     readyWhen: port === undefined ? 'runs' : 'accepts',
     url: server.url?.bind(server),
     program: (_, node) => ({

@@ -1,4 +1,5 @@
 /** The client of a whole cluster: it routes each request to the definition that serves the node. */
+import { fieldsOf } from '../../base/json.ts';
 import { joined, message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { UserClient } from '../../client/userClient.ts';
@@ -17,6 +18,8 @@ interface Backend {
   readonly client: UserClient<unknown, RoleNode>;
 }
 
+/** A `setup` that forms the cluster may expect the first node, which gets this long before the others have turns. */
+const firstAloneMs = 5000;
 const pollMs = 50;
 const statusTimeoutMs = 1_000;
 
@@ -66,7 +69,7 @@ function isOk(outcome: WireOutcome): boolean {
 type NamedNode = NodeAddress & { readonly name: string };
 
 interface StartingRole<Node extends NamedNode> {
-  readonly definition: Pick<RoleClient, 'name' | 'readySeconds' | 'timeoutMs'>;
+  readonly definition: Pick<RoleClient, 'name' | 'readySeconds' | 'timeoutMs' | 'setsUpAnywhere'>;
   readonly nodes: readonly Node[];
   readonly client: UserClient<unknown, Node>;
 }
@@ -76,7 +79,7 @@ interface Waiting {
   readonly timers: Timers;
 }
 
-/** Retries the client's `setup` on the first node, then polls its `status` on all. Throws NotStarted or Interrupted. */
+/** Retries the client's `setup`, then polls its `status` on all. Throws NotStarted or Interrupted. */
 export async function awaitReady<Node extends NamedNode>(
   starting: StartingRole<Node>,
   signal: AbortSignal,
@@ -86,27 +89,49 @@ export async function awaitReady<Node extends NamedNode>(
   await awaitFormed(starting, { signal, timers });
 }
 
-async function setUp<Node extends NamedNode>(
-  { definition, nodes: [node], client }: StartingRole<Node>,
-  waiting: Waiting,
-): Promise<void> {
-  if (node === undefined) return;
+async function setUp<Node extends NamedNode>(starting: StartingRole<Node>, waiting: Waiting): Promise<void> {
+  const { definition, nodes, client } = starting;
+  const [first] = nodes;
+  if (first === undefined) return;
   const readyMs = readyMsOf(definition);
-  // A retry often fails only because the first attempt got halfway, so the first error matters too.
-  const errors: string[] = [];
-  const isDone = await poll(readyMs, waiting, async () => {
+  const anywhereFromMs = waiting.timers.nowMs() + Math.min(firstAloneMs, readyMs / 4);
+  // A retry often fails only because the first attempt got halfway, so each node's first error matters too.
+  const errors = new Map<Node, readonly string[]>();
+  const attemptAt = async (node: Node): Promise<boolean> => {
     const isSetUp = await client.setUp(node, readyMs);
-    errors[Math.min(errors.length, 1)] = `\n  ${node.name}: ${client.lastError(node)}`;
+    const error = `\n  ${node.name}: ${client.lastError(node)}`;
+    errors.set(node, [errors.get(node)?.[0] ?? error, error]);
     return isSetUp;
+  };
+  let turn = 0;
+  const isDone = await poll(readyMs, waiting, async () => {
+    if (!definition.setsUpAnywhere || nodes.length === 1 || errors.size === 0) return attemptAt(first);
+    const leader = await leaderOf(starting);
+    if (leader !== undefined && (await attemptAt(leader))) return true;
+    if (waiting.timers.nowMs() >= anywhereFromMs) turn++;
+    return attemptAt(nodes[turn % nodes.length] ?? first);
   });
   if (isDone) return;
   throw new NotStarted(
     message('setup-failed', {
       name: definition.name,
       seconds: readyMs / 1000,
-      errors: [...new Set(errors)].join(''),
+      errors: [...new Set([...errors.values()].flat())].join(''),
     }),
   );
+}
+
+/** The first leader that any node's `status` names. */
+async function leaderOf<Node extends NamedNode>({
+  nodes,
+  client,
+}: StartingRole<Node>): Promise<Node | undefined> {
+  const ask = async ({ address: host, port }: Node): Promise<Node | undefined> => {
+    const outcome = await client.send({ host, port }, { method: 'GET', path: '/leader' }, statusTimeoutMs);
+    const named = outcome.kind === 'answer' ? fieldsOf(outcome.body)['leader'] : undefined;
+    return nodes.find(({ name }) => name === named);
+  };
+  return (await Promise.all(nodes.map(ask))).find((leader) => leader !== undefined);
 }
 
 async function awaitFormed<Node extends NamedNode>(

@@ -35,6 +35,8 @@ export type StreamPeering = Required<Pick<ClusterOptions, 'wiring' | 'handshake'
 
 /** A group of nodes that run the same server. */
 export interface Role {
+  /** Precedes its nodes' commands on real processes. */
+  readonly commandPrefix?: (() => readonly string[]) | undefined;
   readonly name: string;
   readonly members: readonly Member[];
   /** The limit for each hook. A node may take the longest limit of all roles to listen, since it may wait for them. */
@@ -93,6 +95,8 @@ interface Operation {
 
 export interface RoleClient
   extends Connector<unknown, RoleNode>, Pick<Database, 'name' | 'readySeconds' | 'timeoutMs'> {
+  /** Its `setup` may run at any node. By default it runs at the first. */
+  readonly setsUpAnywhere?: boolean;
   readonly operate?: Database['operate'] | undefined;
   readonly operations: Readonly<Record<string, Operation['call']>>;
 }

@@ -1,22 +1,18 @@
 /** Starts and restarts the nodes of a deployment with their hooks, and decides what becomes of their data. */
 import { setMaxListeners } from 'node:events';
 import { rm } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import { messageOf } from '../../contract/exit.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
-import { systemPath } from '../../runtime/netns/systemPath.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
-import { NotStarted } from '../../runtime/process/readiness.ts';
-import { tailOf } from '../../runtime/process/tailOf.ts';
 import { ClusterClient } from './clusterClient.ts';
 import type { StartContext } from '../systemUnderTest.ts';
 import type { Deployment } from './deployment.ts';
 import { runHook, withGrace } from './hooks.ts';
+import { runOnNode } from './nodeCommand.ts';
 import { RoleNodes } from './roleNodes.ts';
-
-const jobTimeoutMs = 60_000;
 
 export class Lifecycle {
   readonly client = new ClusterClient();
@@ -47,7 +43,8 @@ export class Lifecycle {
       clients: this.clients,
       losesPower: this.processes.losesPower,
       placeOf: (node) => this.processes.place(node),
-      run: (node, command) => this.run(node, command),
+      // Closing the cluster kills the command. Ctrl-C does not, because the command may be undoing a fault.
+      run: (node, command) => runOnNode(this.processes, node, command, this.closing.signal),
     }));
   }
 
@@ -129,26 +126,6 @@ export class Lifecycle {
     if (this.deployment.keepsData || (this.hasFormed && this.failed.size > 0)) return;
     const folders = processes.nodes.map((node) => processes.place(node).dataDirectory);
     await Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true })));
-  }
-
-  private async run(node: NodeId, command: readonly string[]): Promise<void> {
-    const { dataDirectory } = this.processes.place(node);
-    const output = join(dirname(dataDirectory), 'prepare.log');
-    const enterPrefix = (await this.processes.wiring.network?.enter(node)) ?? [];
-    // Closing the cluster kills the job. Ctrl-C does not, because the job may be undoing a fault.
-    const end = await this.processes.runJob({
-      name: `${node} prepares`,
-      command: [...enterPrefix, ...command],
-      workingDirectory: dataDirectory,
-      env: { PATH: systemPath(), HOME: dataDirectory },
-      output,
-      timeoutMs: jobTimeoutMs,
-      signal: this.closing.signal,
-    });
-    if (end.kind === 'exited' && end.exit.code === 0) return;
-    throw new NotStarted(
-      message('command-failed', { command: command.join(' '), node, output: tailOf(output) }),
-    );
   }
 }
 

@@ -12,7 +12,7 @@ export interface Site {
   readonly clients: number;
   readonly losesPower?: boolean;
   readonly placeOf: (node: NodeId) => NodePlace;
-  readonly run: (node: NodeId, command: readonly string[]) => Promise<void>;
+  readonly run: (node: NodeId, command: readonly string[]) => Promise<string>;
 }
 
 export interface PlacedNode {
@@ -77,7 +77,7 @@ export class RoleNodes {
       urlOf: (other) => this.urlOf(other),
       nodesOf: (other) => this.inRole(other),
       program: (wanted) => pathOf(role, wanted),
-      run: (command) => run(name, command),
+      run: (command) => run(name, [...(role.commandPrefix?.() ?? []), ...command]),
     };
   }
 }

@@ -116,6 +116,7 @@ function programOf(
   return {
     ...files,
     ...program,
+    command: [...(role.commandPrefix?.() ?? []), ...program.command],
     env: { ...files?.env, ...program.env },
     reads: [...(files?.reads ?? []), ...libraries],
     listens: { host: seen.host, port: seen.port },

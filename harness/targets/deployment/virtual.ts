@@ -24,7 +24,8 @@ export function virtualDeployment(
       const deployment = deploymentOf(config);
       const places = placesOf(deployment);
       const placeOf = (name: NodeId): NodePlace => places.get(name) as NodePlace;
-      const run = (): Promise<void> => Promise.reject(new HarnessError('the simulator cannot run commands'));
+      const run = (): Promise<string> =>
+        Promise.reject(new HarnessError('the simulator cannot run commands'));
       const { role, own } = new RoleNodes(deployment, { clients: config.concurrency, placeOf, run }).at(node);
       return role.program(placeOf(node), own);
     },

@@ -2,6 +2,22 @@
 import { entry, type Texts } from '../message.ts';
 
 export const systemMessages = {
+  'converge-seconds': entry<Texts<'seconds'>>({
+    en: ({ seconds }) =>
+      `nodes that differ and do not change for ${seconds} s count as diverged. If yours sync less often, set convergeSeconds`,
+    es: ({ seconds }) =>
+      `se considera que divergen los nodos que difieren y no cambian durante ${seconds} s. Si los tuyos se sincronizan con menos frecuencia, define convergeSeconds`,
+  }),
+  'convergence-needs-final': entry({
+    en: () =>
+      "this test cannot be checked for convergence: final must be one operation that reads a key, such as { f: 'read' }",
+    es: () =>
+      "no se puede comprobar la convergencia de esta prueba: final debe ser una sola operación que lea una clave, como { f: 'read' }",
+  }),
+  'only-in-package': entry<Texts<'path' | 'packaged'>>({
+    en: ({ path, packaged }) => `${path} does not exist here, but comes with Ordeal: use ${packaged}`,
+    es: ({ path, packaged }) => `${path} no existe aquí, pero viene con Ordeal: usa ${packaged}`,
+  }),
   'maelstrom-clocks': entry({
     en: () => 'the clocks of a Maelstrom program can be shifted only by sim',
     es: () => 'solo sim puede desplazar los relojes de un programa de Maelstrom',

@@ -26,6 +26,8 @@ export interface Launch {
   /** The files that the process's output is appended to. */
   readonly stdout: string;
   readonly stderr: string;
+  /** Its exit is reported only once its output is in those files. */
+  readonly awaitsOutput?: boolean;
   /** Written to the process's standard input, which is then closed. */
   readonly stdin: string;
   /** Set if stdin and stdout carry Maelstrom messages. Otherwise output is only logged. */

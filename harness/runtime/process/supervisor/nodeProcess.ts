@@ -35,6 +35,7 @@ export class NodeProcess {
   readonly group: number;
   private readonly launch: Launch;
   private readonly child: ChildProcess;
+  private readonly stdout: OutputFile | undefined;
   private readonly stderr: OutputFile | undefined;
   /**
    * Finds processes that left the group, which could keep serving or hold the port after a kill. Null for
@@ -78,7 +79,7 @@ export class NodeProcess {
     const { stdin, stdout, stderr } = this.pipes;
     stdin?.on('error', () => undefined);
     if (launch.speaksLines !== true) stdin?.end(launch.stdin);
-    if (stdout) new OutputFile(stdout, launch.stdout);
+    if (stdout) this.stdout = new OutputFile(stdout, launch.stdout);
     if (stderr) this.stderr = new OutputFile(stderr, launch.stderr);
     const unwatch = this.watchLimits(watch);
     this.child.once('exit', (code, signal) => {
@@ -176,7 +177,7 @@ export class NodeProcess {
     const closing = this.pipes === this.child ? this.child : (this.pipes.stderr ?? this.child);
     const report = (): void => {
       clearTimeout(deadline);
-      closing.off('close', report);
+      closing.off('close', onClose);
       const stderrTail = this.stderr?.tail() ?? '';
       const { group: processId } = this;
       const isFileTooLarge = end.signal === 'SIGXFSZ';
@@ -184,8 +185,13 @@ export class NodeProcess {
       const broken = isFileTooLarge ? `writing a file of more than ${fileMiB} MiB` : this.broken;
       onExit({ node: this.launch.node, processId, ...end, broken, isUnexpected, stderrTail });
     };
+    const onClose = (): void => {
+      if (this.launch.awaitsOutput !== true) return report();
+      clearTimeout(deadline);
+      void Promise.all([this.stdout?.closed, this.stderr?.closed]).then(report);
+    };
     const deadline = setTimeout(report, lastOutputMs);
-    closing.once('close', report);
+    closing.once('close', onClose);
   }
 }
 

@@ -7,6 +7,8 @@ const tailBytesMax = 8 * 1024;
 const tailLines = 20;
 
 export class OutputFile {
+  /** Resolves once the source has ended and the file is complete. */
+  readonly closed: Promise<void>;
   private readonly file: WriteStream;
   private bytesLeft: number;
   private last = '';
@@ -15,6 +17,7 @@ export class OutputFile {
   constructor(source: Readable, path: string, bytesMax: number = outputBytesMax) {
     this.bytesLeft = Math.max(0, bytesMax - sizeOf(path));
     this.file = createWriteStream(path, { flags: 'a' });
+    this.closed = new Promise((resolve) => this.file.once('close', resolve));
     // The log is only a debugging aid, so a full disk must not end the run.
     this.file.on('error', () => (this.bytesLeft = 0));
     source.on('data', (chunk: Buffer) => this.take(chunk, bytesMax));

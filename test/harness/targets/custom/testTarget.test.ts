@@ -44,6 +44,23 @@ describe('a user’s test', () => {
     assert.equal(new Set([...last.keys()].map((key) => key.split('_')[1])).size, 2);
   });
 
+  it('sets up at the leader, or else at each node in turn', async () => {
+    for (const leader of ['n3', undefined]) {
+      const tried = new Set<string>();
+      const { valid } = await run(
+        {
+          ...tickets(),
+          nodes: ['http://one.invalid', 'http://two.invalid', 'http://three.invalid'],
+          readySeconds: leader ? 20 : 8,
+          status: () => ({ isReady: true, leader }),
+          setup: (_url: string, { name }: { name: string }) => assert.ok(tried.add(name).has('n3')),
+        },
+        allAtOnce,
+      );
+      assert.deepEqual([valid, [...tried]], [true, leader ? ['n1', 'n3'] : ['n1', 'n2', 'n3']]);
+    }
+  });
+
   it('checks the results of its state function against Raft’s invariants, if it says that it is a Raft', async () => {
     let asked = 0;
     const state = (_url: string, { number }: { number: number }): object => ({
@@ -265,7 +282,7 @@ describe('a user’s test', () => {
       [{ spec: undefined }, /the test checks nothing/],
       [{ spec: { init: 0 } }, /`step` must be a function/],
       [{ guarantee: 'linearisable' }, /linearizable/],
-      [{ guarantee: 'convergence' }, /cannot be checked for convergence/],
+      [{ guarantee: 'convergence', final: undefined }, /cannot be checked for convergence/],
       [{ checkers: { linearizable: () => [] } }, /'linearizable' is already in use/],
       [{ nodes: ['localhost:80'] }, /nodes\[0\] must be the URL of one node/],
       [{ nodes: { app: { port: 1 } } }, /missing fields: nodes\.app\.command/],
