@@ -71,6 +71,7 @@ export class VirtualFiles {
   private readonly entries = new Map<string, Entry | null>();
   private readonly folder: string;
   private readonly directories: readonly string[];
+  private packages: readonly string[] = [];
 
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
@@ -79,9 +80,13 @@ export class VirtualFiles {
     for (const directory of [folder, ...directories]) this.makeDirectories(directory);
   }
 
+  /** Makes the real folders of the program's packages visible too. */
+  expose(packages: readonly string[]): void {
+    this.packages = packages;
+  }
+
   get(path: string): Entry | null {
-    if (!this.entries.has(path))
-      this.entries.set(path, this.isInProgramFolder(path) ? realEntry(path) : null);
+    if (!this.entries.has(path)) this.entries.set(path, this.isExposed(path) ? realEntry(path) : null);
     return this.entries.get(path) ?? null;
   }
 
@@ -91,7 +96,7 @@ export class VirtualFiles {
    */
   hides(path: string): boolean {
     const isScratch = this.directories.some((directory) => path.startsWith(directory + sep));
-    return !isScratch && !this.isInProgramFolder(path) && existsSync(path);
+    return !isScratch && !this.isExposed(path) && existsSync(path);
   }
 
   set(path: string, entry: Entry | null): void {
@@ -104,7 +109,7 @@ export class VirtualFiles {
 
   /** Sorted. */
   list(directory: string): string[] {
-    const real = this.isInProgramFolder(directory) ? orElse(() => readdirSync(directory), []) : [];
+    const real = this.isExposed(directory) ? orElse(() => readdirSync(directory), []) : [];
     const known = [...this.entries.keys()].filter(
       (path) => path !== directory && dirname(path) === directory,
     );
@@ -119,8 +124,8 @@ export class VirtualFiles {
       .length;
   }
 
-  private isInProgramFolder(path: string): boolean {
-    return path === this.folder || path.startsWith(this.folder + sep);
+  private isExposed(path: string): boolean {
+    return [this.folder, ...this.packages].some((folder) => path === folder || path.startsWith(folder + sep));
   }
 }
 

@@ -10,6 +10,7 @@ import { ProgramError } from '../../../contract/exit.ts';
 import { orElse } from '../../../base/orElse.ts';
 import { joined, message, phrase, withCoded } from '../../../contract/messages/index.ts';
 import { Unsupported } from '../machine.ts';
+import { packageFolders } from './packageFiles.ts';
 import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
 import { bundleName, ProbedCode } from './source/probedCode.ts';
 
@@ -17,6 +18,8 @@ export interface Bundle {
   /** Evaluates to `async function (builtIn)`. */
   readonly script: Script;
   readonly probed: ProbedCode;
+  /** The folders of the bundled packages. */
+  readonly packages: readonly string[];
   /** Whether Node would load the entry point as an ES module. */
   readonly isModule: boolean;
   /** The frames of a stack trace that are in the program, as `file:line:column`. */
@@ -67,9 +70,11 @@ export async function bundle(entry: string, { isLibrary = false } = {}): Promise
   );
   const probed = new ProbedCode(code, map, folder, isLibrary ? [] : Object.keys(metafile.inputs));
   const entryFormat = metafile.inputs[relative(folder, entry)]?.format;
+  const files = Object.keys(metafile.inputs).map((path) => resolve(folder, path));
   return {
     script: scriptOf(withCallableNamespaces(probed.text), entry, metafile),
     probed,
+    packages: packageFolders(files, entry),
     isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
     framesIn: (stack) => framesIn(stack, probed),
   };

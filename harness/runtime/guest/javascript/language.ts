@@ -5,13 +5,14 @@ import type { Guest, Language, Machine } from '../machine.ts';
 import { bundle, type Bundle } from './bundle.ts';
 import { parseCommand } from './command.ts';
 import { Environment } from './environment.ts';
+import { withPackages } from './packageFiles.ts';
 
 export const javascript: Language = {
   name: message('javascript'),
   parse: parseCommand,
   async load(script) {
     const bundled = await bundle(script);
-    return (machine) => guestOf(bundled, machine);
+    return (machine) => guestOf(bundled, withPackages(machine, bundled.packages));
   },
 };
 

@@ -3,6 +3,7 @@ import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { Guest, Machine } from '../machine.ts';
 import { bundle, exportsModule } from './bundle.ts';
 import { Environment } from './environment.ts';
+import { withPackages } from './packageFiles.ts';
 
 export interface LibraryGuest extends Guest {
   /** The module's default export, once `run` has evaluated it. */
@@ -11,9 +12,9 @@ export interface LibraryGuest extends Guest {
 
 /** Throws Unsupported, or ProgramError if the module does not compile. */
 export async function loadLibrary(file: string): Promise<(machine: Machine) => LibraryGuest> {
-  const { script, probed } = await bundle(file, { isLibrary: true });
+  const { script, probed, packages } = await bundle(file, { isLibrary: true });
   return (machine) => {
-    const environment = new Environment(machine, probed);
+    const environment = new Environment(withPackages(machine, packages), probed);
     let run = (): void => undefined;
     const exported = new Promise((resolve, reject) => {
       const provided: Readonly<Record<string, unknown>> = {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { createHook } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
@@ -183,6 +183,27 @@ describe('a JavaScript guest', () => {
     assert.match(
       failure ?? '',
       /^n1 crashed with Error: no\n {2}at throws\.cjs:4, column 9\n {2}at calls\.mjs:2, column 1/,
+    );
+  });
+
+  it('lets installed and linked packages read their own files, and no others', async () => {
+    const root = dirname(written('private.txt', 'private'));
+    for (const name of ['app', 'node_modules/@scope/installed/lib', 'linked/lib'])
+      mkdirSync(join(root, name), { recursive: true });
+    symlinkSync(join(root, 'linked'), join(root, 'node_modules/linked'));
+    for (const name of ['node_modules/@scope/installed', 'linked']) {
+      written(`${name}/package.json`, '{ "main": "lib/index.js" }');
+      written(
+        `${name}/lib/index.js`,
+        `module.exports = require('fs').readFileSync(__dirname + '/../data', 'utf8');`,
+      );
+      written(`${name}/data`, name);
+    }
+    const source = `console.log(require('@scope/installed'), require('linked'));
+      console.log(require('fs').existsSync(__dirname + '/../private.txt'));`;
+    assert.equal(
+      await printedInSimulator(written('app/main.js', source)),
+      'node_modules/@scope/installed linked\nfalse\n',
     );
   });
 
