@@ -14,6 +14,7 @@ import { planBench, type BenchPlan } from './plan/plan.ts';
 import { loadTarget } from './plan/targets.ts';
 import { parseThresholds } from './plan/threshold.ts';
 import { reproOf, resultsOf, writeResults, type Measurements } from './results.ts';
+import { warnOfLoad } from './runningCluster.ts';
 import { BenchSteps, type StepProgress } from './steps.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { lostRegionsMax } from './tolerance.ts';
@@ -38,6 +39,7 @@ export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
 
 export type BenchProgress =
   | StepProgress
+  | { readonly type: 'warning'; readonly text: string }
   /** The folder now has a report of the virtual-time phase. Real processes come next. */
   | { readonly type: 'simulated'; readonly folder: string }
   | {
@@ -92,7 +94,8 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const comparable = earlier !== undefined && earlier.search === undefined ? withoutSearch(asked) : asked;
   const config = resumed ? resumedConfig(resumed.config, given, resumed.path) : comparable;
   if (config.sim !== true) requirePosix('a benchmark without --sim');
-  const plan = planBench(config, await loadTarget(config));
+  const loaded = await loadTarget(config);
+  const plan = planBench(config, loaded);
   const baseline = baselinePath === undefined ? null : baselineFor(plan, baselinePath, earlier);
   const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);
 
@@ -108,6 +111,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
     skipped: plan.skipped,
     estimatedSeconds: secondsToMeasure(plan, context),
   });
+  if (loaded) await warnOfLoad(loaded, (text) => onProgress({ type: 'warning', text }), signal);
   const measured = await measure(plan, context);
   const results = resultsOf(plan, measured, launcher);
   await writeResults(folder, results);

@@ -147,6 +147,7 @@ async function bench(
     if (event.type === 'step-started')
       return verbose ? progress?.start(event.description) : progress?.startQuietly(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
+    if (event.type === 'warning') return printNote(`warning: ${event.text}`);
     if (event.type === 'simulated') return printNote(`simulated report  ${reportUrl(event.folder)}`);
     const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
     if (event.estimatedSeconds > 0) lines.push(`estimated time: ${formatSeconds(event.estimatedSeconds)}`);

@@ -13,6 +13,24 @@ describe('runBench', () => {
   beforeEach(() => (out = mkdtempSync(join(tmpdir(), 'ordeal-run-bench-'))));
   afterEach(() => rmSync(out, { recursive: true, force: true }));
 
+  it('warns before it loads a running cluster, and leaves it alone if it is then interrupted', async () => {
+    const system = join(out, 'running.mjs');
+    writeFileSync(
+      system,
+      `import { writeFileSync } from 'node:fs';
+      const touch = () => writeFileSync(new URL('touched', import.meta.url), '');
+      export default { nodes: ['http://user:secret@one.invalid:1'], hosts: { shell: touch }, connect: touch,
+        workload: 'register', guarantee: 'linearizable', operations: { read: touch, write: touch } };`,
+    );
+    const stop = new AbortController();
+    const onProgress = (event: BenchProgress): void => {
+      if (event.type === 'warning') setImmediate(() => stop.abort(event.text));
+    };
+    const { results } = await runBench({ system, out, onProgress, signal: stop.signal });
+    assert.match(String(stop.signal.reason), /the running cluster at one.invalid:1 at full load/);
+    assert.deepEqual([results.isPartial, existsSync(join(out, 'touched'))], [true, false]);
+  });
+
   it('throws UsageError for invalid options, before it creates a folder', async () => {
     const invalid: readonly BenchOptions[] = [
       { model: 'rift' },
