@@ -138,9 +138,10 @@ export class HostCluster {
     } catch (error) {
       if (!(error instanceof ShellLost)) return messageOf(error);
       this.onLeaseLost(host, error.message);
-      return isUndoing
-        ? undefined
-        : message('host-failed', { node: host.access.node, why: error.message }).text;
+      if (!isUndoing) return message('host-failed', { node: host.access.node, why: error.message }).text;
+      // The fault may last for the rest of the lease. Final reads during it would take a cut replica for a diverged one.
+      await this.release(host);
+      return undefined;
     }
   }
 
