@@ -41,6 +41,7 @@ export {
   type Drain,
   type HistoryCheck,
   type Hosts,
+  type MemberControl,
   type NodeControl,
   type Random,
   type RecordedFault,

@@ -35,7 +35,7 @@ type Details =
   /** `bytes` is how much unsynced data was lost, if the runtime counts it. */
   | (OfEntry & { readonly kind: 'power-lost'; readonly bytes: number | undefined })
   | (DiskWrites & { readonly kind: 'disk-writes'; readonly node: string })
-  | (OfEntry & { readonly kind: 'members-changed' })
+  | (OfEntry & { readonly kind: 'members-changed'; readonly hasLeft: boolean })
   /** The original membership could not be restored. */
   | { readonly kind: 'members-given-up' }
   /** A node exited without being killed. */
@@ -118,7 +118,7 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     case 'disk-writes':
       return node === undefined ? { kind: 'other' } : { kind, node, ...diskWritesIn(fields) };
     case 'members-changed':
-      return { kind, fault, entry };
+      return { kind, fault, entry, hasLeft: fields['is'] === 'outside' };
     case 'each-node-tried':
     case 'members-given-up':
       return { kind };

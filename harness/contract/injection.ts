@@ -26,8 +26,10 @@ export interface Placement {
   readonly network: NetworkKind;
 }
 
-/** A runtime, as a planner sees it. Membership changes are requests to the system, so they need no runtime's help. */
+/** A runtime, as a planner sees it. */
 export interface RuntimeAbilities {
+  /** Whether it calls the `join` and `leave` hooks of a role. */
+  readonly callsMemberHooks?: true;
   /** The network that the nodes will run on. */
   networkOf(placement: Placement): NetworkKind;
   /** Why faults of this kind cannot be injected, on any machine; undefined if they can. */

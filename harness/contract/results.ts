@@ -107,7 +107,7 @@ export interface InternalFailure extends Coded {
  * - `no-response`: a node never responded.
  * - `no-situation`: the situation of a directed test did not arise, through no fault of the program.
  * - `no-failover`: it did not arise, because the program never replaced its leader.
- * - `no-restart`: a node could not be started again.
+ * - `no-restart`: a node could not be started again, or could not join again.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
  */
 export type GapCode =

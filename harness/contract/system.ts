@@ -6,6 +6,7 @@ import type { Language } from './language.ts';
 import type { Redundancy } from './redundancy.ts';
 import type { DeclaredFault } from './schedule.ts';
 import type { RaftState } from './trace.ts';
+import type { MemberHooks } from './memberHooks.ts';
 import type { WireRequest } from './wire.ts';
 
 /** An option of a model (`--set name=value`). Values are strings on the command line and typed after parsing. */
@@ -153,6 +154,8 @@ export interface System {
   readonly front?: Front;
   /** Requests that change the membership of a running cluster. Absent if unsupported. */
   readonly membership?: MembershipRequests;
+  /** Takes the place of `membership` in a database or a user's test. */
+  readonly memberHooks?: MemberHooks;
   /** In external programs that follow this model, the first node is the leader, even if no node reports it. */
   readonly firstLeads?: true;
   /** There is never a leader, so faults that target the leader target any node instead. */

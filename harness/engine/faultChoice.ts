@@ -1,7 +1,10 @@
 /** Chooses a run's faults from those that the target survives and the runtime can inject. */
+import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Placement, RuntimeAbilities } from '../contract/injection.ts';
+import { hookedFault } from '../contract/memberHooks.ts';
 import { inEnglish, joined, message, type Phrase } from '../contract/messages/index.ts';
+import type { DeclaredFault } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
@@ -21,14 +24,15 @@ export function applicableFaults(
   return survivedBy(target.model, options).filter((fault) => isInjectable(fault, target, runtime));
 }
 
-/** The faults that a database or a user's test could have had besides `tried`. A power loss is never among its claims. */
+/** The faults that a database or a user's test could have had besides `tried`, including those that must be named. */
 export function untriedFaults(
   target: FaultTarget,
-  options: OptionValues,
+  { options, nodes }: Pick<RunConfig, 'options' | 'nodes'>,
   runtime: RuntimeAbilities,
   tried: readonly string[],
 ): readonly string[] {
   const known = new Set([...survivedBy(target.model, options), 'disk']);
+  if (hasMemberHooks(target.model, nodes)) known.add(hookedFault);
   return [...known].filter((fault) => !tried.includes(fault) && isInjectable(fault, target, runtime));
 }
 
@@ -75,10 +79,11 @@ export function requireInjectable(
   const problems = [...byReason.values()].map(({ why, some }) =>
     message('not-injectable', { faults: some.join(', '), name, why }),
   );
-  const { customFaults = [], membership } = target.model;
+  const { customFaults = [], membership, nodesDefault } = target.model;
   const available = builtInFaults
     .filter((fault) => isInjectable(fault.name, target, runtime) && (fault.kind !== 'members' || membership))
     .map((fault) => fault.name);
+  if (runtime.callsMemberHooks && hasMemberHooks(target.model, nodesDefault)) available.push(hookedFault);
   throw new UsageError(
     message('available-faults', {
       problems: joined(problems, '; '),
@@ -88,15 +93,33 @@ export function requireInjectable(
 }
 
 /** Otherwise a run that was meant to change the membership would have no fault at all. Throws UsageError. */
-export function requireMembership(faults: readonly string[], model: System, options: OptionValues): void {
-  const changing = faults.filter((fault) => faultNamed(fault)?.kind === 'members');
+export function requireMembership(
+  faults: readonly DeclaredFault[],
+  model: System,
+  { options, nodes }: Pick<RunConfig, 'options' | 'nodes'>,
+  runtime: RuntimeAbilities,
+): void {
+  const changing = faults.filter(({ fault }) => faultNamed(fault)?.kind === 'members');
   if (changing.length === 0) return;
+  if (hasMemberHooks(model, nodes)) return requirePossibleWithHooks(changing, runtime);
   const where = whereMembersAreFixed(model, options);
   if (where === null) return;
-  throw new UsageError(message('fixed-membership', { faults: changing.join(', '), where }));
+  const names = new Set(changing.map(({ fault }) => fault));
+  throw new UsageError(message('fixed-membership', { faults: [...names].join(', '), where }));
+}
+
+function hasMemberHooks({ memberHooks }: System, nodes: number): boolean {
+  return memberHooks !== undefined && memberHooks.nodesAt(nodes).length > 0;
+}
+
+function requirePossibleWithHooks(changing: readonly DeclaredFault[], runtime: RuntimeAbilities): void {
+  if (!runtime.callsMemberHooks) throw new UsageError(message('hooks-need-processes'));
+  if (changing.some(({ fault, params: { mode = 'remove' } }) => fault !== hookedFault || mode !== 'remove'))
+    throw new UsageError(message('hooks-only-remove'));
 }
 
 function whereMembersAreFixed(model: System, options: OptionValues): Phrase | null {
+  if (model.memberHooks !== undefined) return message('without-member-hooks', { name: model.name });
   if (model.membership === undefined) return message('in-model', { name: model.name });
   if (model.front?.of(options)) return message('behind-proxies');
   return model.survives(options).includes('members') ? null : message('under-these-options');

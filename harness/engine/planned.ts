@@ -1,4 +1,5 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
+import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
@@ -14,9 +15,14 @@ const graceMs = 60_000;
 export function deadlineMsOf({ target, model, config, workload }: Plan): number {
   const settleMs = settlingFor(model.claim(config.options), config.guarantee)?.deadlineMs ?? 0;
   // Both healing and recovery may wait for a node to start.
-  const restartsMs = 2 * (target.startupMs ?? 0);
+  const restartsMs = 2 * (target.startupMs ?? 0) + rejoinMsOf({ target, config });
   const endingMs = graceMs * stretchOf(paceOf(config));
   return config.timeLimitSeconds * 1000 + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
+}
+
+function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number {
+  if (!config.faults.includes(hookedFault)) return 0;
+  return target.runnerOptions?.(config).timings?.membersTimeoutMs ?? 0;
 }
 
 /** `clients` overrides how the target's clients behave. */

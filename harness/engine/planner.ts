@@ -179,7 +179,7 @@ function planFaults(
     const faults = settings.directed?.faults ?? [...new Set(scripted.map(({ fault }) => fault))];
     requireInjectable(faults, target, runtime, name);
     // One schedule may serve several reference models. Those with a fixed membership skip its changes.
-    if (!target.access.isHosted) requireMembership(faults, model, options);
+    if (!target.access.isHosted) requireMembership(scripted, model, { options, nodes }, runtime);
     return { faults, schedule: scripted };
   }
 
@@ -189,10 +189,10 @@ function planFaults(
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model);
   requireInjectable(faults, target, runtime, name);
-  requireMembership(faults, model, options);
   const scheduleOptions: ScheduleOptions = {
     ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
     customFaults: model.customFaults,
+    hasFixedNodes: model.memberHooks !== undefined,
     damages: damagesOf(settings, runtime.tearsOnlyIfAsked?.(target) === true, faults),
     duplicates: target.toleratesDuplicates === true,
     exchangeMs: model.claim(options).converges?.intervalMs,
@@ -200,6 +200,8 @@ function planFaults(
   const stream = settings.scheduleStream ?? createPrng(seed).fork('schedule');
   const timed = mix ? faults.filter((fault) => fault !== messageFault) : faults;
   const { plain, aimed } = splitFaults(timed, model.declaredFaults);
+  const requested = [...plain.map((fault) => ({ fault, params: {} })), ...aimed];
+  requireMembership(requested, model, { options, nodes }, runtime);
   const plainOptions = { ...scheduleOptions, faults: plain };
   const generated = generateSchedule(stream, plainOptions);
   const entries =

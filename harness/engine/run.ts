@@ -82,7 +82,7 @@ async function runIn(
 function withUntried(results: Results, { target, config }: Plan): Results {
   if (results.valid !== true || config.system === undefined) return results;
   const tried = config.faults.filter((fault) => (results.faults[fault]?.injected ?? 0) > 0);
-  return { ...results, untriedFaults: untriedFaults(target, config.options, processRuntime, tried) };
+  return { ...results, untriedFaults: untriedFaults(target, config, processRuntime, tried) };
 }
 
 /** Planning loads the user's file, which may wait for a long time. */

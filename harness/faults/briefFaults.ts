@@ -106,7 +106,7 @@ function repeated(aim: DeclaredFault, roleCount: number, prng: Prng): readonly D
 
 function paceOf(fault: Fault): Pace {
   if (isLinkFault(fault)) return linkPace;
-  return fault.kind === 'crashes' || fault.kind === 'disks' ? crashPace : pausePace;
+  return ['crashes', 'disks', 'members'].includes(fault.kind) ? crashPace : pausePace;
 }
 
 /** `stepMs` is the time until the next fault starts. */
@@ -130,9 +130,13 @@ function variedParams(
   fault: Fault,
   given: Params,
   prng: Prng,
-  { nodes, duplicates = false, damages }: ScheduleOptions,
+  { nodes, duplicates = false, damages, hasFixedNodes }: ScheduleOptions,
 ): Params {
-  const { target: _, shape: _shape, ...random } = fault.generate(prng, { nodes, duplicates, damages });
+  const {
+    target: _,
+    shape: _shape,
+    ...random
+  } = fault.generate(prng, { nodes, duplicates, damages, hasFixedNodes });
   // A race needs one node that is held up and another that is not.
   const target = namesLinks(given) && { target: prng.chance(0.75) ? 'one' : 'all' };
   return { ...random, ...fault.varyBrief?.(prng, given), ...target };

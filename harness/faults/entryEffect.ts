@@ -21,8 +21,6 @@ export function effectOf(
   prng: Prng,
 ): FaultEffect | Unavailable {
   const { role } = given;
-  if (role !== undefined && fault.kind === 'members')
-    throw new MalformedEntry(`${fault.name} cannot target a role`);
   if (role !== undefined && isLinkFault(fault) && namesLinks(given))
     throw new MalformedEntry('a fault takes either "role", or "from" and "to", or "between"');
   const params = { ...defaultsOf(fault, given), ...given };
@@ -34,7 +32,7 @@ export function effectOf(
 
 function defaultsOf(fault: Fault, given: Params): Params {
   const isAimed =
-    fault.kind === 'members' ||
+    (fault.kind === 'members' && given['mode'] === 'add') ||
     'nodes' in given ||
     (isLinkFault(fault) && (namesLinks(given) || 'shape' in given));
   return { ...(!isAimed && { target: 'one' }), ...fault.defaults };

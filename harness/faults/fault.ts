@@ -35,6 +35,8 @@ export interface MembershipView {
   readonly mayShrink: boolean;
   /** Whether a majority with complete data would remain after losing one more disk. */
   readonly mayLoseDisk: boolean;
+  /** Set if hooks make the changes: the nodes that have them, and whether one of those is away. */
+  readonly hooks?: { readonly nodes: readonly NodeId[]; readonly isBusy: boolean };
 }
 
 /** The nodes that leave and join the cluster. */
@@ -83,6 +85,8 @@ export interface GenerateOptions {
   readonly nodes: readonly NodeId[];
   /** Forces the target, so that the default schedule hits the leader at least once. */
   readonly aim?: 'leader';
+  /** Members can leave and return, but no node can be created. */
+  readonly hasFixedNodes?: boolean | undefined;
   /** What a power loss may do. Default: any damage. */
   readonly damages?: readonly Damage[] | undefined;
   /** Whether requests may be delivered twice. Only for reference models, since TCP never duplicates. */

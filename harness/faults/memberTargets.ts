@@ -45,10 +45,28 @@ export function resolveMember(
   const target = named === null ? choiceOf(params, 'target', targets) : 'named';
   const { membership, leader } = view;
   if (membership === undefined) return fixedMembership;
+  if (membership.hooks !== undefined)
+    return hookedMember(target, { nodes: named ?? view.nodes, leader }, membership, prng);
   if (target === 'leader' && leader === null) return noLeaderKnown;
   const { free } = membership;
   if (free.length === 0) return { unavailable: message('all-members-busy').text };
   const node = named?.[0] ?? (target === 'leader' && leader !== null ? leader : prng.pick(free));
   if (!free.includes(node)) return { unavailable: message('member-busy', { node }).text };
   return { target, node, membership };
+}
+
+/** Hooks take out one node at a time. Any node stands in for a leader that is unknown, or whose role has no hooks. */
+function hookedMember(
+  target: string,
+  { nodes, leader }: ClusterView,
+  membership: MembershipView,
+  prng: Prng,
+): Removal | Unavailable {
+  const { hooks } = membership;
+  if (hooks?.isBusy) return { unavailable: message('member-still-away').text, isTransient: true };
+  const candidates = nodes.filter((node) => hooks?.nodes.includes(node));
+  if (candidates.length === 0) return { unavailable: message('member-without-hooks').text };
+  if (target !== 'leader') return { target, node: prng.pick(candidates), membership };
+  if (leader !== null && candidates.includes(leader)) return { target, node: leader, membership };
+  return { target: 'one', node: prng.pick(candidates), membership };
 }

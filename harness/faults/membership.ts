@@ -18,12 +18,14 @@ const modes = ['add', 'remove', 'replace'] as const;
 
 export const membership: Fault = {
   name: 'membership',
-  meaning: 'adds, removes or replaces a member, if the model supports it',
+  meaning: 'adds, removes or replaces a member, if the system supports it',
   kind: 'members',
   simulated: 'never',
   plot: { color: '#2a9d8f', label: 'membership' },
   lasts: { min: 0.4, max: 0.9 },
-  generate: (prng, { aim }) => {
+  defaults: { mode: 'remove' },
+  generate: (prng, { aim, hasFixedNodes }) => {
+    if (hasFixedNodes) return { mode: 'remove', target: randomMemberTarget(prng, aim) };
     // Adding a node cannot hit the leader, so an entry aimed at the leader removes or replaces it.
     const mode = pickWeighted(prng, { add: aim === undefined ? 2 : 0, remove: 3, replace: 2 });
     return { mode, target: mode === 'add' ? 'new' : randomMemberTarget(prng, aim) };

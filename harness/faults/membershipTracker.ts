@@ -6,7 +6,7 @@
  *
  * Invariants: node names are never reused, so an empty disk never returns under the name of a node that had data. At
  * most one disk is lost at a time, and no other member leaves until that one is replaced, so a majority with complete
- * data always remains.
+ * data always remains. Hooks only remove a node and add it again, and decide themselves what becomes of its data.
  */
 import { nodeId, nodeNumber, type NodeId } from '../base/ids.ts';
 import type { MemberEffect, MembershipView } from './fault.ts';
@@ -25,6 +25,8 @@ const nodesMax = 25;
 
 export class MembershipTracker {
   private readonly isFixed: boolean;
+  /** The nodes that have `join` and `leave` hooks, if hooks make the changes. */
+  readonly hooked: readonly NodeId[] | undefined;
   private readonly initialSize: number;
   /** The desired members. */
   private readonly desired: Set<NodeId>;
@@ -45,7 +47,8 @@ export class MembershipTracker {
   private running: readonly NodeId[] | null;
 
   /** `nodes` must be in numeric order. `isFixed`: the cluster does not support membership changes. */
-  constructor(nodes: readonly NodeId[], isFixed: boolean) {
+  constructor(nodes: readonly NodeId[], isFixed: boolean, hooked?: readonly NodeId[]) {
+    this.hooked = hooked;
     this.isFixed = isFixed;
     this.initialSize = nodes.length;
     this.desired = new Set(nodes);
@@ -92,6 +95,7 @@ export class MembershipTracker {
       free: this.members.filter((node) => !involved.has(node) && !this.lost.has(node)),
       mayShrink: size - temporaryCount - 1 >= majority(this.initialSize),
       mayLoseDisk: this.isSettled && !this.hasLostMember && size - 1 >= majority(size),
+      ...(this.hooked && { hooks: { nodes: this.hooked, isBusy: effects.length > 0 || !this.isSettled } }),
     };
   }
 
@@ -151,7 +155,7 @@ export class MembershipTracker {
     return this.before.get(node) ?? this.statuses.get(node) ?? 'outside';
   }
 
-  private get unsettled(): readonly NodeId[] {
+  get unsettled(): readonly NodeId[] {
     return [...this.statuses]
       .filter(([node, status]) => status !== (this.desired.has(node) ? 'member' : 'outside'))
       .map(([node]) => node);

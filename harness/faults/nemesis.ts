@@ -11,6 +11,7 @@
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import { hookedFault } from '../contract/memberHooks.ts';
 import { message } from '../contract/messages/index.ts';
 import {
   healthy,
@@ -47,6 +48,8 @@ export interface NemesisOptions {
   readonly schedule: readonly ScheduleEntry[];
   /** Whether the cluster supports membership changes. */
   readonly changesMembers?: boolean;
+  /** The nodes that have `join` and `leave` hooks, if hooks make those changes. */
+  readonly hooked?: readonly NodeId[] | undefined;
   /** Given if the `leader` that the methods receive may be a guess. */
   readonly knowledge?: LeaderKnowledge;
 }
@@ -84,6 +87,10 @@ export class Nemesis {
   private readonly starting = new Set<NodeId>();
   /** The entry that waits for one of them. Only one may, or they would all start at once. */
   private blocked: ScheduleEntry | null = null;
+  /** Nodes that a membership hook keeps down or is starting. An action on one would hold up its batch. */
+  private readonly rejoining = new Set<NodeId>();
+  /** Nodes that a hook failed to add again. They are killed, so that the final reads do not take them for replicas. */
+  private abandoned: readonly NodeId[] = [];
   /** The cluster state once the batch in flight has taken effect. */
   private state: ClusterState = healthy;
   /** The cached desired state; null if it must be recomputed. */
@@ -109,7 +116,7 @@ export class Nemesis {
     this.existingNodes = options.nodes;
     this.roles = options.roles;
     this.knowledge = options.knowledge;
-    this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true);
+    this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true, options.hooked);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
     for (const entry of this.waiting) faultOf(entry);
   }
@@ -264,6 +271,10 @@ export class Nemesis {
   /** Finishes healing without waiting for the membership to be restored. */
   giveUp(): NemesisStep {
     this.hasGivenUp = true;
+    if (this.tracker.hooked !== undefined) {
+      this.abandoned = this.tracker.unsettled;
+      this.desired = null;
+    }
     if (!this.tracker.isSettled)
       this.pending.push({ f: 'members-given-up', value: { members: this.tracker.confirmed } });
     return this.performing ? { actions: [], events: [] } : this.reconcile();
@@ -288,9 +299,11 @@ export class Nemesis {
     return { f: 'node-exited', value: { node, why } };
   }
 
-  /** Reports what a user's own fault did to its node. That fault, and not the nemesis, starts the node again. */
+  /** Reports what a user's own fault or a hook did to its node. That, and not the nemesis, starts the node again. */
   held({ node, fault, isDown, hasFailedToStart }: Held): NemesisEvent {
     if (hasFailedToStart === true) this.startFailed(node);
+    if (fault === hookedFault && isDown) this.rejoining.add(node);
+    if (fault === hookedFault && !isDown) this.rejoining.delete(node);
     // The fault has had an effect, even if the node then fails to start.
     this.actionCount++;
     return { f: isDown ? 'node-stopped' : 'node-released', value: { node, fault } };
@@ -333,7 +346,10 @@ export class Nemesis {
 
   private startEntry(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
     const { view: membership } = this.tracker;
-    const nodes = this.tracker.members.filter((node) => this.nodes.includes(node));
+    // A node that a hook has removed is still one of its role.
+    const nodes = this.tracker.hooked
+      ? this.nodes
+      : this.tracker.members.filter((node) => this.nodes.includes(node));
     const view = { nodes, leader, roles: this.roles, ...(membership && { membership }) };
     const effect = effectOf(faultOf(entry), entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {
@@ -371,10 +387,11 @@ export class Nemesis {
   /** The next actions towards the desired state. If there are none, the batch is done and its events are emitted. */
   private reconcile(): NemesisStep {
     const provisioning = this.provision();
+    const busy = this.rejoining.size === 0 ? this.starting : new Set([...this.starting, ...this.rejoining]);
     const { actions, next } =
       provisioning.length > 0
         ? { actions: provisioning, next: withoutDiscarded(this.state, provisioning) }
-        : transition(this.state, (this.desired ??= this.unionOfActives()), this.nodes, this.starting);
+        : transition(this.state, (this.desired ??= this.unionOfActives()), this.nodes, busy);
     this.state = next;
     this.actionCount += actions.length;
     const batch = actions.length > 0 ? actions : this.repairs();
@@ -401,7 +418,7 @@ export class Nemesis {
   }
 
   private unionOfActives(): ClusterState {
-    const down = [...this.exitedNodes].map((node) => ({ node, by: 'kill' as const }));
+    const down = [...this.exitedNodes, ...this.abandoned].map((node) => ({ node, by: 'kill' as const }));
     const effects = this.actives.map(({ effect, startMs }) => drifted(effect, this.lastAdvanceMs - startMs));
     return unionOf([...effects, { down, resolved: {} }]);
   }
@@ -413,7 +430,7 @@ export class Nemesis {
   private repairs(): readonly ClusterAction[] {
     if (!this.healing || !this.sawProblems || this.repaired || this.starting.size > 0) return [];
     this.repaired = true;
-    return repairActions(this.nodes);
+    return repairActions(this.nodes.filter((node) => !this.abandoned.includes(node)));
   }
 
   private flushEvents(): NemesisEvent[] {

@@ -24,6 +24,7 @@ export interface ScheduleOptions {
   readonly faultIntervalSeconds: number;
   readonly timeLimitSeconds: number;
   readonly damages?: GenerateOptions['damages'];
+  readonly hasFixedNodes?: GenerateOptions['hasFixedNodes'];
   /** Whether links may deliver requests twice (only to reference models). */
   readonly duplicates?: boolean;
   /** The interval at which replicas sync with each other, if they do. */
@@ -70,6 +71,7 @@ export function generateSchedule(prng: Prng, options: ScheduleOptions): Schedule
       duplicates: options.duplicates ?? false,
       exchangeMs: options.exchangeMs,
       damages: options.damages,
+      hasFixedNodes: options.hasFixedNodes,
       ...(aim && { aim: 'leader' as const }),
     });
     const { min, max } = fault.lasts;

@@ -4,6 +4,7 @@
  * them.
  */
 import type { NodeId } from '../base/ids.ts';
+import { hookedFault, hookRequests, type MemberHooks } from '../contract/memberHooks.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
@@ -34,8 +35,9 @@ export interface FaultInjectionOptions {
   readonly roles: Roles;
   /** The nodes that are only proxies for the others. */
   readonly fronts: readonly NodeId[];
-  /** Null if membership cannot be changed. */
+  /** Null if the nodes take no membership requests. */
   readonly membership: MembershipRequests | null;
+  readonly memberHooks?: MemberHooks | undefined;
   readonly leaders: Pick<LeaderWatchOptions, 'trust' | 'isSampled' | 'assumed'>;
   /** Which of the leader watch's nodes a fault that is meant for the leader hits. */
   readonly aim: 'target' | 'literalTarget';
@@ -62,7 +64,9 @@ export class FaultInjection implements DirectedFaults {
   private downNodes: readonly NodeId[] = [];
 
   constructor(options: FaultInjectionOptions) {
-    const { port, requests, profile, timings, schedule, nodes, roles, fronts, membership, leaders } = options;
+    const { port, requests, profile, timings, schedule, nodes, roles, fronts, memberHooks, leaders } =
+      options;
+    const membership = memberHooks ? hookRequests : options.membership;
     this.options = options;
     this.knownNodes = nodes;
     const timed = schedule.filter((entry) => !isTriggered(entry));
@@ -83,6 +87,7 @@ export class FaultInjection implements DirectedFaults {
       roles,
       schedule: timed,
       changesMembers: membership !== null,
+      hooked: memberHooks?.nodesAt(nodes.length),
     });
     this.nemesis = nemesis;
     this.batches = new Batches({
@@ -94,7 +99,9 @@ export class FaultInjection implements DirectedFaults {
       onRestart: (node, performed) => this.completeRestart(node, performed),
     });
     const follow = this.follow.bind(this);
-    this.members = membership && new MemberChanges({ membership, nemesis, requests, follow });
+    this.members =
+      membership &&
+      new MemberChanges({ membership, nemesis, requests, follow, hookMs: memberHooks?.limitMs });
   }
 
   /** The current nodes. */
@@ -159,6 +166,11 @@ export class FaultInjection implements DirectedFaults {
   onHeld(held: Held): void {
     this.options.clients.recordNemesis(this.nemesis.held(held), this.options.port.nowNs);
     this.batches.onHeld(held);
+    if (held.fault !== hookedFault) return;
+    if (!held.isDown && !held.hasFailedToStart)
+      this.downNodes = this.downNodes.filter((node) => node !== held.node);
+    // Actions on the node may have been waiting for this.
+    this.onTimer('nemesis');
   }
 
   /** Called with every event of the history. */

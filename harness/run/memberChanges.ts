@@ -18,6 +18,8 @@ export interface MemberChangesOptions {
   readonly requests: BackgroundRequests;
   /** Executes the nemesis step that results from a response or from giving up. */
   readonly follow: (step: NemesisStep) => void;
+  /** Set if the requests stand for calls of hooks: their `limitMs`. */
+  readonly hookMs?: number | undefined;
 }
 
 /** Longer than a new node takes to catch up, or a deposed leader to notice. */
@@ -32,6 +34,11 @@ export class MemberChanges {
   /** The leader named in the last response. Null if none was named, or if the request to it failed. */
   private hint: NodeId | null = null;
   private turn = 0;
+  /**
+   * The nodes whose `leave` failed and may yet take effect, with the time until which it is repeated. Otherwise `join`
+   * could find the node still a member, just before it is removed.
+   */
+  private readonly leaving = new Map<NodeId, number>();
 
   constructor(options: MemberChangesOptions) {
     this.options = options;
@@ -49,22 +56,34 @@ export class MemberChanges {
 
   /** Requests every due change that is not already in flight, unless the deadline has passed. */
   poll(nodes: readonly NodeId[], leader: NodeId | null, nowNs: number): void {
-    const { membership, nemesis, requests, follow } = this.options;
+    const { membership, nemesis, requests, follow, hookMs } = this.options;
+    // A hook has its own deadline, and must not be called again before that.
+    const timeoutMs = hookMs === undefined ? attemptTimeoutMs : Infinity;
     this.nextNs = null;
     if (nowNs >= this.deadlineNs) return follow(nemesis.giveUp());
     const { dueChanges } = nemesis;
     if (dueChanges.length > 0) this.nextNs = nowNs + pauseMs * 1e6;
     const known = [this.hint, leader].find((node) => node !== null && nodes.includes(node));
-    for (const change of dueChanges) {
+    for (const due of dueChanges) {
+      const isLeaving = nowNs < (this.leaving.get(due.node) ?? 0);
+      const change: DueChange = isLeaving ? { ...due, kind: 'remove' } : due;
       const purpose = `change ${change.node}`;
       if (requests.isOpen(purpose, nowNs)) continue;
       const node = known ?? nodes[this.turn++ % nodes.length];
       if (node === undefined) break;
       const request = membership[change.kind](change.node);
-      const onOutcome = (outcome: WireOutcome): void => this.onOutcome(change, node, outcome);
-      requests.request({ purpose, node, request, timeoutMs: attemptTimeoutMs, onOutcome }, nowNs);
+      const onOutcome = (outcome: WireOutcome): void => {
+        if (hookMs !== undefined) this.onHookOutcome(change, outcome, nowNs + hookMs * 1e6);
+        this.onOutcome(change, node, outcome);
+      };
+      requests.request({ purpose, node, request, timeoutMs, onOutcome }, nowNs);
       nemesis.requested(change.node);
     }
+  }
+
+  private onHookOutcome({ kind, node }: DueChange, outcome: WireOutcome, repeatUntilNs: number): void {
+    if (outcome.kind !== 'broken') this.leaving.delete(node);
+    else if (kind === 'remove' && !this.leaving.has(node)) this.leaving.set(node, repeatUntilNs);
   }
 
   private onOutcome({ kind, node }: DueChange, recipient: NodeId, outcome: WireOutcome): void {

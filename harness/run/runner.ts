@@ -125,6 +125,7 @@ export class Runner implements Run {
       fronts,
       // Proxies know only the nodes that existed when they started.
       membership: fronts.length === 0 ? (model.membership ?? null) : null,
+      memberHooks: model.memberHooks,
       ...faultPolicyOf(options),
       clients: this.clients,
       onHealed: () => this.phase === 'heal' && this.recover(),

@@ -12,6 +12,7 @@ import { hostMessages } from './areas/hosts.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
 import { lockStateMessages } from './areas/lockState.ts';
+import { memberMessages } from './areas/members.ts';
 import { machineMessages } from './areas/machine.ts';
 import { manifestMessages } from './areas/manifest.ts';
 import { measureMessages } from './areas/measure.ts';
@@ -39,6 +40,7 @@ export const catalogue = {
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,
+  ...memberMessages,
   ...invariantMessages,
   ...jsonMessages,
   ...lockStateMessages,

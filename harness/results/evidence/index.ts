@@ -16,6 +16,7 @@ import { implies } from '../../verdict/levels.ts';
 import { diskGap } from './disks.ts';
 import { faultGap, injectedFaults } from './faults.ts';
 import { finalGap } from './finals.ts';
+import { memberGap } from './members.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
 import { restartGap } from './restarts.ts';
 import { silenceGap } from './silentNodes.ts';
@@ -62,6 +63,7 @@ function gapsOf(
   const events = faultEventsOf(history);
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
   const gaps = [
+    run.config.system === undefined ? undefined : memberGap(events),
     silenceGap(history, events),
     unsuccessful,
     finalGap(history, events, spec),

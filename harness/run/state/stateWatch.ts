@@ -5,6 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
+import { hookCallIn } from '../../contract/memberHooks.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
@@ -83,6 +84,8 @@ export class StateWatch implements SampledStates {
   }
 
   onCommand(command: Command): void {
+    // A hook changes what a majority is, and may erase its node.
+    if (command.kind === 'send' && hookCallIn(command.request)) this.check.stop();
     if (command.kind !== 'perform') return;
     for (const { kind } of command.actions) {
       // A user's own fault may restart a node unnoticed, or erase its data.

@@ -8,6 +8,7 @@ import { missingForFaketime } from './faketime.ts';
 const noPeerPlaceholder = message('no-peer-placeholder');
 
 export const processRuntime: RuntimeAbilities = {
+  callsMemberHooks: true,
   networkOf: ({ network }) => network,
   whyNotInjectable(kind, placement) {
     const { immune } = placement.access;

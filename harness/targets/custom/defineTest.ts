@@ -4,7 +4,7 @@ import type { Json } from '../../base/json.ts';
 import type { Checker } from '../../checkers/checker.ts';
 import type { Connector, NodeAddress, Operations } from '../../contract/clientDefinition.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
-import type { CommandOutput, ServerProgram } from '../database/database.ts';
+import type { CommandOutput, MemberControl, NodeControl, ServerProgram } from '../database/database.ts';
 
 /**
  * A node, as passed to a test's functions. Nodes of an already running cluster have no `folder`, `run` or `program`.
@@ -52,6 +52,10 @@ export interface ServerRole<Node = TestNode> {
   prepare?(node: Node): unknown;
   /** Runs after each start of a node, once the node is listening. */
   started?(node: Node): unknown;
+  /** For the `membership` fault: removes the node from its cluster. It is repeated if it throws. */
+  leave?(node: Node & MemberControl): unknown;
+  /** Adds the node again, unless it is a member. It is repeated if it throws. A node that is still down is then started. */
+  join?(node: Node & MemberControl): unknown;
 }
 
 export type DatabaseName = 'postgresql' | 'mariadb' | 'redis' | 'etcd';
@@ -91,7 +95,8 @@ export type FaultName =
   | 'slow'
   | 'flaky'
   | 'clock'
-  | 'disk';
+  | 'disk'
+  | 'membership';
 
 /**
  * A built-in fault with the parameters of a schedule entry. It occurs briefly and often, and the parameters that it
@@ -135,18 +140,7 @@ export interface BuiltInFault<Role extends string = string> {
   readonly by?: 'kill' | 'stop';
 }
 
-/**
- * Lets a fault take its node down, for example to damage its files. The node stays down until `start`, until the fault
- * has ended, or until the fault's function throws.
- */
-export interface NodeControl {
-  /** Sends SIGKILL, and resolves once the process is gone. */
-  kill(): Promise<void>;
-  /** The same with SIGTERM. */
-  stop(): Promise<void>;
-  /** Resolves once the node is up, or at once if another fault keeps it down. Rejects if it fails to start. */
-  start(): Promise<void>;
-}
+export type { MemberControl, NodeControl };
 
 /** A user-defined fault. Each occurrence targets one random node. */
 export interface CustomFault<Role extends string = string, Node = TestNode> {

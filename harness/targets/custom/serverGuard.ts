@@ -3,16 +3,17 @@ import { NotStarted } from '../../runtime/process/readiness.ts';
 import { noteUserError } from '../../runtime/userCode.ts';
 import type { Database } from '../database/database.ts';
 import type { Server } from '../database/deployment.ts';
-import { asStartFailure, guarded } from './guard.ts';
+import { asOutcome, asStartFailure, guarded } from './guard.ts';
 
-type ServerFunctions = Pick<Server, 'command' | 'env' | 'prepare' | 'started'>;
+type ServerFunctions = Pick<Server, 'command' | 'env' | 'prepare' | 'started' | 'join' | 'leave'>;
 
 export function guardedServer<Own extends ServerFunctions>(
   server: Own,
-): Pick<Own, 'prepare' | 'started'> & Pick<Server, 'command' | 'env'> {
+): Pick<Own, 'prepare' | 'started' | 'join' | 'leave'> & Pick<Server, 'command' | 'env'> {
   const hooks = guarded(server, ['command', 'env', 'prepare', 'started'], asStartFailure);
   return {
     ...hooks,
+    ...guarded(server, ['join', 'leave'], asOutcome),
     command: (node) => immediate(`command on ${node.name}`, hooks.command(node)),
     env: (node) => immediate(`env on ${node.name}`, hooks.env?.(node) ?? {}),
   };

@@ -48,7 +48,9 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
   const workload = test.workload === undefined ? customWorkload(test, name) : undefined;
   const checkers = checkersOf(test);
   const custom = ownFaults(test);
-  const base = summaryTarget(summaryOf(loaded, client, roles, workload), given, settings);
+  const base = summaryTarget(summaryOf(loaded, client, roles, workload), given, settings, (nodes) =>
+    testDeployment(roles, nodes, {}),
+  );
   if (urls !== undefined && base.network === 'netns')
     throw new UsageError(`${name} tests a running cluster, which is unreachable with --network netns`);
   const customFaults = custom.map((fault) => fault.name);

@@ -48,6 +48,9 @@ const server = {
   programs: 'array',
   prepare: 'function',
   started: 'function',
+  // Definitions may have other uses for these names. Only a pair of functions counts as hooks.
+  join: 'any',
+  leave: 'any',
 } as const;
 const system: Shape<Database> = {
   name: 'string!',

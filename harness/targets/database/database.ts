@@ -47,6 +47,10 @@ export interface Database<Connection = unknown> {
   readonly syncsInstantly?: boolean;
   /** Runs after every start of a node, once the node is listening. */
   started?(node: DatabaseNode): unknown;
+  /** For the `membership` fault: removes the node from its cluster. It is repeated if it throws. */
+  leave?(node: DatabaseNode & MemberControl): unknown;
+  /** Adds the node again, unless it is a member. It is repeated if it throws. A node that is still down is then started. */
+  join?(node: DatabaseNode & MemberControl): unknown;
   /** Runs once, when all nodes listen, and is retried until it succeeds. */
   setup?(connection: Connection, node: DatabaseNode): unknown;
   /** The connection URL for `address:port`, as given to the other roles of a test. Default: an HTTP URL. */
@@ -103,6 +107,25 @@ export interface DatabaseNode {
   program(name: string): string;
   /** Runs a command in the node's network and folder, and resolves to its stdout. Rejects with its output if it fails. */
   run(command: readonly string[]): Promise<CommandOutput>;
+}
+
+/**
+ * Lets a fault take its node down, for example to damage its files. The node stays down until `start`, until the fault
+ * has ended, or until the fault's function throws.
+ */
+export interface NodeControl {
+  /** Sends SIGKILL, and resolves once the process is gone. */
+  kill(): Promise<void>;
+  /** The same with SIGTERM. */
+  stop(): Promise<void>;
+  /** Resolves once the node is up, or at once if another fault keeps it down. Rejects if it fails to start. */
+  start(): Promise<void>;
+}
+
+/** What `join` and `leave` can do with their node. It stays down until `start`, or until `join` has succeeded. */
+export interface MemberControl extends NodeControl {
+  /** Kills the node, and empties its folder. */
+  erase(): Promise<void>;
 }
 
 export type { Status };

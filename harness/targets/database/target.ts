@@ -5,7 +5,7 @@ import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
-import { readyMsOf } from '../deployment/deployment.ts';
+import { memberHooksOf, readyMsOf, type Deployment } from '../deployment/deployment.ts';
 import { startDeployment } from '../deployment/start.ts';
 import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
@@ -32,7 +32,7 @@ export function rejectConflicts(settings: RunSettings): void {
 /** `given` is the `--system` argument that selects this database. */
 export function databaseTarget(database: Database, given: string, settings: RunSettings): SystemUnderTest {
   return {
-    ...summaryTarget(database, given, settings),
+    ...summaryTarget(database, given, settings, (nodes) => databaseDeployment(database, nodes, {})),
     start: (config, context) =>
       startDeployment(databaseDeployment(database, config.nodes, config.options), config, context),
   };
@@ -43,6 +43,7 @@ export function summaryTarget(
   database: DatabaseSummary,
   given: string,
   settings: RunSettings,
+  deploymentAt: (nodes: number) => Deployment,
 ): Omit<SystemUnderTest, 'start'> {
   rejectConflicts(settings);
   const install = installProblem(database);
@@ -51,7 +52,7 @@ export function summaryTarget(
   const network = databaseNetwork(settings);
   if (settings.latency !== undefined && network !== 'netns')
     throw new UsageError(message('latency-needs-netns', { unavailable: unavailable() }));
-  const model = systemOf(database);
+  const model = { ...systemOf(database), memberHooks: memberHooksOf(deploymentAt, readyMsOf(database)) };
   return {
     model,
     baseModel: model,
@@ -84,6 +85,8 @@ function timingsOf(database: DatabaseSummary): RunTimings {
     ...clientTimings(timeoutMs),
     // A restart must reach its own deadline first, since only then is it known why it failed.
     performTimeoutMs: Math.max(scale * 15_000, timingsDefault.performTimeoutMs + readyMsOf(database)),
+    // Enough to give up on `leave`, to wait for its last call, and then to `join`.
+    membersTimeoutMs: 3 * readyMsOf(database),
     recoveryTimeoutMs: scale * 15_000,
   };
 }

@@ -5,10 +5,11 @@
  */
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Connector } from '../../contract/clientDefinition.ts';
+import type { MemberHooks } from '../../contract/memberHooks.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { ClusterOptions } from '../../runtime/process/processCluster.ts';
 import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
-import type { Database, DatabaseNode, ServerProgram } from '../database/database.ts';
+import type { Database, DatabaseNode, MemberControl, ServerProgram } from '../database/database.ts';
 
 export interface Deployment {
   /** Their nodes are numbered in this order: from n1, or for Maelstrom from n0. */
@@ -66,6 +67,8 @@ export interface Role {
 export interface Hooks {
   prepare?(node: RoleNode): unknown;
   started?(node: RoleNode): unknown;
+  leave?(node: RoleNode & MemberControl): unknown;
+  join?(node: RoleNode & MemberControl): unknown;
 }
 
 /** The runtime chooses whatever part of a node's address the program does not fix. */
@@ -124,6 +127,17 @@ export function nodesAfter(before: number, count: number): readonly NodeId[] {
 /** The members of all roles, in order. */
 export function membersOf({ roles }: Pick<Deployment, 'roles'>): readonly Member[] {
   return roles.flatMap(({ members }) => members);
+}
+
+/** The nodes of the roles that have both hooks, and of which a majority stays while one node is away. */
+export function memberHooksOf(deploymentAt: (nodes: number) => Deployment, limitMs: number): MemberHooks {
+  const changesMembers = ({ hooks, members }: Role): boolean =>
+    typeof hooks?.join === 'function' && typeof hooks.leave === 'function' && members.length > 2;
+  return {
+    limitMs,
+    nodesAt: (nodes) =>
+      membersOf({ roles: deploymentAt(nodes).roles.filter(changesMembers) }).map(({ node }) => node),
+  };
 }
 
 /** The nodes of the role with this name. */

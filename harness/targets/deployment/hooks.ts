@@ -3,7 +3,6 @@ import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
 import type { ReadyClock } from '../../runtime/process/readyClock.ts';
 import { callHook, HookOverdue } from '../../runtime/userCode.ts';
-import type { Hooks } from './deployment.ts';
 import type { PlacedNode } from './roleNodes.ts';
 
 /** How long a hook may go on after Ctrl-C, once the run has begun. */
@@ -11,7 +10,7 @@ export const hookGraceMs = 5000;
 
 /** Runs a hook of the node's role, if it has one. Throws NotStarted if it is overdue, or Interrupted. */
 export async function runHook(
-  name: keyof Hooks,
+  name: 'prepare' | 'started',
   { role, own }: PlacedNode,
   clock: ReadyClock,
   signal: AbortSignal,

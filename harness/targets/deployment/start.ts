@@ -4,6 +4,7 @@ import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { ProgramError } from '../../contract/exit.ts';
+import { hookedFault } from '../../contract/memberHooks.ts';
 import {
   inEnglish,
   phrase,
@@ -25,7 +26,9 @@ import { movesClocks } from '../clocks.ts';
 import type { RunningCluster, RunningSystem, StartContext } from '../systemUnderTest.ts';
 import { addressingOf, seenFrom } from './addresses.ts';
 import { listenMsOf, membersOf, type Deployment, type RoleNode } from './deployment.ts';
+import { HeldNodes } from './heldNodes.ts';
 import { keptIn, Lifecycle } from './lifecycle.ts';
+import { RoleMembers } from './roleMembers.ts';
 import type { PlacedNode } from './roleNodes.ts';
 
 export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency'>;
@@ -41,6 +44,8 @@ export interface Installation {
 
 export interface RunningRoles extends RunningSystem {
   readonly nodes: readonly RoleNode[];
+  /** Set if the actions of `cluster` pass through it. */
+  readonly heldNodes?: HeldNodes;
 }
 
 export interface RunningDeployment extends RunningRoles {
@@ -86,7 +91,7 @@ export async function startDeployment(
         : error,
     );
   }
-  return {
+  const running: RunningDeployment = {
     processes,
     nodes: lifecycle.nodes.all.map(({ node }) => node),
     cluster: withPerform(processes, (actions) => lifecycle.perform(actions)),
@@ -94,6 +99,22 @@ export async function startDeployment(
     warnings: () => Promise.resolve(lifecycle.warnings()),
     close: () => lifecycle.close(),
     removeData: () => lifecycle.removeData(),
+  };
+  return config.faults.includes(hookedFault) ? withMemberHooks(running, lifecycle) : running;
+}
+
+function withMemberHooks(running: RunningDeployment, { client, nodes }: Lifecycle): RunningDeployment {
+  const heldNodes = new HeldNodes(running.cluster);
+  const members = new RoleMembers(client, nodes, heldNodes);
+  return {
+    ...running,
+    heldNodes,
+    cluster: {
+      ...withPerform(running.cluster, (actions) => heldNodes.perform(actions)),
+      watch: (watcher) => heldNodes.watch(watcher),
+    },
+    connect: () => Promise.resolve(members),
+    warnings: async () => [...members.warnings, ...(await running.warnings())],
   };
 }
 

@@ -64,6 +64,46 @@ describe('the nemesis with membership changes', () => {
     }
   });
 
+  describe('by hooks', () => {
+    const removal = (id: number, atMs: number) => entry(id, 'membership', atMs, 1000, { target: 'leader' });
+    function withN2Away(...later: typeof schedule): Nemesis {
+      const nemesis = new Nemesis({
+        nodes,
+        schedule: [removal(0, 0), ...later],
+        changesMembers: true,
+        hooked: [n2],
+      });
+      nemesis.advance(0, n1);
+      assert.deepEqual(nemesis.dueChanges, [{ kind: 'remove', node: n2 }]);
+      confirm(nemesis, n2, 'outside');
+      return nemesis;
+    }
+
+    it('removes no node until the last one is back', () => {
+      const { events } = withN2Away(removal(1, 2000)).advance(9000, n1);
+      assert.deepEqual(
+        events.map(({ f }) => f),
+        ['stop-membership', 'unavailable-membership'],
+      );
+    });
+
+    it('acts on a node only once its hook has started it', () => {
+      const nemesis = withN2Away(entry(1, 'kill', 100, 5000, { nodes: ['n2'] }));
+      nemesis.held({ node: n2, fault: 'membership', isDown: true });
+      assert.deepEqual(nemesis.advance(100, n1).actions, []);
+      nemesis.held({ node: n2, fault: 'membership', isDown: false });
+      assert.deepEqual(nemesis.advance(200, n1).actions, [{ kind: 'kill', node: n2 }]);
+    });
+
+    it('kills a node that does not return, so that it gets no final reads', () => {
+      const nemesis = withN2Away();
+      nemesis.heal();
+      assert.deepEqual(nemesis.giveUp().actions, [{ kind: 'kill', node: n2 }]);
+      assert.equal(nemesis.performed([]).events[0]?.f, 'members-given-up');
+      assert.equal(nemesis.healed, true);
+    });
+  });
+
   it('aims other faults only at members, and not at a discarded node', () => {
     const kill = entry(2, 'kill', 3000, 4000, { target: 'all' });
     const nemesis = new Nemesis({ nodes, schedule: [...schedule.slice(1), kill], changesMembers: true });

@@ -85,7 +85,7 @@ describe('a fault on a role', () => {
       ['slow', { role: 'db', to: 'app' }, /either "role", or "from" and "to"/],
       ['slow', { between: ['db'] }, /must list two roles/],
       ['flaky', { from: 'db', to: 'db' }, /the same node/],
-      ['membership', { role: 'db' }, /cannot target a role/],
+      ['membership', { role: 'app', nodes: ['n1'] }, /must list one or more of n3, n4/],
     ] as const)
       assert.match(entryProblem(fault(name), { params, seed: '' }, nodes, roles) ?? '', expected);
   });

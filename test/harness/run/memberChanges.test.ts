@@ -132,6 +132,27 @@ describe('membership changes', () => {
     assert.deepEqual([cluster.sent.length, changes.nextNs], [1, null]);
   });
 
+  it('by hooks never overlap, and repeat an unclear leave for a while before they join', () => {
+    const nemesis = new ToyNemesis([remove]);
+    const { requests, sent } = new FakeNodes();
+    const changes = new MemberChanges({
+      membership,
+      nemesis,
+      requests,
+      follow: () => undefined,
+      hookMs: 20_000,
+    });
+    changes.poll(nodes, n1, 0);
+    nemesis.dueChanges = [{ kind: 'add', node: n2 }];
+    changes.poll(nodes, n1, 18e9);
+    for (const [id, nowNs] of [19e9, 20e9, 21e9].entries()) {
+      requests.onOutcome(id, { kind: 'broken', why: 'no quorum' });
+      changes.poll(nodes, n1, nowNs);
+    }
+    const paths = sent.map(({ request }) => request.path);
+    assert.deepEqual(paths, ['/members/remove', '/members/remove', '/members/add', '/members/add']);
+  });
+
   it('are abandoned after the deadline', () => {
     const { changes, nemesis, cluster } = changing(remove);
     changes.finishBy(1e9);

@@ -19,6 +19,11 @@ export const etcdFindings: readonly Finding[] = [
     verdict: 'holds',
   },
   {
+    name: 'members leave and join during partitions and crashes',
+    args: ['--faults', 'membership,partition,kill'],
+    verdict: 'holds',
+  },
+  {
     name: 'a lock has two holders after the lease of one has ended',
     args: [
       ...['--workload', 'lock', '--set', 'ttl=1', '--faults', 'partition'],

@@ -211,6 +211,14 @@ export const historyMessages = {
     en: ({ node }) => `${node} is involved in another membership fault`,
     es: ({ node }) => `${node} participa en otro cambio de miembros`,
   }),
+  'member-still-away': entry({
+    en: () => 'the previous membership change is not complete',
+    es: () => 'el cambio de miembros anterior no ha terminado',
+  }),
+  'member-without-hooks': entry({
+    en: () => 'its target has no join and leave hooks',
+    es: () => 'su objetivo no tiene funciones join y leave',
+  }),
   'no-leader-known': entry({
     en: () => 'no leader is known',
     es: () => 'no se conoce ningún líder',

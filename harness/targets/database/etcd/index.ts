@@ -2,6 +2,7 @@
 import { message, withCoded } from '../../../contract/messages/index.ts';
 import type { Database } from '../database.ts';
 import { close, connect, type Connection } from './connection.ts';
+import { join, leave } from './members.ts';
 import { operations } from './operations.ts';
 import { command, port } from './server.ts';
 import { status } from './status.ts';
@@ -53,6 +54,8 @@ export const etcd: Database<Connection> = {
   judged: (workload) => (workload === 'lock' ? 'mutual-exclusion' : null),
   immune: { clocks: 'etcd is written in Go, which bypasses libfaketime when it reads the clock' },
   command,
+  join,
+  leave,
   connect,
   close,
   status,

@@ -1,6 +1,7 @@
 /**
- * Nodes that a user's own fault has taken down. The nemesis does not count them as down, so this class stands between it
- * and the cluster: a node runs only if neither wants it down, and comes back paused if the nemesis wants that.
+ * Nodes that a user's own fault, or a membership hook, has taken down. The nemesis does not count them as down, so this
+ * class stands between it and the cluster: a node runs only if neither wants it down, and comes back paused if the
+ * nemesis wants that.
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
@@ -8,6 +9,8 @@ import type { ClusterWatcher } from '../../runtime/process/processDriver.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
 
 export class HeldNodes {
+  /** Names the fault that expects this exit, if any. That fault then holds the node, and no exit is reported. */
+  claimExit: ((node: NodeId, why: string) => string | undefined) | undefined;
   private readonly cluster: RunningCluster;
   private readonly watchers: ClusterWatcher[] = [];
   /** The faults that keep each node down. */
@@ -19,12 +22,16 @@ export class HeldNodes {
 
   constructor(cluster: RunningCluster) {
     this.cluster = cluster;
-    cluster.watch({ onExited: (node) => this.wanted.set(node, 'down'), onFailed: () => undefined });
+    cluster.watch({ onExited: (node, why) => this.onExited(node, why), onFailed: () => undefined });
   }
 
   watch(watcher: ClusterWatcher): void {
     this.watchers.push(watcher);
-    this.cluster.watch(watcher);
+    this.cluster.watch({ ...watcher, onExited: () => undefined });
+  }
+
+  isHeld(node: NodeId, fault: string): boolean {
+    return this.holders.get(node)?.has(fault) === true;
   }
 
   /** Performs the nemesis's actions, except those that need a held node's process. */
@@ -45,12 +52,24 @@ export class HeldNodes {
   /** Resolves once the node's process is gone, with a message for each failed action. */
   hold(node: NodeId, fault: string, kind: 'kill' | 'stop'): Promise<readonly string[]> {
     return this.enqueue([node], async () => {
-      const holders = this.holders.get(node) ?? new Set();
-      if (holders.has(fault)) return [];
-      this.holders.set(node, holders.add(fault));
       const problems = this.cluster.isDown(node) ? [] : await this.takeDown(node, kind);
-      for (const watcher of this.watchers) watcher.onHeld?.({ node, fault, isDown: true });
+      this.addHolder(node, fault);
       return problems;
+    });
+  }
+
+  /** Like `hold`, and also deletes the node's data. */
+  erase(node: NodeId, fault: string): Promise<readonly string[]> {
+    return this.enqueue([node], () => {
+      this.addHolder(node, fault);
+      return this.cluster.perform([{ kind: 'kill', node, erases: true }]);
+    });
+  }
+
+  /** Holds a node whose last start failed, so that `release` tries again. */
+  holdIfFailed(node: NodeId, fault: string): Promise<void> {
+    return this.enqueue([node], () => {
+      if (this.cluster.isDown(node) && this.wanted.get(node) !== 'down') this.addHolder(node, fault);
     });
   }
 
@@ -61,10 +80,25 @@ export class HeldNodes {
       if (holders?.delete(fault) !== true) return [];
       if (holders.size === 0) this.holders.delete(node);
       const problems = holders.size > 0 || this.wanted.get(node) === 'down' ? [] : await this.bringUp(node);
+      // It may have exited again while its `started` hook ran.
+      if (this.isHeld(node, fault)) return problems;
       for (const watcher of this.watchers)
         watcher.onHeld?.({ node, fault, isDown: false, hasFailedToStart: problems.length > 0 });
       return problems;
     });
+  }
+
+  private onExited(node: NodeId, why: string): void {
+    const fault = this.claimExit?.(node, why);
+    if (fault !== undefined) return this.addHolder(node, fault);
+    this.wanted.set(node, 'down');
+    for (const watcher of this.watchers) watcher.onExited(node, why);
+  }
+
+  private addHolder(node: NodeId, fault: string): void {
+    if (this.isHeld(node, fault)) return;
+    this.holders.set(node, new Set(this.holders.get(node)).add(fault));
+    for (const watcher of this.watchers) watcher.onHeld?.({ node, fault, isDown: true });
   }
 
   private async takeDown(node: NodeId, kind: 'kill' | 'stop'): Promise<readonly string[]> {
@@ -80,7 +114,7 @@ export class HeldNodes {
     return [...problems, ...(await this.cluster.perform([{ kind: 'pause', node }]))];
   }
 
-  private enqueue<T>(nodes: readonly NodeId[], change: () => Promise<T>): Promise<T> {
+  private enqueue<T>(nodes: readonly NodeId[], change: () => T | Promise<T>): Promise<T> {
     const done = Promise.all(nodes.flatMap((node) => this.tails.get(node) ?? [])).then(change);
     const tail = done.catch(() => undefined);
     for (const node of nodes) this.tails.set(node, tail);
