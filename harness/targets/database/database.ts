@@ -131,5 +131,4 @@ export interface MemberControl extends NodeControl {
 export type { Status };
 
 /** A string. It is not declared as one, so that code which passes the result on as a `Promise<void>` still compiles. */
-// oxlint-disable-next-line typescript/no-explicit-any
 export type CommandOutput = any;
