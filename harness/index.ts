@@ -1,6 +1,6 @@
 /**
- * The public API: `defineTest`, `verify` and `runTest`, the checkers with their specs and guarantees, and their
- * types.
+ * The public API: `defineTest`, `defineReplicas`, `verify`, `simulate` and `runTest`, the checkers with their specs and
+ * guarantees, and their types.
  */
 export { guarantees, type Guarantee } from './contract/guarantee.ts';
 export type { Json } from './base/json.ts';
@@ -30,6 +30,8 @@ export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { renderReport, type ReportOptions } from './engine/renderReport.ts';
 export { runTest } from './engine/runTest.ts';
+export type { SimulateOptions, SimulationFailure, SimulationResult } from './contract/simulation.ts';
+export { simulate, SimulationError } from './engine/simulateTest.ts';
 export { VerificationError, verify, type VerifyOptions } from './engine/verify.ts';
 export {
   defineTest,
@@ -55,6 +57,12 @@ export {
   type Violation,
   type WorkloadTest,
 } from './targets/custom/defineTest.ts';
+export {
+  defineReplicas,
+  type ReplicaNode,
+  type ReplicasTest,
+  type ReplicaTransport,
+} from './targets/custom/replicas/defineReplicas.ts';
 export type { Database, DatabaseNode, ServerProgram } from './targets/database/database.ts';
 export type { Results } from './contract/results.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';

@@ -1,7 +1,7 @@
 /** The worker process: executes the one run that it is sent, reports back, and exits. See engine/worker.ts. */
 import { HookOverdue, UsageError } from './contract/exit.ts';
 import { message } from './contract/messages/index.ts';
-import type { RunProgress, RunResult } from './contract/runOptions.ts';
+import type { RunProgress } from './contract/runOptions.ts';
 import { runOnHost, serveHostJobs } from './runtime/netns/hostJobs.ts';
 import { isolatedCommand } from './runtime/netns/isolation.ts';
 import { whyNoNamespaces, whyNoSandbox } from './runtime/netns/machine.ts';
@@ -9,7 +9,6 @@ import { systemPath } from './runtime/netns/systemPath.ts';
 import { noteUncaught } from './runtime/userCode.ts';
 import { dieWithParent, exitWithGroup, reportToParent } from './runtime/watch/processWatch.ts';
 import { needsHostNetwork, networkFor } from './targets/index.ts';
-import type { InitResponse } from './contract/initTrial.ts';
 import { askWorker } from './engine/worker.ts';
 import {
   overdueDescriptor,
@@ -17,17 +16,19 @@ import {
   type FromWorker,
   type RunRequest,
   type ToWorker,
+  type WorkerResult,
 } from './engine/workerProtocol.ts';
 
 const stop = new AbortController();
 
 /** A run in namespaces needs a second worker. This one stays on the host's network to run builds for it. */
-async function serve({
-  settings: given,
-  launcher,
-  isIsolated,
-  trial,
-}: RunRequest): Promise<RunResult | InitResponse> {
+async function serve({ settings: given, launcher, isIsolated, trial }: RunRequest): Promise<WorkerResult> {
+  if (trial !== undefined && 'campaign' in trial)
+    return (await import('./engine/sim/libraryCampaign.ts')).libraryCampaign(
+      trial.campaign,
+      launcher,
+      stop.signal,
+    );
   if (trial !== undefined && 'start' in trial)
     return (await import('./init/demonstration/watch.ts')).watch(trial, stop.signal);
   const settings = { ...given, network: networkFor(given) };

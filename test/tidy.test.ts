@@ -54,6 +54,8 @@ const mayImport: Record<string, readonly string[]> = {
     'harness/engine/check/library.ts',
     'harness/engine/runTest.ts',
     'harness/engine/verify.ts',
+    'harness/engine/simulateTest.ts',
+    'harness/targets/custom/replicas/defineReplicas.ts',
     'harness/targets/custom/defineTest.ts',
     'harness/targets/database/database.ts',
     'harness/engine/renderReport.ts',

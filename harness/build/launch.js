@@ -9,6 +9,7 @@ const programs = {
   main: 'harness/cli/main.ts',
   checkMain: 'harness/cli/checkMain.ts',
   workerMain: 'harness/workerMain.ts',
+  replicaMain: 'harness/targets/custom/replicas/replicaMain.ts',
 };
 
 export async function launch() {
@@ -20,6 +21,10 @@ export async function launch() {
 export async function launchWorker() {
   delayOptimising();
   runProgram(await compiledProgram('workerMain'), 'run');
+}
+
+export async function launchReplica() {
+  runProgram(await compiledProgram('replicaMain'), 'replica');
 }
 
 /** @param {keyof typeof programs} name */

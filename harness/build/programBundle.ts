@@ -40,6 +40,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'cli/main',
       'cli/checkMain',
       'workerMain',
+      'targets/custom/replicas/replicaMain',
       'engine/sim/simMain',
       'engine/sim/programMain',
       'runtime/guest/isolated/hostMain',

@@ -108,6 +108,7 @@ export function planSeeded<Model extends System>(
     name: describeTarget({ model: model.name, ...identity }).name,
     hasLeader: profile.leader !== undefined || model.leaderless !== true,
   });
+  target.validateFaults?.(faults);
   const isScripted = (settings.entries ?? settings.schedule) !== undefined;
   const stretch = isScripted ? 1 : stretchOf(paceOf(identity));
   const config: RunConfig = {
@@ -204,8 +205,10 @@ function planFaults(
   requireMembership(requested, model, { options, nodes }, runtime);
   const plainOptions = { ...scheduleOptions, faults: plain };
   const generated = generateSchedule(stream, plainOptions);
+  // A fault that a test aims must not strike anywhere else.
+  const unaimed = splitFaults(faults, model.declaredFaults).plain;
   const entries =
-    mix?.tune?.(generated, scheduleOptions).filter(({ fault }) => faults.includes(fault)) ?? generated;
+    mix?.tune?.(generated, scheduleOptions).filter(({ fault }) => unaimed.includes(fault)) ?? generated;
   const brief = briefFaults(stream.fork('brief'), plainOptions, {
     roles: model.rolesAt === undefined ? [] : Object.keys(roster.roles),
     declared: aimed,

@@ -33,7 +33,7 @@ export class VerificationError extends Error {
  * @throws UsageError if the file or the options are invalid.
  */
 export async function verify(file: string | URL, options: VerifyOptions = {}): Promise<RunResult> {
-  const system = String(file).startsWith('file:') ? fileURLToPath(String(file)) : String(file);
+  const system = pathOf(file);
   let explanation: Explanation | undefined;
   let interrupted = false;
   const warnings = new Set<string>();
@@ -55,20 +55,37 @@ function messageOf(result: RunResult, explanation: Explanation | undefined): str
   const { model, valid, problem, reasons, warnings, folder, repro } = result;
   const details =
     valid === false && explanation !== undefined
-      ? [
-          explanation.what,
-          ...explanation.rows.concat(explanation.faults ?? []).map(({ label, text }) => `${label}: ${text}.`),
-        ]
+      ? detailsOf(explanation)
       : problem === undefined
         ? reasons
         : [problem.explanation];
   const headline = valid === false ? (explanation?.headline ?? 'Violation found') : 'No verdict';
   const lines = [
     `${model}: ${headline}`,
-    ...[...details, ...warnings.map((warning) => `! ${warning}`)].map((text) => text.replace(/^/gm, '  ')),
+    ...[...details, ...warnings.map((warning) => `! ${warning}`)].map(indented),
     `report  ${pathToFileURL(`${folder}/report.html`).href}`,
     `repeat  ${repro}`,
   ];
-  // Values and errors come from the system under test, and may contain terminal escapes.
-  return lines.join('\n').replace(/[^\P{Cc}\n]/gu, '?');
+  return printable(lines.join('\n'));
+}
+
+export function pathOf(file: string | URL): string {
+  return String(file).startsWith('file:') ? fileURLToPath(String(file)) : String(file);
+}
+
+export function detailsOf({
+  what,
+  rows,
+  faults,
+}: Pick<Explanation, 'what' | 'rows' | 'faults'>): readonly string[] {
+  return [what, ...rows.concat(faults ?? []).map(({ label, text }) => `${label}: ${text}.`)];
+}
+
+export function indented(text: string): string {
+  return text.replace(/^/gm, '  ');
+}
+
+/** Values and errors come from the system under test, and may contain terminal escapes. */
+export function printable(text: string): string {
+  return text.replace(/[^\P{Cc}\n]/gu, '?');
 }

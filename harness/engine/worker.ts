@@ -9,8 +9,14 @@ import { fileURLToPath } from 'node:url';
 import { HarnessError, HookOverdue, Interrupted } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
-import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
-import { deserializeError, overdueDescriptor, type FromWorker, type ToWorker } from './workerProtocol.ts';
+import {
+  deserializeError,
+  overdueDescriptor,
+  type FromWorker,
+  type OtherWork,
+  type ToWorker,
+  type WorkerResult,
+} from './workerProtocol.ts';
 
 export interface WorkerOptions {
   readonly signal?: AbortSignal | undefined;
@@ -41,8 +47,8 @@ export function runInWorker(settings: RunSettings, options: WorkerOptions = {}):
 export async function askWorker(
   settings: RunSettings,
   options: WorkerOptions,
-  trial?: InitRequest,
-): Promise<RunResult | InitResponse> {
+  trial?: OtherWork,
+): Promise<WorkerResult> {
   const { signal, onProgress, killAfterMs, isolation, launcher = process.argv[1] ?? '' } = options;
   if (signal?.aborted === true) throw new Interrupted(message('aborted-early'));
   const worker = await spawnWorker(options);
@@ -61,7 +67,7 @@ export async function askWorker(
   // Processes that a user's hooks started would otherwise stay, and could hold the caller's stdout open.
   worker.once('exit', kill);
 
-  let result: RunResult | InitResponse | undefined;
+  let result: WorkerResult | undefined;
   let failure: { readonly error: unknown } | undefined;
   worker.on('message', (message: FromWorker) => {
     if (message.kind === 'result') result = message.result;

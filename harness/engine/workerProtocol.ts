@@ -4,9 +4,15 @@ import { phraseOf, phraseOfError, withCoded, type Coded, type Phrase } from '../
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
+import type { SimulateSettings, SimulationResult } from '../contract/simulation.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
+
+/** What a worker can do instead of a run: find out how a program is used, or simulate a test. */
+export type OtherWork = InitRequest | { readonly campaign: SimulateSettings };
+
+export type WorkerResult = RunResult | InitResponse | SimulationResult;
 
 export interface RunRequest {
   readonly kind: 'run';
@@ -14,15 +20,14 @@ export interface RunRequest {
   readonly launcher: string;
   /** The worker was started inside fresh namespaces. */
   readonly isIsolated: boolean;
-  /** Instead of a run, find out how the program is used. */
-  readonly trial?: InitRequest | undefined;
+  readonly trial?: OtherWork | undefined;
 }
 
 export type ToWorker = RunRequest | { readonly kind: 'abort' };
 
 export type FromWorker =
   | { readonly kind: 'progress'; readonly progress: RunProgress }
-  | { readonly kind: 'result'; readonly result: RunResult | InitResponse }
+  | { readonly kind: 'result'; readonly result: WorkerResult }
   | { readonly kind: 'error'; readonly error: SerializedError };
 
 export interface SerializedError

@@ -143,6 +143,11 @@ export function noteUncaught(error: unknown): boolean {
   return true;
 }
 
+/** Whether the caller is a user's code, or a callback that it scheduled. */
+export function isInUserCode(): boolean {
+  return context.getStore() !== undefined;
+}
+
 export function noteUserError(what: string, error: unknown): void {
   const message = messageOf(error);
   if (errors.size < errorsMax && !errors.has(message))

@@ -7,17 +7,21 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
+import { Unsupported } from '../runtime/guest/machine.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
 import { submissionNetwork } from './submission/network.ts';
 import type { SystemUnderTest } from './systemUnderTest.ts';
 
+/** Whether a target is opened for real processes or for the simulator. */
+type Time = 'real' | 'virtual';
+
 interface TargetKind {
   /** The setting that selects this kind of target. */
   readonly flag: 'maelstrom' | 'bin' | 'submission' | 'system' | 'model';
   readonly network: (settings: RunSettings) => NetworkKind;
-  readonly open: (value: string, settings: RunSettings) => Promise<SystemUnderTest>;
+  readonly open: (value: string, settings: RunSettings, time: Time) => Promise<SystemUnderTest>;
 }
 
 /** If several kinds are selected, the first is opened and reports the conflict. */
@@ -42,9 +46,9 @@ const kinds: readonly TargetKind[] = [
 ];
 
 /** Throws UsageError. */
-export async function openTarget(settings: RunSettings): Promise<SystemUnderTest> {
+export async function openTarget(settings: RunSettings, time: Time = 'real'): Promise<SystemUnderTest> {
   const { kind, value } = select(settings);
-  const target = await kind.open(value, settings);
+  const target = await kind.open(value, settings, time);
   // A Maelstrom target removes these flags and the program arguments from its settings, so any that remain are
   // errors.
   rejectMaelstromSettings(target.settings);
@@ -103,12 +107,15 @@ async function openMaelstrom(program: string, settings: RunSettings): Promise<Sy
   return (await import('./maelstrom/target.ts')).maelstromTarget(program, settings);
 }
 
-async function openSystem(given: string, settings: RunSettings): Promise<SystemUnderTest> {
+async function openSystem(given: string, settings: RunSettings, time: Time): Promise<SystemUnderTest> {
   const { databaseOf, databases } = await import('./database/index.ts');
   const database = databaseOf(given);
   if (database === undefined && (existsSync(given) || /[./]/.test(given)))
-    return (await import('./custom/target.ts')).customTarget(given, settings);
+    return time === 'virtual'
+      ? (await import('./custom/virtual/target.ts')).virtualTarget(given, settings)
+      : (await import('./custom/target.ts')).customTarget(given, settings);
   const builtIn = database ?? choose('system', databases, given);
+  if (time === 'virtual') throw new Unsupported(message('own.database', { name: builtIn.name }));
   return (await import('./database/target.ts')).databaseTarget(builtIn, builtIn.name, settings);
 }
 

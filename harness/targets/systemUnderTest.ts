@@ -45,6 +45,8 @@ export interface SystemUnderTest<Model extends System = System> {
    * Set if the system must tolerate duplicated messages. Other programs may rely on TCP never delivering duplicates.
    */
   readonly toleratesDuplicates?: true;
+  /** Set if the simulator's profiles must choose among these faults. */
+  readonly onlyFaults?: readonly string[];
   /** Set if Ordeal does not start the nodes: the address and port of each. */
   readonly runsAt?: readonly string[];
   /** Set if `--host-faults` applies. */
@@ -65,6 +67,7 @@ export interface SystemUnderTest<Model extends System = System> {
   /** The cluster size, if the options determine it. */
   requiredNodes?(options: OptionValues): number | undefined;
   validateSize?(nodes: number): void;
+  validateFaults?(faults: readonly string[]): void;
   /** Overrides the claim of `model`, for claims that depend on the workload. */
   claimFor?(options: OptionValues, workload: string): Claim;
   /** The guarantee to check by default, if it differs from the claim. */

@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { projectFile } from '../../build/projectFile.ts';
 import { exitCodes, HarnessError } from '../../contract/exit.ts';
 import { median } from '../statistics/median.ts';
 import { timedProcess, type Times } from './timedProcess.ts';
@@ -15,6 +16,8 @@ export interface SimBenchSettings {
   readonly sim: readonly string[];
   /** To compare a user's program with real runs: the flags that select it, and the command that starts `jepsen`. */
   readonly program?: { readonly flags: readonly string[]; readonly jepsen: readonly string[] };
+  /** Times the Yjs example instead of the reference Raft. */
+  readonly library?: boolean | undefined;
   readonly seeds: number;
   readonly rounds: number;
   readonly signal: AbortSignal;
@@ -35,6 +38,8 @@ export interface SimBenchSummary {
 
 /** The target for one idle core. */
 const seedsPerMinuteAim = 4000;
+const libraryAim = 300;
+const libraryExample = 'test/examples/yjs/yjs.ordeal.ts';
 
 /** A fixed workload keeps results comparable over time; a single job makes them independent of the core count. */
 const referenceFlags = '--model raft --nodes 5 --time-limit 8 --seed 1 --jobs 1 --json'.split(' ');
@@ -45,12 +50,13 @@ const realFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
 /** Simulated seeds per real run. */
 export const speedUpTarget = 35;
 
-/** Throws HarnessError if a seed of the reference model fails. A user's program may have violations. */
+/** Throws HarnessError if a seed of the reference model or of the library fails. A user's program may have violations. */
 export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSummary> {
-  const { sim, program, seeds, signal, onRound } = settings;
+  const { sim, program, library, seeds, signal, onRound } = settings;
   const rounds: SimRound[] = [];
   const realMs: number[] = [];
-  const ownFlags = program ? [...programFlags, ...program.flags] : referenceFlags;
+  const selection = library ? ['--system', projectFile(libraryExample)] : program?.flags;
+  const ownFlags = selection ? [...programFlags, ...selection] : referenceFlags;
   while (rounds.length < settings.rounds) {
     const command = [...sim, '--seeds', String(seeds), ...ownFlags];
     const { code, stdout, stderr, wallMs, cpuMs } = await timedProcess(command, signal);
@@ -61,7 +67,11 @@ export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSumm
     onRound(summaryOf(seeds, rounds.slice(-1)));
     if (program) realMs.push(await realRunMs([...program.jepsen, ...realFlags], program.flags, signal));
   }
-  return { ...summaryOf(seeds, rounds), ...(program && { realRunsPerMinute: 60_000 / median(realMs) }) };
+  return {
+    ...summaryOf(seeds, rounds),
+    ...(library && { seedsPerMinuteAim: libraryAim }),
+    ...(program && { realRunsPerMinute: 60_000 / median(realMs) }),
+  };
 }
 
 async function realRunMs(

@@ -213,12 +213,18 @@ export function benchSimCommand(): Command {
     'measure how many seeds the simulator runs and checks per minute on one core, or how soon it finds planted bugs',
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
+    '--library --seeds 300',
     '--first-failure --model raft',
     '--first-failure --model quorum --profile all --budget 1',
   )
     .argument('[flags...]', 'flags (after --) that select a program to time in simulated and real runs')
     .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
+    .addOption(
+      new Option('--library', 'time three replicas of a small Yjs document; needs the package yjs').conflicts(
+        'firstFailure',
+      ),
+    )
     .option('--first-failure', 'measure the CPU time to the first failure of each planted bug instead')
     .addOption(searchOption('--model <names>', 'comma-separated models (default: all)'))
     .addOption(searchOption('--bug <names>', 'comma-separated bugs (default: all)'))
@@ -234,27 +240,29 @@ export function benchSimCommand(): Command {
         .argParser(seconds(3600))
         .default(5),
     )
-    .action(
-      async (flags: readonly string[], given: Counts<'seeds' | 'rounds'> & SearchFlags, command: Command) => {
-        if (given.firstFailure) return printFirstFailures(given, command);
-        const { json, seeds, rounds } = given;
-        const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
-        const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
-        const summary = await interruptibly((signal) =>
-          benchSim({ sim: ownCommand('sim'), ...program, seeds, rounds, signal, onRound }),
-        );
-        const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
-        const target =
-          real === undefined
-            ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
-            : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
-        print(json, summary, [
-          describe(summary),
-          `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
-        ]);
-      },
-    );
+    .action(async (flags: readonly string[], given: SimFlags, command: Command) => {
+      if (given.firstFailure) return printFirstFailures(given, command);
+      const { json, seeds, rounds, library } = given;
+      if (library && flags.length > 0)
+        throw new UsageError(`--library times its own example: omit ${flags.join(' ')}`);
+      const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
+      const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
+      const summary = await interruptibly((signal) =>
+        benchSim({ sim: ownCommand('sim'), ...program, library, seeds, rounds, signal, onRound }),
+      );
+      const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
+      const target =
+        real === undefined
+          ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
+          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
+      print(json, summary, [
+        describe(summary),
+        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
+      ]);
+    });
 }
+
+type SimFlags = Counts<'seeds' | 'rounds'> & SearchFlags & { readonly library?: boolean };
 
 interface SearchFlags extends Flags<FirstFailureSettings, 'model' | 'bug' | 'profile' | 'starts' | 'seed'> {
   readonly firstFailure?: boolean;

@@ -10,7 +10,6 @@ import { mergeShards, readShard } from '../../engine/sim/shards.ts';
 import { simBounds, simSecondsMax, simulate, type SimOptions } from '../../engine/sim/simulate.ts';
 import { simProfiles } from '../../engine/sim/trials/profiles.ts';
 import { effectiveOptions } from '../../engine/sim/userOptions.ts';
-import { shellQuote } from '../../text/shellQuote.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
 import { languageFlag } from '../language.ts';
@@ -33,7 +32,10 @@ interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
 export function simCommand(): Command {
   const command = new Command('sim')
     .description('Simulate many runs in virtual time, each exactly reproducible')
-    .argument('[path]', 'the folder of your Python, JavaScript or TypeScript program')
+    .argument(
+      '[path]',
+      'the folder of your Python, JavaScript or TypeScript program, or a file with your own test',
+    )
     .allowExcessArguments(true);
   addSimFlags(command)
     .addHelpText('after', `\n${examples}`)
@@ -59,6 +61,7 @@ function addSimFlags(command: Command): Command {
     ],
     'System under test:': [
       flag('submission'),
+      flag('system', { help: 'a file with your own test; the same as giving its path' }),
       flag('manifest'),
       flag('rules'),
       flag('sandbox'),
@@ -71,7 +74,7 @@ function addSimFlags(command: Command): Command {
       flag('rate', { byDefault: 'random' }),
       flag('time-limit', {
         help: 'virtual time per run',
-        byDefault: `${timeLimit}s; ${slowTimeLimit}s for a Python submission`,
+        byDefault: `${timeLimit}s; ${slowTimeLimit}s for Python servers and defineReplicas`,
         parse: seconds(simSecondsMax),
       }),
     ],
@@ -116,9 +119,7 @@ Manual: harness/docs/simulation.md`;
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
   const { json, language, reporter, sandbox = false, ...flags } = given;
   const output = { json, language, reporter };
-  const { system, ...selected } = argumentSettings(command);
-  if (system !== undefined)
-    throw new UsageError(message('cli.own-test-in-sim', { path: shellQuote(system) }));
+  const selected = argumentSettings(command);
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
   const why = sandbox ? whyNoOfflineSandbox() : null;
   if (why !== null) throw new UsageError(message('cli.no-sandbox', { why }));

@@ -6,7 +6,13 @@ import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
-import type { PlaygroundReplay, ShrunkFailure, SimFailure, SimResult } from '../../engine/sim/result.ts';
+import {
+  withSpelling,
+  type PlaygroundReplay,
+  type ShrunkFailure,
+  type SimFailure,
+  type SimResult,
+} from '../../engine/sim/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
@@ -24,7 +30,7 @@ const failuresShown = 5;
 
 /** Also sets the exit code. */
 export function printCampaign(result: SimResult, { json, language, reporter }: OutputFlags): void {
-  const text = campaignSummary(withSpelling(result), language);
+  const text = campaignSummary(withSpelling(result, spelled), language);
   if (json) process.stdout.write(`${campaignJson(result)}\n`);
   else print(text);
   reportCases(reporter, [caseOfText('verdict', result.valid, secondsOf(result), unstyled(text))]);
@@ -49,17 +55,12 @@ export function campaignJson(result: SimResult): string {
 }
 
 export function campaignFields(result: SimResult): object {
-  return { ...withSpelling(result), valid: undefined, firstUnknown: undefined, unknownRepro: undefined };
-}
-
-function withSpelling(result: SimResult): SimResult {
-  const failures = result.failures.map(({ shrunk, unshrunk, ...failure }) => ({
-    ...failure,
-    repro: spelled(failure.repro),
-    ...(shrunk && { shrunk: { ...shrunk, repro: spelled(shrunk.repro) } }),
-    ...(unshrunk && { unshrunk: { ...unshrunk, repro: spelled(unshrunk.repro) } }),
-  }));
-  return { ...result, failures };
+  return {
+    ...withSpelling(result, spelled),
+    valid: undefined,
+    firstUnknown: undefined,
+    unknownRepro: undefined,
+  };
 }
 
 /** The verdict, the first failures, then the totals. */

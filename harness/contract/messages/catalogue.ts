@@ -17,6 +17,7 @@ import { machineMessages } from './areas/machine.ts';
 import { manifestMessages } from './areas/manifest.ts';
 import { measureMessages } from './areas/measure.ts';
 import { mistakeMessages } from './areas/mistake.ts';
+import { ownTestMessages } from './areas/ownTest.ts';
 import { planMessages } from './areas/plan.ts';
 import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
@@ -41,6 +42,7 @@ export const catalogue = {
   ...historyMessages,
   ...hostMessages,
   ...memberMessages,
+  ...ownTestMessages,
   ...invariantMessages,
   ...jsonMessages,
   ...lockStateMessages,

@@ -13,6 +13,7 @@ import { testWithDeadlines } from '../../targets/custom/deadlines.ts';
 import type { TestDefinition } from '../../targets/custom/defineTest.ts';
 import { definitionOf, fileAt } from '../../targets/custom/load.ts';
 import { checkersOf, withCheckers } from '../../targets/custom/checkers.ts';
+import { isReplicas } from '../../targets/custom/replicas/asTest.ts';
 import { claimOf, customWorkload } from '../../targets/custom/workload.ts';
 import { defaultBudgetSeconds, type CustomChecks } from './options.ts';
 
@@ -49,7 +50,7 @@ function testIn(
   const [name = ''] = basename(file).split('.');
   if (spec !== undefined)
     return { test: testWithDeadlines({ spec, operations: {} } as unknown as TestDefinition), name };
-  const loaded = 'nodes' in fields ? definitionOf(fields, file, budgetMs) : undefined;
+  const loaded = 'nodes' in fields || isReplicas(fields) ? definitionOf(fields, file, budgetMs) : undefined;
   if (loaded !== undefined && 'test' in loaded) return loaded;
   throw new UsageError(`--spec ${file} must export a test or a spec as its default export`);
 }

@@ -16,6 +16,8 @@ import { UsageError } from '../../contract/exit.ts';
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
   readonly model?: string;
+  /** The file of a user's test. */
+  readonly system?: string;
   readonly submission?: string;
   readonly manifest?: string;
   readonly rules?: string;
@@ -56,6 +58,7 @@ function defaultTimeLimit({ isSlow }: Pick<CampaignOptions, 'isSlow'>): number {
 const optionNames = [
   ...([
     'model',
+    'system',
     'submission',
     'manifest',
     'rules',
@@ -92,8 +95,13 @@ export function withDefaults(given: Partial<CampaignOptions>): CampaignOptions {
   };
 }
 
-export function selectsProgram({ submission, manifest, maelstrom }: Partial<CampaignOptions>): boolean {
-  return (submission ?? manifest ?? maelstrom) !== undefined;
+export function selectsProgram({
+  system,
+  submission,
+  manifest,
+  maelstrom,
+}: Partial<CampaignOptions>): boolean {
+  return (system ?? submission ?? manifest ?? maelstrom) !== undefined;
 }
 
 /** The campaign of a reference model. Throws UsageError. */
@@ -112,7 +120,7 @@ export function campaignFor<Model extends System>(
   flags: CampaignOptions,
   isResizable = true,
 ): Campaign<Model> {
-  const { model, config } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
+  const { model, config, workload } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
   // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
   const given = flags.set.map(optionName);
@@ -129,7 +137,7 @@ export function campaignFor<Model extends System>(
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
-  return { target, settings, ...bursts, profiles: rotationOf({ target, model, config }, flags) };
+  return { target, settings, ...bursts, profiles: rotationOf({ target, model, config, workload }, flags) };
 }
 
 /** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
@@ -141,10 +149,12 @@ export function simReproLine(
     seeds = 1,
   }: { readonly seed: number; readonly profile: string | undefined; readonly seeds?: number },
 ): string {
-  const timeLimit = flags.timeLimit === defaultTimeLimit(flags) ? undefined : flags.timeLimit;
+  // A user's test may have another default.
+  const isDefault = flags.system === undefined && flags.timeLimit === defaultTimeLimit(flags);
+  const timeLimit = isDefault ? undefined : flags.timeLimit;
   const { args = [] } = flags;
   const words = flagArgs({ ...flags, ...(flags.test === undefined && { seeds, profile }), seed, timeLimit }, [
-    ...(['model', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge'] as const),
+    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge'] as const),
     ...(['test', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
     ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),

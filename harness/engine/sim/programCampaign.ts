@@ -1,12 +1,18 @@
 /** Turns options that select a user's program into a campaign. The program is not loaded here. */
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
 import { parseCommand } from '../../runtime/guest/javascript/command.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { openTarget } from '../../targets/index.ts';
+import { storedRefusal } from '../../contract/messages/stored.ts';
+import { flagArgs } from '../../text/flags.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
+import { Unsupported } from '../../runtime/guest/machine.ts';
+import { simRuntime } from '../../runtime/sim/abilities.ts';
+import { planRun } from '../plan.ts';
 import { campaignFor, type CampaignOptions } from './campaign.ts';
 import { planTrial, type Campaign } from './trials/trialPlan.ts';
 
@@ -15,13 +21,22 @@ export interface ProgramCampaign {
   readonly program: VirtualProgram;
 }
 
+const sandboxOnlyForServers = '--sandbox applies only to a submission that serves HTTP or gRPC';
+
 /** Throws UsageError. */
-export async function openProgram(options: CampaignOptions): Promise<ProgramCampaign> {
-  const target = await openTarget(options);
+export function openProgram(options: CampaignOptions): Promise<ProgramCampaign> {
+  return open(options).catch((error: unknown) => rethrowUnsupported(error, options));
+}
+
+async function open(options: CampaignOptions): Promise<ProgramCampaign> {
+  // Opening a test runs its file.
+  if (options.system !== undefined && options.isolation !== undefined)
+    throw new UsageError(sandboxOnlyForServers);
+  const target = await openTarget(options, 'virtual');
   const program = await target.virtual?.(options.isolation);
   if (program === undefined) throw new UsageError(message('not-simulatable', { name: target.model.name }));
-  if (program.isolation !== options.isolation)
-    throw new UsageError('--sandbox applies only to a submission that serves HTTP or gRPC');
+  if (program.isolation !== options.isolation) throw new UsageError(sandboxOnlyForServers);
+  program.requireSupported?.(planRun(target, { ...target.settings, seed: 0 }, simRuntime).config);
   return { campaign: campaignFor(target, options, program.isResizable), program };
 }
 
@@ -31,9 +46,34 @@ export async function openProgram(options: CampaignOptions): Promise<ProgramCamp
  */
 export function isSlow({ campaign, program }: ProgramCampaign): boolean {
   const { model, config } = planTrial(campaign, 0);
-  if (config.submission === undefined) return false;
+  if ((config.submission ?? config.system) === undefined) return false;
   const commands = rosterOf(model, config.options, config.nodes).all.map(
     (node) => program.programOf(node, config).command,
   );
   return commands.some((command) => orElse(() => parseCommand(command, program.folder), null) === null);
+}
+
+/** Turns Unsupported into a UsageError with the command that tests the program on real processes. */
+export function rethrowUnsupported(error: unknown, options: CampaignOptions): never {
+  if (!(error instanceof Unsupported)) throw error;
+  const feature = storedRefusal(phraseOfError(error));
+  throw new UsageError(message('not-simulated', { feature, command: realRunCommand(options) }));
+}
+
+function realRunCommand(options: CampaignOptions): string {
+  const { args = [] } = options;
+  const flags = flagArgs(options, [
+    'system',
+    'submission',
+    'manifest',
+    'rules',
+    'maelstrom',
+    'challenge',
+    'test',
+    'workload',
+    'topology',
+    'nodes',
+    'set',
+  ]);
+  return `npm run jepsen -- ${shellCommand([...flags, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

@@ -1,13 +1,9 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
-import { joined, message, phraseOf, phraseOfError, withCoded } from '../../contract/messages/index.ts';
-import { storedRefusal } from '../../contract/messages/stored.ts';
+import { joined, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
-import { flagArgs } from '../../text/flags.ts';
-import { ProgramError, UsageError } from '../../contract/exit.ts';
-import { shellCommand } from '../../text/shellQuote.ts';
+import { ProgramError } from '../../contract/exit.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { keepHeapSmall } from '../../runtime/guest/javascript/heap.ts';
-import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
@@ -17,7 +13,7 @@ import { timedProfiles } from './trials/profiles.ts';
 import { runSetupOf } from './trials/trial.ts';
 import { runnerOf } from '../planned.ts';
 import type { CampaignOptions } from './campaign.ts';
-import { openProgram } from './programCampaign.ts';
+import { openProgram, rethrowUnsupported } from './programCampaign.ts';
 import type { SimSubject } from './serve.ts';
 
 keepHeapSmall();
@@ -43,15 +39,7 @@ export async function programSubject(
   const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
-      .catch((error: unknown) => {
-        if (!(error instanceof Unsupported)) throw error;
-        throw new UsageError(
-          message('not-simulated', {
-            feature: storedRefusal(phraseOfError(error)),
-            command: realRunCommand(options),
-          }),
-        );
-      });
+      .catch((error: unknown) => rethrowUnsupported(error, options));
 
   if (!hasRun) await requireWorking(campaign, simulate);
   hasRun = true;
@@ -88,21 +76,4 @@ async function requireWorking(
     );
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
-}
-
-function realRunCommand(options: CampaignOptions): string {
-  const { args = [] } = options;
-  const flags = flagArgs(options, [
-    'submission',
-    'manifest',
-    'rules',
-    'maelstrom',
-    'challenge',
-    'test',
-    'workload',
-    'topology',
-    'nodes',
-    'set',
-  ]);
-  return `npm run jepsen -- ${shellCommand([...flags, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

@@ -124,3 +124,14 @@ export function summaryOf(trials: readonly Trial[]): Summary {
 export function perMinute(seeds: number, sinceMs: number): number {
   return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }
+
+/** `spell` adapts a command to how the user started Ordeal. */
+export function withSpelling(result: SimResult, spell: (command: string) => string): SimResult {
+  const failures = result.failures.map(({ shrunk, unshrunk, ...failure }) => ({
+    ...failure,
+    repro: spell(failure.repro),
+    ...(shrunk && { shrunk: { ...shrunk, repro: spell(shrunk.repro) } }),
+    ...(unshrunk && { unshrunk: { ...unshrunk, repro: spell(unshrunk.repro) } }),
+  }));
+  return { ...result, failures };
+}

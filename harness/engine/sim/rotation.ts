@@ -1,13 +1,15 @@
 /** Shares the seeds of a campaign among the profiles. */
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { choose } from '../../text/choice.ts';
 import { flagArgs } from '../../text/flags.ts';
 import type { Plan } from '../plan.ts';
+import { suits } from './trials/ownFaults.ts';
 import { simProfiles, timedProfiles } from './trials/profiles.ts';
 import { roundsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 
-type Planned = Pick<Plan, 'target' | 'model' | 'config'>;
+type Planned = Pick<Plan, 'target' | 'model' | 'config' | 'workload'>;
 
 /** The flags that say when operations and faults happen, which rounds decide by themselves. */
 const timingFlags = [
@@ -34,10 +36,11 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
       throw new UsageError(
         `the profile rounds times its own operations and faults: omit ${timing.join(' ')}, or choose another profile`,
       );
+    if (profile === roundsProfile && !suits(profile, planned)) throw new UsageError(message('own.no-rounds'));
     return [profile];
   }
-  const timed = timedRotationOf(planned, flags);
-  if (timing.length > 0 || planned.config.nodes < 2) return timed;
+  const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
+  if (timing.length > 0 || planned.config.nodes < 2 || !suits(roundsProfile, planned)) return timed;
   const count = roundsPerTimedSeed(planned);
   if (count === 0) return [...timed, roundsProfile];
   const turns = timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);

@@ -165,13 +165,14 @@ function signatureOf({ kind, explanation, isAbandoned }: Trial): string | null {
   return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
 }
 
-function constraintsOf({ settings }: Campaign<System>, { model, config }: TrialPlan): Constraints {
+function constraintsOf({ settings }: Campaign<System>, { model, config, workload }: TrialPlan): Constraints {
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
     sizes: settings.nodes === undefined ? [3] : [],
     entrances: (size) => rosterOf(model, options, size).entrances,
     isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
+    keepsFinalReads: config.system?.hasOwnChecks === true && workload.always.length > 0,
   };
 }
 

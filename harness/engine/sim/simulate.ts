@@ -25,6 +25,8 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   readonly shard?: { readonly number: number; readonly of: number };
   /** Run the scenario of this run folder or file instead of seeds. For a folder of runs, call `replaySuite`. */
   readonly replay?: string;
+  /** End the campaign at its first failure. */
+  readonly stopsAtFailure?: boolean;
   readonly onProgress?: (progress: SimProgress) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
 }
@@ -88,22 +90,28 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
     });
   report();
   const enough = new AbortController();
-  const stopsEarly = flags.isSlow === true && options.seeds === undefined && shard === undefined;
+  const failuresMax = failuresMaxOf(options, flags);
   const add = (trial: Trial): void => {
     if (enough.signal.aborted) return;
     tally.add(trial);
     if (shard !== undefined) addToShard(trials, trial);
     report();
-    if (stopsEarly && tally.failureCount === enoughFailures && tally.seeds < range.count) enough.abort();
+    if (tally.failureCount === failuresMax && tally.seeds < range.count) enough.abort();
   };
-  const onTrial = stopsEarly ? inSeedOrder(range.first, add) : add;
+  const onTrial = failuresMax < Infinity ? inSeedOrder(range.first, add) : add;
   await workers.runSeeds(range, jobs ?? availableParallelism(), onTrial, enough.signal);
   const summary = tally.summary();
   const stopped = message('enough-failures', { failures: enoughFailures, seeds });
-  const caveats = enough.signal.aborted ? [...summary.caveats, stopped] : summary.caveats;
+  const caveats =
+    enough.signal.aborted && !options.stopsAtFailure ? [...summary.caveats, stopped] : summary.caveats;
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);
+}
+
+function failuresMaxOf({ stopsAtFailure, seeds, shard }: SimOptions, { isSlow }: CampaignOptions): number {
+  if (stopsAtFailure) return 1;
+  return isSlow === true && seeds === undefined && shard === undefined ? enoughFailures : Infinity;
 }
 
 /** Holds back a trial until those of all earlier seeds have come, so that where a campaign stops does not depend on `jobs`. */

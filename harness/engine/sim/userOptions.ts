@@ -1,7 +1,6 @@
 /** Checks that a campaign will test what its options say. Stored scenarios do not pass through here. */
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { createPrng } from '../../base/prng.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { rejectMaelstromSettings } from '../../targets/index.ts';
 import { withBugNeeds, type GivenFaults } from '../bugNeeds.ts';
@@ -11,14 +10,12 @@ import { campaignOf, selectsProgram } from './campaign.ts';
 import { readScenario } from './failureFolder.ts';
 import { isFolderOfRuns } from './replay/storedFailures.ts';
 import type { SimOptions } from './simulate.ts';
+import { faultsOfProfile } from './trials/ownFaults.ts';
 import { simProfiles } from './trials/profiles.ts';
 import { planScenario } from './trials/scenario.ts';
 
-/** Enough for a profile that picks its faults at random to have picked each. */
-const profileDraws = 100;
-
 /** The options that a scenario fixes, besides `set` and `args`. */
-const pathOptions = ['submission', 'manifest', 'maelstrom'] as const;
+const pathOptions = ['system', 'submission', 'manifest', 'maelstrom'] as const;
 const plainOptions = [
   'model',
   'bug',
@@ -59,12 +56,7 @@ function profileFaults({ profile: name, seeds }: SimOptions): GivenFaults | unde
   const profile = simProfiles.find((one) => one.name === name);
   // The command that repeats one seed of a campaign names that seed's profile, whatever it is.
   if (profile === undefined || seeds === 1) return undefined;
-  const prng = createPrng('faults');
-  const draws = Array.from(
-    { length: profileDraws },
-    (_, at) => profile.generate(prng.fork(String(at))).faults,
-  );
-  return { flag: `--profile ${name}`, faults: draws.flat() };
+  return { flag: `--profile ${name}`, faults: faultsOfProfile(profile) };
 }
 
 function rejectAnyChange(given: SimOptions): void {

@@ -1,4 +1,5 @@
 /** Manages the worker processes of a campaign from the parent process. */
+import { isDeepStrictEqual } from 'node:util';
 import { phraseOf } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { simJobProgram } from '../../build/processes.ts';
@@ -169,10 +170,16 @@ export async function openCampaign(
   if (!selectsProgram(options)) return { campaign: campaignOf(options), options };
   const { isSlow, openProgram } = await import('./programCampaign.ts');
   const opened = await openProgram(options);
-  if (options.isSlow || !isSlow(opened)) return { ...opened, options };
-  const slow = withDefaults({ ...given, ...(options.latency && { latency: options.latency }), isSlow: true });
   const { campaign, program } = opened;
-  return { campaign: campaignFor(campaign.target, slow, program.isResizable), options: slow, program };
+  const timeLimit = given.timeLimit ?? program.timeLimitDefault;
+  const own = withDefaults({
+    ...given,
+    ...(options.latency && { latency: options.latency }),
+    ...(timeLimit !== undefined && { timeLimit }),
+    ...(isSlow(opened) && { isSlow: true }),
+  });
+  if (isDeepStrictEqual(own, options)) return { ...opened, options };
+  return { campaign: campaignFor(campaign.target, own, program.isResizable), options: own, program };
 }
 
 function* batchesOf(

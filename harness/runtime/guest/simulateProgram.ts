@@ -139,7 +139,7 @@ export class ProgramSimulator {
   }
 
   private loadHere(language: Language, script: string, origin: Origin): ReturnType<Language['load']> {
-    const loading = this.loaded.get(script) ?? language.load(script, origin);
+    const loading = this.loaded.get(script) ?? this.program.loadNode?.() ?? language.load(script, origin);
     this.loaded.set(script, loading);
     return loading;
   }

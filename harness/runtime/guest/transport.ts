@@ -30,6 +30,8 @@ export interface VirtualProgram {
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */
   readonly readyMs: number;
+  /** The virtual seconds of a seed, unless the user sets them. */
+  readonly timeLimitDefault?: number;
   /** All nodes have the same working directory. */
   readonly sharesFolder?: boolean;
   /** Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. Throws ProgramError. */
@@ -37,6 +39,10 @@ export interface VirtualProgram {
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
   programOf(node: NodeId, config: RunConfig): Pick<NodeProgram, 'command' | 'env' | 'stdin'>;
+  /** Throws Unsupported for what can be told from the plan. */
+  requireSupported?(config: RunConfig): void;
+  /** For nodes whose server is Ordeal's own. It takes the place of their command. Throws Unsupported. */
+  loadNode?(): Promise<(machine: Machine) => Guest>;
   /** For a program whose client is code. Throws Unsupported or ProgramError. */
   loadClient?(): Promise<(machine: Machine, config: RunConfig) => ClientGuest>;
   connect(parts: TransportParts): GuestTransport;

@@ -7,13 +7,17 @@ import type { Database } from '../database/database.ts';
 import { pointToPackagedExample } from '../packagedExample.ts';
 import { systemWithDeadlines, testWithDeadlines } from './deadlines.ts';
 import type { TestDefinition } from './defineTest.ts';
-import { validateSystem, validateTest } from './validate.ts';
+import { isReplicas, replicasAsTest } from './replicas/asTest.ts';
+import type { ReplicasTest } from './replicas/defineReplicas.ts';
+import { problemsOfReplicas, validateSystem, validateTest } from './validate.ts';
 
 export interface LoadedTest {
   readonly test: TestDefinition;
   readonly name: string;
   /** The folder that contains the test file. */
   readonly folder: string;
+  /** What `test` was made from, if it comes from `defineReplicas`. */
+  readonly replicas?: ReplicasTest;
 }
 
 export type Loaded = (LoadedTest | { readonly system: Database }) & { readonly warnings: readonly string[] };
@@ -29,6 +33,7 @@ export async function loadDefinition(path: string): Promise<Loaded> {
 
 /** Validates the export of `file`. `checkBudgetMs` limits its checkers. Throws UsageError. */
 export function definitionOf(exported: unknown, file: string, checkBudgetMs?: number): Loaded {
+  if (isReplicas(exported)) return replicasOf(exported, file, checkBudgetMs);
   const fields = (typeof exported === 'object' ? (exported ?? {}) : {}) as Readonly<Record<string, unknown>>;
   const isSystem = fields['nodes'] === undefined || fields['command'] !== undefined;
   const { problems, warnings } = isSystem ? validateSystem(fields) : validateTest(fields);
@@ -51,6 +56,13 @@ export function definitionOf(exported: unknown, file: string, checkBudgetMs?: nu
   const folder = dirname(resolve(file));
   const [stem] = basename(file).split('.');
   return { test, name: test.name ?? (stem && stem !== 'index' ? stem : basename(folder)), folder, warnings };
+}
+
+function replicasOf(replicas: ReplicasTest, file: string, checkBudgetMs?: number): Loaded {
+  const problems = problemsOfReplicas({ ...replicas });
+  if (problems.length > 0)
+    throw new UsageError(`${file} is not a valid test of replicas: ${problems.join('; ')}`);
+  return { ...definitionOf(replicasAsTest(replicas, resolve(file)), file, checkBudgetMs), replicas };
 }
 
 /** The file itself, or the index file of a folder. */

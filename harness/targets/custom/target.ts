@@ -9,6 +9,7 @@ import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { asUsageError, guarded, guardedClient } from './guard.ts';
 import { withHostFaults } from './hosts.ts';
 import { loadDefinition, type Loaded } from './load.ts';
+import { withTransportKept } from './replicas/asTest.ts';
 import { guardedOperate, guardedServer } from './serverGuard.ts';
 import { testTarget } from './testTarget.ts';
 
@@ -35,6 +36,7 @@ export function loadedTarget(loaded: Loaded, given: string, settings: RunSetting
 function targetOf(loaded: Loaded, given: string, settings: RunSettings): SystemUnderTest {
   if ('system' in loaded) return databaseTarget(guardedSystem(loaded.system), given, settings);
   const target = testTarget(loaded, given, settings);
+  if (loaded.replicas) return withTransportKept(target, loaded.replicas);
   return loaded.test.hosts === undefined ? target : withHostFaults(target, loaded.test.hosts);
 }
 

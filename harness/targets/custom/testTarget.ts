@@ -44,7 +44,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
   const { test, name } = loaded;
   const urls = Array.isArray(test.nodes) ? (test.nodes as readonly string[]) : undefined;
   const roles = urls === undefined ? declaredRoles(loaded) : [];
-  const client = clientOf(loaded);
+  const client = roleClientOf(guardedClient(test, test.workload === undefined), name);
   const workload = test.workload === undefined ? customWorkload(test, name) : undefined;
   const checkers = checkersOf(test);
   const custom = ownFaults(test);
@@ -162,16 +162,15 @@ function membersOf(
   return role === undefined ? nodesAfter(0, nodes) : nodesIn(testDeployment(roles, nodes, {}), role);
 }
 
-/** A test's custom operations are all dispatched through a single action, `call`. */
-function clientOf({ test, name }: LoadedTest): RoleClient {
-  const client: TestClient = guardedClient(test, test.workload === undefined);
+/** A test's custom operations are all dispatched through a single action, `call`. Each gets a `clone` of its value. */
+export function roleClientOf(test: TestDefinition, name: string, clone = structuredClone): RoleClient {
+  const client: TestClient = test;
   const custom = client.operations as CustomOperations<unknown>;
   const call = async (
     connection: unknown,
     action: { f: string; key: string; value: unknown },
     node: NodeOfTest,
-  ): Promise<unknown> =>
-    await custom[action.f]?.(connection, structuredClone(action.value), action.key, node);
+  ): Promise<unknown> => await custom[action.f]?.(connection, clone(action.value), action.key, node);
   const operations = test.workload === undefined ? { call } : (client.operations as RoleClient['operations']);
   return { ...client, name, operations, operate: undefined, setsUpAnywhere: true };
 }

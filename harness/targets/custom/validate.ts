@@ -4,11 +4,14 @@ import { actionFields } from '../../contract/action.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { Database } from '../database/database.ts';
 import type { CustomFault, CustomTest, DatabaseRole, Hosts, ServerRole, WorkloadTest } from './defineTest.ts';
+import type { ReplicasTest, ReplicaTransport } from './replicas/defineReplicas.ts';
 
 /** Problems stop the run. Warnings are about fields that would be ignored. */
 export interface Findings {
   readonly problems: string[];
   readonly warnings: string[];
+  /** Set if an unknown field is a problem. */
+  readonly isStrict?: true;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -107,6 +110,47 @@ const hostFields: Shape<Hosts> = {
 };
 const builtInFault: Shape = { kind: 'string!', durationMs: 'number' };
 const fault: Shape<CustomFault> = { name: 'string!', role: 'string', start: 'function!', stop: 'function' };
+const replicas: Shape<ReplicasTest> = {
+  name: 'string',
+  count: 'integer',
+  transport: 'object',
+  start: 'function!',
+  operations: 'object!',
+  generate: 'function!',
+  view: 'function',
+  state: 'function',
+  protocol: 'string',
+  spec: 'spec',
+  guarantee: 'string',
+  checkers: 'object',
+  options: 'object',
+  faults: 'array',
+  timeoutMs: 'number',
+  readySeconds: 'number',
+  convergeSeconds: 'number',
+};
+const replicaTransport: Shape<ReplicaTransport> = {
+  loses: 'boolean',
+  duplicates: 'boolean',
+  reorders: 'boolean',
+};
+
+/** The test that they become is validated too. */
+export function problemsOfReplicas(definition: Fields): readonly string[] {
+  // A misspelled `transport` or `view` would make a pass mean less.
+  const problems: string[] = [];
+  const strict: Findings = { problems, warnings: [], isStrict: true };
+  checkShape(definition, replicas, '', strict);
+  if (problems.length > 0) return problems;
+  const { operations, transport = {}, view } = definition;
+  checkShape(transport as Fields, replicaTransport, 'transport.', strict);
+  checkFunctions(operations as Fields, 'operations.', strict);
+  if ('view' in (operations as Fields))
+    problems.push("the operation name 'view' is taken by the final reads");
+  if (view === undefined && checksNothing(definition))
+    problems.push('the test checks nothing: add a view, a spec or checkers');
+  return problems;
+}
 
 export function validateSystem(definition: Fields): Findings {
   const findings: Findings = { problems: [], warnings: [] };
@@ -238,14 +282,20 @@ function checkFunctions(fields: Fields, path: string, findings: Findings): void 
   );
 }
 
-function checkShape(fields: Fields, shape: Shape, path: string, { problems, warnings }: Findings): void {
+function checkShape(
+  fields: Fields,
+  shape: Shape,
+  path: string,
+  { problems, warnings, isStrict }: Findings,
+): void {
   const names = Object.keys(shape);
   const missing = names.filter((name) => shape[name]?.endsWith('!') && fields[name] === undefined);
   if (missing.length > 0) problems.push(`missing fields: ${missing.map((name) => path + name).join(', ')}`);
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined) continue;
     if (!names.includes(name)) {
-      warnings.push(`the unknown field '${path}${name}' was ignored${suggestion(name, names)}`);
+      if (isStrict) problems.push(`there is no field '${path}${name}'${suggestion(name, names)}`);
+      else warnings.push(`the unknown field '${path}${name}' was ignored${suggestion(name, names)}`);
       continue;
     }
     const [expected, isValid] = kinds[shape[name]?.replace('!', '') as Kind];

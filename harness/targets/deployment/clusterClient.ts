@@ -26,12 +26,17 @@ const statusTimeoutMs = 1_000;
 export class ClusterClient implements NodeClient {
   /** Most recently added first. The first definition runs the workload. */
   private readonly backends: Backend[] = [];
+  private readonly timers: Timers;
+
+  constructor(timers = realTimers) {
+    this.timers = timers;
+  }
 
   /** Runs the definition's `setup`, and waits until all its nodes are ready. Throws NotStarted or Interrupted. */
   async add(definition: RoleClient, nodes: readonly RoleNode[], signal: AbortSignal): Promise<void> {
-    const backends = { definition, nodes, client: new UserClient(definition, nodes) };
+    const backends = { definition, nodes, client: new UserClient(definition, nodes, this.timers) };
     this.backends.unshift(backends);
-    await awaitReady(backends, signal);
+    await awaitReady(backends, signal, this.timers);
     backends.client.onClose = definition.operate?.(nodes);
   }
 

@@ -1,7 +1,9 @@
 /** A deployment in virtual time: its nodes get the commands of a real run, and talk over simulated sockets. */
 import { nodeNumber, type NodeId } from '../../base/ids.ts';
+import type { Timers } from '../../client/timers.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import type { Machine } from '../../runtime/guest/machine.ts';
 import type { NodeAddress } from '../../runtime/guest/sockets/addresses.ts';
 import { SocketTransport, type Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
 import { fixedAddressesOf } from './addresses.ts';
@@ -45,7 +47,10 @@ export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace 
     const isShared = fixed.some(
       ([other, its]) => other !== node && its.address === address && its.port === port,
     );
-    const own = isShared ? { host: `10.77.2.${at + 1}`, address: `10.77.2.${at + 1}` } : { host, address };
+    const own =
+      isShared || deployment.peering === 'direct'
+        ? { host: `10.77.2.${at + 1}`, address: `10.77.2.${at + 1}` }
+        : { host, address };
     return { node, number: nodeNumber(node), port, ...own };
   });
   const urls = all.map(({ node, number, host, port }) => ({ node, number, url: `http://${host}:${port}` }));
@@ -55,4 +60,16 @@ export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace 
       { ...own, dataDirectory, peers: urls.filter(({ node }) => node !== own.node) },
     ]),
   );
+}
+
+/** The timers of a client that runs as a guest. */
+export function timersOf(machine: Machine): Timers {
+  return {
+    nowMs: () => machine.monotonicUs() / 1000,
+    after(ms, run) {
+      let isCancelled = false;
+      machine.schedule(Math.max(1, Math.round(ms * 1000)), () => isCancelled || run());
+      return () => (isCancelled = true);
+    },
+  };
 }

@@ -1,5 +1,4 @@
 /** A client adapter in virtual time. It runs as a guest, so its sockets and timers are simulated too. */
-import type { Timers } from '../../client/timers.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -14,7 +13,7 @@ import type { GrpcMethods } from '../../runtime/wire/grpcCall.ts';
 import { protoMethods } from '../../runtime/wire/grpcMethods.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
-import { placesOf } from '../deployment/virtual.ts';
+import { placesOf, timersOf } from '../deployment/virtual.ts';
 import { adapterNodes, type GrpcService } from './adapterClient.ts';
 import { submissionDeployment } from './deployment.ts';
 import { adapterFile, protoFolder } from './trust.ts';
@@ -86,17 +85,6 @@ function clientOf(
     ask(node, request, timeoutMs) {
       const { address: host = '', port = 0 } = nodes.get(node) ?? {};
       return client?.send({ host, port }, request, timeoutMs) ?? Promise.resolve({ kind: 'refused' });
-    },
-  };
-}
-
-function timersOf(machine: Machine): Timers {
-  return {
-    nowMs: () => machine.monotonicUs() / 1000,
-    after(ms, run) {
-      let isCancelled = false;
-      machine.schedule(Math.max(1, Math.round(ms * 1000)), () => isCancelled || run());
-      return () => (isCancelled = true);
     },
   };
 }

@@ -55,11 +55,6 @@ export const commandLineMessages = {
     en: ({ first, second }) => `a run has one planted bug: choose ${first} or ${second}`,
     es: ({ first, second }) => `una ejecución tiene un solo error plantado: elige ${first} o ${second}`,
   }),
-  'cli.own-test-in-sim': entry<{ path: string }>({
-    en: ({ path }) => `sim cannot run your own test. Run it on real processes: npm run jepsen -- ${path}`,
-    es: ({ path }) =>
-      `sim no puede ejecutar una prueba propia. Ejecútala con procesos reales: npm run jepsen -- ${path}`,
-  }),
   'cli.no-sandbox': entry<{ why: string }>({
     en: ({ why }) =>
       `the sandbox is unavailable: ${why}\nIf you trust the program, run it without --sandbox, with your own permissions`,

@@ -21,7 +21,7 @@ const defaultRate = 45;
 const defaultConcurrency = 6;
 
 /** Swarm testing: a random subset of the faults in a random environment. */
-const swarm: SimProfile = {
+export const swarm: SimProfile = {
   name: 'swarm',
   meaning: 'a random subset of all faults, with random network conditions',
   generate: (prng) => ({
@@ -151,7 +151,7 @@ function between(prng: Prng, from: number, to: number): number {
 }
 
 /** A random non-empty subset. */
-function randomSubset(prng: Prng, faults: readonly string[]): readonly string[] {
+export function randomSubset(prng: Prng, faults: readonly string[]): readonly string[] {
   const some = faults.filter(() => prng.chance(0.5));
   return some.length > 0 ? some : [prng.pick(faults)];
 }

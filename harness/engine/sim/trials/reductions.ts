@@ -23,6 +23,8 @@ export interface Constraints {
   readonly entrances: (nodes: number) => readonly NodeId[];
   /** The guarantee allows a client to change nodes, so the script may choose the node of each operation. */
   readonly isRoaming: boolean;
+  /** A user's checker may report every write as lost if nothing reads it. */
+  readonly keepsFinalReads?: boolean;
 }
 
 export type Reduction = (current: Current, constraints: Constraints) => Iterable<Scenario>;
@@ -128,8 +130,8 @@ export function* fewerNodes({ scenario }: Current, { sizes, entrances }: Constra
   yield { ...scenario, nodes, operations: operations ?? null };
 }
 
-export function* lessNoise(current: Current): Iterable<Scenario> {
-  if (current.scenario.hasFinalReads) yield { ...current.scenario, hasFinalReads: false };
+export function* lessNoise(current: Current, { keepsFinalReads }: Constraints): Iterable<Scenario> {
+  if (current.scenario.hasFinalReads && !keepsFinalReads) yield { ...current.scenario, hasFinalReads: false };
   const { hasQuietNetwork, rounds } = current.scenario;
   if (!hasQuietNetwork && rounds === undefined) yield { ...current.scenario, hasQuietNetwork: true };
 }

@@ -15,6 +15,7 @@ import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
 import type { Session } from '../session/session.ts';
 import type { SimProfile } from './simProfile.ts';
+import { faultsOfSeed } from './ownFaults.ts';
 import { randomRounds } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
 import { claimsToSurvive } from '../../../faults/survival.ts';
@@ -122,7 +123,13 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
   const { target, settings, burstSeconds, flaw } = campaign;
   const simProfile = profileOf(campaign, seed);
   const prng = createPrng(`sim/${seed}/${simProfile.name}`);
-  const { personality, faults, faultIntervalSeconds, ...drawn } = simProfile.generate(prng.fork('character'));
+  const {
+    personality,
+    faults: wanted,
+    faultIntervalSeconds,
+    ...drawn
+  } = simProfile.generate(prng.fork('character'));
+  const faults = faultsOfSeed(target, simProfile, wanted, prng.fork('own-faults'));
   const plan = planRun(
     target,
     {

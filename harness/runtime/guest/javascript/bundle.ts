@@ -26,6 +26,12 @@ export interface Bundle {
   readonly framesIn: (stack: string) => readonly string[];
 }
 
+interface BundleOptions {
+  readonly isLibrary?: boolean;
+  /** Whether its own files record the statements that run. Default: those of a program do. */
+  readonly isProbed?: boolean;
+}
+
 /** Builds share one esbuild process. Stopping it would leave the others waiting for ever. */
 let building = 0;
 
@@ -35,7 +41,10 @@ export const exportsModule = 'ordeal:exports';
 /**
  * A library may import `ordeal`, which becomes a built-in module. Throws Unsupported, or ProgramError if it does not compile.
  */
-export async function bundle(entry: string, { isLibrary = false } = {}): Promise<Bundle> {
+export async function bundle(
+  entry: string,
+  { isLibrary = false, isProbed = !isLibrary }: BundleOptions = {},
+): Promise<Bundle> {
   const folder = dirname(entry);
   const rejected: string[] = [];
   const built = esbuild.build({
@@ -68,7 +77,9 @@ export async function bundle(entry: string, { isLibrary = false } = {}): Promise
   const [map = '', code = ''] = ['.map', '.js'].map(
     (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text,
   );
-  const probed = new ProbedCode(code, map, folder, isLibrary ? [] : Object.keys(metafile.inputs));
+  // Much of a library's entry is for the harness, and would be listed as never run.
+  const inputs = Object.keys(metafile.inputs).filter((path) => !isLibrary || resolve(folder, path) !== entry);
+  const probed = new ProbedCode(code, map, folder, isProbed ? inputs : []);
   const entryFormat = metafile.inputs[relative(folder, entry)]?.format;
   const files = Object.keys(metafile.inputs).map((path) => resolve(folder, path));
   return {

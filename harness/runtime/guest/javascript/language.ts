@@ -19,9 +19,15 @@ export const javascript: Language = {
 /** How many frames of a stack trace explain a crash. */
 const framesShown = 4;
 
-function guestOf({ script, probed, isModule, framesIn }: Bundle, machine: Machine): Guest {
+/** `requireIn` supplies the built-in modules. */
+export function guestOf(
+  { script, probed, isModule, framesIn }: Bundle,
+  machine: Machine,
+  requireIn = ({ require }: Environment) => require,
+): Guest {
   const environment = new Environment(machine, probed);
   const { process, realm, stdio, tracer } = environment;
+  const require = requireIn(environment);
 
   function crash(error: unknown): void {
     const { stack, name, message } = (error ?? {}) as Partial<Error>;
@@ -49,7 +55,7 @@ function guestOf({ script, probed, isModule, framesIn }: Bundle, machine: Machin
     run() {
       const main = script.runInContext(realm.global) as (require: (name: string) => unknown) => Promise<void>;
       // Node evaluates an ES module in a promise job, so its promises settle before its first `nextTick`.
-      const running = isModule ? Promise.resolve(environment.require).then(main) : main(environment.require);
+      const running = isModule ? Promise.resolve(require).then(main) : main(require);
       running.catch((error: unknown) => uncaught(error, 'uncaughtException'));
     },
     input: (bytes) => void stdio.stdin.push(bytes),

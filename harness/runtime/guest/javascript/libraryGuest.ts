@@ -3,22 +3,27 @@ import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { Guest, Machine } from '../machine.ts';
 import { bundle, exportsModule } from './bundle.ts';
 import { Environment } from './environment.ts';
+import { guestOf } from './language.ts';
 import { withPackages } from './packageFiles.ts';
 
 export interface LibraryGuest extends Guest {
   /** The module's default export, once `run` has evaluated it. */
   readonly exported: Promise<unknown>;
+  readonly environment: Environment;
 }
 
-/** Throws Unsupported, or ProgramError if the module does not compile. */
-export async function loadLibrary(file: string): Promise<(machine: Machine) => LibraryGuest> {
+/** `ordeal` is what the module imports by that name. Throws Unsupported, or ProgramError if the module does not compile. */
+export async function loadLibrary(
+  file: string,
+  ordeal: object = { NotApplied, Rejected },
+): Promise<(machine: Machine) => LibraryGuest> {
   const { script, probed, packages } = await bundle(file, { isLibrary: true });
   return (machine) => {
     const environment = new Environment(withPackages(machine, packages), probed);
     let run = (): void => undefined;
     const exported = new Promise((resolve, reject) => {
       const provided: Readonly<Record<string, unknown>> = {
-        ordeal: { NotApplied, Rejected },
+        ordeal,
         [exportsModule]: resolve,
       };
       run = () => {
@@ -30,6 +35,7 @@ export async function loadLibrary(file: string): Promise<(machine: Machine) => L
     });
     return {
       exported,
+      environment,
       run,
       input: () => undefined,
       terminate: () => false,
@@ -39,4 +45,21 @@ export async function loadLibrary(file: string): Promise<(machine: Machine) => L
       uncaught: () => undefined,
     };
   };
+}
+
+/** Like `loadLibrary`, for a node: `serve` is given the default export, and an uncaught error is a crash. */
+export async function loadServed(
+  file: string,
+  ordeal: object,
+  serve: (exported: unknown, environment: Environment) => unknown,
+): Promise<(machine: Machine) => Guest> {
+  const bundled = await bundle(file, { isLibrary: true, isProbed: true });
+  const requireIn = (environment: Environment): Environment['require'] => {
+    const provided: Readonly<Record<string, unknown>> = {
+      ordeal,
+      [exportsModule]: (exported: unknown) => serve(exported, environment),
+    };
+    return (name) => provided[name] ?? environment.require(name);
+  };
+  return (machine) => guestOf(bundled, withPackages(machine, bundled.packages), requireIn);
 }

@@ -56,6 +56,8 @@ export class SocketTransport implements GuestTransport {
 
   started({ node }: GuestProcess, ready: (problem: string | null) => void): void {
     this.starting.set(node, ready);
+    // A worker has no port to wait for.
+    if (this.nodes.get(node)?.port === 0) this.report(node, null);
   }
 
   ended({ node }: GuestProcess): void {

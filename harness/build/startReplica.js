@@ -1,0 +1,4 @@
+/** Entry point of a replica from `defineReplicas`, as a real process. */
+import { launchReplica } from './launch.js';
+
+await launchReplica();

@@ -1,0 +1,126 @@
+/** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
+import { defineReplicas, verify, type ReplicaNode } from '../../../../../harness/index.ts';
+import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
+import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
+import { realPlatform } from '../../../../../harness/targets/custom/replicas/platform.ts';
+import { runCommand } from '../../../../command.ts';
+import { temporaryFolder } from '../../../../e2e/folder.ts';
+import { errorOf, simulated, written } from '../virtual/simulated.ts';
+
+/** Each replica logs what it hears from each sender. The logs converge only if `repair` undoes what the transport does. */
+const logs = (fields: string): string => `import { defineReplicas } from 'ordeal';
+  export default defineReplicas({
+    options: { repair: ['nothing', 'loses', 'duplicates', 'reorders'] },
+    convergeSeconds: 2,
+    start(node) {
+      const { repair } = node.options;
+      const logs = { n1: [], n2: [], n3: [] };
+      node.onMessage((message, from) => {
+        if (Array.isArray(message)) logs[from] = message;
+        else if (repair !== 'duplicates' || logs[from].at(-1) !== message) logs[from].push(message);
+        if (repair === 'reorders') logs[from].sort((a, b) => a - b);
+      });
+      if (repair === 'loses') node.onConnect((peer) => node.send(peer, logs[node.name]));
+      return logs;
+    },
+    operations: { add: (logs, _value, _key, { name, broadcast }) => broadcast(logs[name].push(logs[name].length + 1)) },
+    generate: () => ({ f: 'add' }),
+    view: (logs) => logs,
+    ...{ ${fields} },
+  });`;
+
+describe('defineReplicas', function () {
+  this.timeout(150_000);
+  const folder = temporaryFolder();
+  const fileWith = (fields: string): string => written(folder(), 'logs.mjs', logs(fields));
+
+  it('delivers every message once and in order, under all its faults', async () => {
+    assert.deepEqual((await simulated(fileWith(''), { seeds: 15, rate: 300 })).warnings, []);
+  });
+
+  for (const liberty of ['loses', 'duplicates', 'reorders'])
+    it(`${liberty} messages if it may, and does nothing else to them`, async () => {
+      const file = fileWith(`transport: { ${liberty}: true }`);
+      const { result } = await errorOf(simulated(file, { shrink: false }));
+      assert.equal(result.failures[0]?.kind, 'convergence');
+      await simulated(file, { set: { repair: liberty } });
+    });
+
+  it('kills replicas only if messages may be lost', async () => {
+    const system = fileWith('');
+    await assert.rejects(openCampaign({ system, faults: 'kill' }), /kill loses the messages/);
+    await openCampaign({ system, faults: 'all' });
+  });
+
+  it('reports an exception in an operation as a crash, with its line', async () => {
+    const { message } = await errorOf(simulated(fileWith('operations: { add: (logs) => logs.n4.push(1) }')));
+    assert.match(message, /crashed with TypeError.*\n +at logs.mjs:19/);
+  });
+
+  it('keeps the final views while it shrinks what a checker found', async () => {
+    const file = fileWith(`view: (logs) => Math.min(2, Object.values(logs).flat().length), faults: [],
+      checkers: { kept: (history) => {
+        const seen = history.findLast(({ f }) => f === 'view')?.result ?? 0;
+        return seen < history.filter(({ f }) => f === 'add').length ? [{ message: 'only ' + seen }] : [];
+      } }`);
+    const [failure] = (await errorOf(simulated(file, { timeLimit: 1 }))).result.failures;
+    assert.equal(failure?.shrunk?.explanation, 'only 2');
+    assert.equal((await runCommand(['check', failure.folder ?? '', '--spec', file])).code, 1);
+  });
+
+  it('runs on real processes too', async () => {
+    const options = { timeLimit: 1, rate: 30, faults: [], seed: 1, out: folder() };
+    assert.equal((await verify(fileWith(''), options)).valid, true);
+  });
+
+  it('passes Yjs, as the manual shows it', async () => {
+    const file = 'test/examples/yjs/yjs.ordeal.ts';
+    const code = readFileSync(file, 'utf8').replace(/^.*\n/, '');
+    assert.ok(readFileSync('harness/docs/simulated-tests.md', 'utf8').includes(code));
+    await simulated(file, { out: folder() });
+  });
+
+  it('copies a message exactly, or rejects it', () => {
+    const values = [
+      fc.uint8Array(),
+      fc.double(),
+      fc.bigInt(),
+      fc.string(),
+      fc.constantFrom(undefined, null, 'bytes', Buffer.from('a')),
+    ];
+    const messages = fc.anything({ values, key: fc.constantFrom('$', 'value', '__proto__', 'a') });
+    const survives = fc.property(messages, (message) => {
+      assert.deepEqual(decodeContent(encodeContent(message), realPlatform), message);
+    });
+    fc.assert(survives, { seed: 1, numRuns: 500 });
+    assert.throws(() => encodeContent({ seen: new Set() }), /contains a Set/);
+  });
+
+  it('infers its types, and names mistakes in JavaScript', () => {
+    const test = defineReplicas({
+      start(node: ReplicaNode<number>) {
+        // @ts-expect-error: messages are numbers.
+        node.broadcast('one');
+        return Promise.resolve({ sum: 0 });
+      },
+      operations: { add: (replica, amount: number) => (replica.sum += amount) },
+      // @ts-expect-error: so are amounts.
+      generate: () => ({ f: 'add', value: 'one' }),
+      view: (replica) => [replica.sum],
+      checkers: {
+        empty: (history) =>
+          history.some((op) => op.f === 'view' && op.result?.length === 0) ? [{ message: '' }] : [],
+      },
+    });
+    assert.throws(
+      () => definitionOf({ ...test, transport: { lose: true } }, 'a.js'),
+      /transport.lose.*'loses'/,
+    );
+    assert.throws(() => definitionOf({ ...test, start: undefined }, 'a.js'), /missing fields: start/);
+    assert.throws(() => definitionOf({ ...test, view: undefined, checkers: {} }, 'a.js'), /add a view/);
+  });
+});
