@@ -20,12 +20,17 @@ export class MarkedProcesses {
     this.variables = [`${markVariable}=${mark}`, ...(node === undefined ? [] : [`${nodeVariable}=${node}`])];
   }
 
+  /** O(processes on the machine). */
+  find(): readonly number[] {
+    return processesWithVariables(this.variables);
+  }
+
   /**
    * Kills every marked process. Returns true once no marked process is found and all killed processes are gone. Call
    * it repeatedly until then, since they may spawn more. O(processes on the machine).
    */
   kill(): boolean {
-    const found = new Set(processesWithVariables(this.variables).flatMap((id) => stateOf(id)?.group ?? []));
+    const found = new Set(this.find().flatMap((id) => stateOf(id)?.group ?? []));
     for (const group of found) {
       killGroup(group);
       this.dying.add(group);

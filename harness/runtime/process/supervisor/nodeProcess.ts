@@ -138,11 +138,11 @@ export class NodeProcess {
   }
 
   /**
-   * Descendants outside the process group. PostgreSQL's backends leave the group and also overwrite their
-   * environment, so they carry no mark.
+   * The node's processes outside its group. A daemon, such as the PostgreSQL that Patroni starts, has lost its parent
+   * and is known only by its mark. PostgreSQL's backends overwrite their mark, and are known only by their parent.
    */
   private escapees(): readonly number[] {
-    return this.strays === null ? [] : escapeesOf(this.group);
+    return this.strays === null ? [] : escapeesOf(this.group, this.strays.find());
   }
 
   isGone(): boolean {

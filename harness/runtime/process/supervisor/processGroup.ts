@@ -34,11 +34,15 @@ export function signalEach(processes: readonly number[], signal: NodeJS.Signals)
   }
 }
 
-/** The leader's descendants that have left its group. */
-export function escapeesOf(group: number): readonly number[] {
-  return processTreeOf(group, allProcesses())
-    .filter((one) => one.group !== group)
-    .map(({ id }) => id);
+/** The processes outside the group, in the trees of its leader and of `otherRoots`. */
+export function escapeesOf(group: number, otherRoots: readonly number[]): readonly number[] {
+  const all = allProcesses();
+  const found = new Map<number, ProcessState>();
+  for (const root of [group, ...otherRoots]) {
+    if (found.has(root)) continue;
+    for (const one of processTreeOf(root, all)) found.set(one.id, one);
+  }
+  return [...found.values()].filter((one) => one.group !== group).map(({ id }) => id);
 }
 
 /** A process and its descendants. */
