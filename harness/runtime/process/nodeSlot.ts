@@ -306,7 +306,8 @@ export class NodeSlot {
     const { readyMs, readyClock } = this.options;
     const isOver = (): boolean => this.exit() !== null || this.isClosed || signal?.aborted === true;
     const wrongPort = new WrongPortDetector(program.listens?.port ?? port, readyMs);
-    const isOnWrongPort = (): boolean => wrongPort.isCertain(readyClock.nowMs, () => this.listensOn());
+    const isOnWrongPort = (): boolean =>
+      !program.knowsPort && wrongPort.isCertain(readyClock.nowMs, () => this.listensOn());
     const { handshake } = this.options;
     const isReady = handshake
       ? handshake(this.place, readyMs, isOver)

@@ -31,6 +31,11 @@ export interface NodeProgram {
    * probed, because hand-written TCP servers often crash on a connection that closes without a request.
    */
   readonly watchedAddress?: string;
+  /**
+   * Set if its definition configures the port, perhaps in a file. Listening on other ports first is then no sign of a
+   * mistake: Patroni serves its API long before its database is up.
+   */
+  readonly knowsPort?: true;
   /** Set if the program listens on no port. It is ready once it runs. */
   readonly isWorker?: true;
   /** Extra paths to expose in a sandbox, read-only. */

@@ -120,6 +120,7 @@ const portUnspecifiedHint = message('port-not-given');
 
 /** Whether the program uses the wrong port because its command, environment and stdin never mention the right one. */
 function isPortUnspecified({ place: { port }, program, portProblem, listensOn }: NeverReady): boolean {
+  if (program.knowsPort) return false;
   const isElsewhere = listensOn.length > 0 && !listensOn.includes(port);
   const { command, env, stdin } = program;
   const inputs = JSON.stringify([command, env, stdin]);

@@ -78,6 +78,7 @@ function roleOf({ name, server, count, options, client }: ServerGroup, before: n
     url: server.url?.bind(server),
     program: (_, node) => ({
       command: server.command(node),
+      knowsPort: true,
       syncsInstantly: server.syncsInstantly,
       env: server.env?.(node) ?? {},
       ...(workingDirectory !== undefined && { workingDirectory }),

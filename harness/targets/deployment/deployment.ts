@@ -57,7 +57,7 @@ export interface Role {
   program(
     place: NodePlace,
     node: RoleNode,
-  ): Pick<NodeProgram, 'command' | 'env' | 'stdin' | 'workingDirectory' | 'syncsInstantly'>;
+  ): Pick<NodeProgram, 'command' | 'env' | 'stdin' | 'workingDirectory' | 'syncsInstantly' | 'knowsPort'>;
   /** `prepare` runs before every start of a node, and `started` once it is ready. */
   readonly hooks?: Hooks;
   /** Sets up the role once all its nodes have started, and tells when it has formed. Later nodes wait for that. */

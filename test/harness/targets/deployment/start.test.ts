@@ -1,9 +1,10 @@
 /** Starts users' tests and system definitions on real processes, with hooks and servers that misbehave. */
 import assert from 'node:assert/strict';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
+import { isStopped } from '../../../../harness/runtime/process/supervisor/processGroup.ts';
 import type { NodeControl, TestNode } from '../../../../harness/targets/custom/defineTest.ts';
 import { definitionOf } from '../../../../harness/targets/custom/load.ts';
 import { loadedTarget } from '../../../../harness/targets/custom/target.ts';
@@ -127,6 +128,28 @@ describe('starting a deployment', () => {
       cluster.perform([{ kind: 'custom', fault: 'jam', node, step }]);
     assert.deepEqual(await perform('start'), ['jam: your start on n1 did not finish within 5 s']);
     assert.deepEqual([await perform('stop'), existsSync(data('stopped'))], [[], true]);
+  });
+
+  it('waits for a server that listens on another port first', async () => {
+    const late = `const listen = (port) => net.createServer().listen(port, process.argv[1]);
+      listen(18_501).on('listening', () => setTimeout(listen, 6000, 18_500));`;
+    const command = ({ address }: TestNode) => [process.execPath, '-e', late, address];
+    const { cluster } = await start(testWith({ command }, { readySeconds: 20 }));
+    assert.equal(cluster.isDown(node), false);
+  });
+
+  it('pauses and resumes a daemon that a node has started', async () => {
+    const launcher = `const daemon = child_process.spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
+      daemon.unref();
+      console.log(daemon.pid);`;
+    const line = '"$1" -e "$0" >"$HOME/pid" && exec "$@"';
+    const command = (at: TestNode) => ['sh', '-c', line, launcher, ...server.command(at)];
+    const { cluster } = await start(testWith({ command }));
+    const daemon = Number(readFileSync(data('pid'), 'utf8'));
+    await cluster.perform([{ kind: 'pause', node }]);
+    assert.equal(isStopped(daemon), true);
+    await cluster.perform([{ kind: 'resume', node }]);
+    assert.equal(isStopped(daemon), false);
   });
 
   it('starts and restarts a worker, and names one that exits at once', async () => {
