@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 const packages = {
   'redis-server': 'redis-server',
   etcd: 'etcd-server',
+  patroni: 'patroni python3-etcd',
   python3: 'python3',
   bash: 'bash',
   tar: 'tar',

@@ -24,5 +24,6 @@ jobs:
         run: |
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/mongodb" --override-channels -c conda-forge mongodb
           sudo ln -s "$RUNNER_TEMP/mongodb/bin/mongod" /usr/local/bin/mongod
+      - run: sudo apt-get install -y --no-install-recommends patroni python3-etcd
       - run: npm ci
       - run: npm run -s test:long -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -1,4 +1,4 @@
-/** The inventory example gives the right verdict for ten seeds, with and without its bug. */
+/** The examples of own tests give the right verdicts: the inventory with and without its bug, and Patroni. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runTest } from '../../harness/index.ts';
@@ -6,6 +6,7 @@ import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
+import { missingProgram } from '../programs.ts';
 import type { Unit } from './unit.ts';
 
 const system = 'test/examples/inventory/inventory.ordeal.ts';
@@ -28,3 +29,25 @@ function inventory(sale: string, expected: boolean): Unit {
 }
 
 export const inventoryUnits: readonly Unit[] = [inventory('unlocked', false), inventory('locked', true)];
+
+export const patroniUnit: Unit = {
+  name: 'Patroni with etcd loses no write under the default faults',
+  seconds: 90,
+  lacking: () => [
+    ...missingProgram('patroni'),
+    ...missingProgram('etcd'),
+    ...[installProblem(postgresql), whyNoNamespaces()].filter((why) => why !== null),
+  ],
+  run: () =>
+    withTemporaryFolder(join(tmpdir(), 'ordeal-patroni-'), async (out) => {
+      const { valid, operations, reasons } = await runTest({
+        system: 'test/examples/patroni/patroni.ordeal.ts',
+        seed: 1,
+        out,
+      });
+      return {
+        passed: valid === true,
+        figure: [`${operations.ok} operations succeeded`, ...reasons].join('; '),
+      };
+    }),
+};

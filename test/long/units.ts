@@ -7,7 +7,7 @@ import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { modelUnits } from './models.ts';
 import { mutationUnits } from './mutation/units.ts';
-import { inventoryUnits } from './ownTests.ts';
+import { inventoryUnits, patroniUnit } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
 import { processUnits } from './processes.ts';
@@ -114,6 +114,7 @@ export const longUnits: readonly Unit[] = [
   ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
   examplePrograms,
   mongodbUnit,
+  patroniUnit,
   ...fuzzUnits,
   ...cleanUnits,
   ...mutationUnits,
