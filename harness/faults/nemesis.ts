@@ -90,7 +90,7 @@ export class Nemesis {
   /** Nodes that a membership hook keeps down or is starting. An action on one would hold up its batch. */
   private readonly rejoining = new Set<NodeId>();
   /** Nodes that a hook failed to add again. They are killed, so that the final reads do not take them for replicas. */
-  private abandoned: readonly NodeId[] = [];
+  abandoned: readonly NodeId[] = [];
   /** The cluster state once the batch in flight has taken effect. */
   private state: ClusterState = healthy;
   /** The cached desired state; null if it must be recomputed. */
@@ -273,6 +273,8 @@ export class Nemesis {
     this.hasGivenUp = true;
     if (this.tracker.hooked !== undefined) {
       this.abandoned = this.tracker.unsettled;
+      // The kill must not wait, or a pending hook could start the node first.
+      this.rejoining.clear();
       this.desired = null;
     }
     if (!this.tracker.isSettled)

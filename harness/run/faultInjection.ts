@@ -111,10 +111,10 @@ export class FaultInjection implements DirectedFaults {
 
   /**
    * Nodes that failed their last start, or have exited unexpectedly since. Healing retries failed starts, so only the
-   * last attempt counts.
+   * last attempt counts. Also the nodes that a hook failed to add again.
    */
   get down(): readonly NodeId[] {
-    return this.downNodes;
+    return this.downNodes.concat(this.nemesis.abandoned);
   }
 
   private get leaderTarget(): NodeId | null {

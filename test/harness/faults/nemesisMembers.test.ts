@@ -97,6 +97,7 @@ describe('the nemesis with membership changes', () => {
 
     it('kills a node that does not return, so that it gets no final reads', () => {
       const nemesis = withN2Away();
+      nemesis.held({ node: n2, fault: 'membership', isDown: true });
       nemesis.heal();
       assert.deepEqual(nemesis.giveUp().actions, [{ kind: 'kill', node: n2 }]);
       assert.equal(nemesis.performed([]).events[0]?.f, 'members-given-up');
