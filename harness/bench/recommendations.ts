@@ -88,7 +88,7 @@ export function recommend(
   const isUnfinished = subjects.some((results) => !results[mode]);
   const readPercent = candidates[0] ? readPercentOf(candidates[0].load) : 50;
   const found = {
-    wanted: withDefaults({ ...given, readPercent, guarantee: 'none' }, candidates, []),
+    wanted: wantedOf({ ...given, readPercent }, candidates),
     candidates,
     comparisons: mode === 'real' ? comparisons : [],
     isUnfinished,
@@ -109,6 +109,16 @@ export function recommend(
       ],
     };
   });
+}
+
+/**
+ * Subjects that a node failure stops rank last, and stay in the pool to be mentioned. But a limit may rule out all the
+ * others, and surviving a failure must not be given up for it silently.
+ */
+function wantedOf(given: Partial<Requirements>, candidates: readonly Candidate[]): Requirements {
+  const hasLimit = [given.nines, given.lostDisks, given.latencyMs].some(Boolean);
+  const { failures } = withDefaults(given, candidates, hasLimit ? ['failures'] : []);
+  return withDefaults({ ...given, failures, guarantee: 'none' }, candidates, []);
 }
 
 interface CandidatePool {

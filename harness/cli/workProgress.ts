@@ -4,9 +4,11 @@
  */
 import type { ByLanguage, Language } from '../contract/language.ts';
 import { canRepaint, clearStatus, printNote, showStatus } from './terminal.ts';
+import { clipped } from './wrap.ts';
 
 const repaintMs = 250;
 const silenceMaxSeconds = 90;
+const quietColumns = 80;
 
 const timeLeft: ByLanguage<(time: string) => string> = {
   en: (time) => `about ${time} left`,
@@ -43,7 +45,7 @@ export class WorkProgress {
     const isDue = third > this.printed.third || this.seconds > this.printed.seconds + silenceMaxSeconds;
     if (!this.isTerminal && !isDue) return;
     this.printed = { third, seconds: this.seconds };
-    this.start(label);
+    this.start(this.isTerminal ? label : clipped(label, quietColumns - this.ending().length));
   }
 
   /** Completes a step that had this estimated duration. */

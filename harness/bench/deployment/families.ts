@@ -89,8 +89,10 @@ function selected(setup: BenchSetup, grid: readonly string[], given?: Family['pl
     const model = target.isSimulatable ? (target.model as NodeModel) : undefined;
     const places = isPlaced ? inTurn(network.places, subject.nodes).sort() : given;
     // A user's program has one size, and the models that it is compared with keep that size too.
-    const variesOptions =
-      model !== undefined && config.submission === undefined && subjects.length <= variedSubjectsMax;
+    const isOpen = model !== undefined && config.submission === undefined;
+    // The cells of a grid must differ in nothing but their quorums.
+    const isCell = grid.length > 0 || ('r' in subject.swept && 'w' in subject.swept);
+    const variesOptions = isOpen && !isCell && subjects.length <= variedSubjectsMax;
     const isSized = !variesOptions || (config.nodes ?? places) !== undefined || fixesSize(subject);
     const sizes = isSized ? [subject.nodes] : searchedSizes;
     const leaders = model && !model.leaderless ? leadersIn(setup, places) : [undefined];

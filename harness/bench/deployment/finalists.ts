@@ -37,9 +37,14 @@ export function contendersOf(all: readonly Deployment[], requirements: Requireme
   const fastest = suitable.reduce((a, b) => (meanMs(b) < meanMs(a) ? b : a), best);
   const smaller = bestWhere(({ nodes }) => nodes < best.nodes);
   const models = new Set(suitable.map(({ family }) => family.model));
+  // Without a formula, only measurements can tell its variants apart.
+  const variants = best.isComputed
+    ? []
+    : suitable.filter(({ family, nodes }) => family === best.family && nodes === best.nodes);
   return [
     best,
     fastest,
+    ...variants,
     ...(smaller.length > 0 ? smaller : bestWhere(({ failures }) => failures > best.failures)),
     ...[...models].flatMap((model) => bestWhere(({ family }) => family.model === model)),
   ];

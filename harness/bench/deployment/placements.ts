@@ -15,6 +15,8 @@ const placementsMax = 12_000;
 const clientRegionsMax = 20;
 /** Larger clusters have too many shapes, and are only spread evenly. */
 const unevenNodesMax = 9;
+/** The numbers of regions that they are spread over, besides the most. With seven, a majority outlasts the loss of three. */
+const narrowSpreads = [1, 2, 3, 4, 5, 6, 7];
 
 export interface Placements {
   readonly byShape: readonly (readonly Layout[])[];
@@ -25,7 +27,9 @@ export interface Placements {
 export function placementsOf(network: NetworkLatency, nodes: number, kept?: string): Placements {
   const regions = byPromise(network, kept);
   if (nodes > unevenNodesMax) {
-    const spreads = regions.slice(0, nodes).map((_, at) => inTurn(regions.slice(0, at + 1), nodes).sort());
+    const widest = Math.min(nodes, regions.length);
+    const widths = [...narrowSpreads.filter((width) => width < widest), widest];
+    const spreads = widths.map((width) => inTurn(regions.slice(0, width), nodes).sort());
     return { byShape: spreads.map((places) => [new Layout(network, places)]), isPruned: true };
   }
   const budget = placementsMax * Math.min(1, clientRegionsMax / (network.clients?.length ?? 1));

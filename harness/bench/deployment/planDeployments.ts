@@ -5,7 +5,7 @@
  *
  * No step uses the seed, and regions are taken in alphabetical order, so the result depends on neither.
  */
-import { ranked } from '../../../reports/bench/decision/ranking.ts';
+import { ranked, relaxations } from '../../../reports/bench/decision/ranking.ts';
 import { unmetNeeds, withDefaults } from '../../../reports/bench/decision/requirements.ts';
 import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
@@ -15,7 +15,7 @@ import { defaultSweeps, type BenchSetup } from '../plan/setup.ts';
 import type { SubjectSelection } from '../plan/subjects.ts';
 import { familiesOf, inOneRound } from './families.ts';
 import { closestOf, contendersOf, subjectsFor } from './finalists.ts';
-import { Search, type Deployment } from './search.ts';
+import { Search } from './search.ts';
 
 export type Deployments = SubjectSelection & Pick<BenchResults, 'requirements' | 'search'>;
 
@@ -58,18 +58,21 @@ function acrossRegions(setup: BenchSetup, given: Given): Deployments {
 
 /**
  * For each configuration that is too small for the requirements, the smallest clusters that meet them. Without regions,
- * latency is all jitter, which the formula leaves out, so all of them are measured.
+ * latency is all jitter, which the formula leaves out, so all of them are measured. If none qualifies, the closest are.
  */
 function largerClusters(setup: BenchSetup, given: Given): readonly BenchSubject[] {
   const { requested, others } = familiesOf(setup);
   const search = searchFor(setup, given);
-  const larger = [...requested, ...others].flatMap((family): readonly Deployment[] => {
-    const all = search.deploymentsOf(family);
-    const requirements = withDefaults({ ...given, ...assumptionsOf(setup), latencyMs: 0 }, all, ['failures']);
-    const suitable = all.filter((one) => unmetNeeds(one, requirements).length === 0);
+  const byFamily = [...requested, ...others].map((family) => search.deploymentsOf(family));
+  const all = byFamily.flat();
+  const requirements = withDefaults({ ...given, ...assumptionsOf(setup), latencyMs: 0 }, all, ['failures']);
+  const smallest = byFamily.flatMap((deployments) => {
+    const suitable = deployments.filter((one) => unmetNeeds(one, requirements).length === 0);
     const size = Math.min(...suitable.map(({ nodes }) => nodes));
-    return suitable.filter(({ nodes }) => nodes === size && nodes > family.subject.nodes);
+    return suitable.filter(({ nodes }) => nodes === size);
   });
+  const closest = relaxations(all, requirements).map(({ profile }) => profile);
+  const larger = [...smallest, ...closest].filter(({ nodes, family }) => nodes > family.subject.nodes);
   return subjectsFor([], larger);
 }
 

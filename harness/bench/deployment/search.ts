@@ -3,7 +3,9 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { toleratedFailures } from '../../../reports/bench/availability.ts';
 import { impliedBy } from '../../../reports/bench/choice.ts';
 import type { Profile } from '../../../reports/bench/decision/profile.ts';
+import { nodeIds } from '../../base/ids.ts';
 import type { BenchSubject } from '../../contract/bench.ts';
+import { UsageError } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import { checkOptions, OptionsError } from '../../contract/options.ts';
 import type { OptionValues } from '../../contract/system.ts';
@@ -12,7 +14,7 @@ import { toleranceOf } from '../tolerance.ts';
 import { Layout } from './formula.ts';
 import { byPromise, fastestOf, inTurn, ledFrom, placementsOf, type Placements } from './placements.ts';
 import { protocols } from './protocols.ts';
-import { regionOptions } from './tuning.ts';
+import { hasRegionalLevel, regionOptions } from './tuning.ts';
 
 /** A configuration, and what the search may change about it. */
 export interface Family {
@@ -38,9 +40,19 @@ type Choice = Pick<Deployment, 'family' | 'chosen' | 'nodes'>;
 /** Without a formula, a deployment ranks behind all that have one until it has been measured. */
 const unpriced = { readMs: Number.MAX_SAFE_INTEGER, writeMs: Number.MAX_SAFE_INTEGER };
 
+/** A few seconds, in units of one placement's latency. Work is counted, not timed, so that all machines agree. */
+const workMax = 10_000_000;
+
+/** A rough figure for one set of replicas. The cube is for the sets of up to three regions that may be lost. */
+function toleranceCost(nodes: number, regions: number): number {
+  return nodes * (50 + regions ** 3 / 5);
+}
+
+/** Throws UsageError if it grows too large. */
 export class Search {
   /** Combinations of a configuration and a placement whose latency was computed. */
   compared = 0;
+  private work = 0;
   private readonly network: NetworkLatency;
   private readonly readShare: number;
   private readonly mustBeLinearizable: boolean;
@@ -85,8 +97,12 @@ export class Search {
       const leader = regions.find((region) => places.includes(region)) ?? '';
       return this.described(choice, { places: ledFrom(leader, places), ...unpriced });
     }
+    // In a single region, a level such as LOCAL_QUORUM would be QUORUM under another name.
+    const mustSpread = hasRegionalLevel(options) && family.places === undefined && nodes > 1;
     return this.layoutsByShape(choice).flatMap((layouts) => {
+      if (mustSpread && layouts[0]?.regions.length === 1) return [];
       this.compared += layouts.length;
+      this.spend(layouts.length);
       const fastest = fastestOf(layouts, paths, this.readShare, family.leader);
       return fastest ? this.described(choice, fastest) : [];
     });
@@ -109,6 +125,8 @@ export class Search {
     const { places } = placed;
     const options = optionsOf(choice, places);
     if (options === null) return [];
+    const replicaSets = model?.redundancy?.(options, nodeIds(choice.nodes)).length ?? 0;
+    this.spend(replicaSets * toleranceCost(choice.nodes, new Set(places).size));
     const network = {
       ...this.network,
       ...(places.length > 0 && { places, regions: regionsOf(this.network) }),
@@ -129,6 +147,14 @@ export class Search {
       isComputed: placed.readMs !== unpriced.readMs,
     };
     return [deployment];
+  }
+
+  private spend(work: number): void {
+    this.work += work;
+    if (this.work > workMax)
+      throw new UsageError(
+        'the search for a deployment is too large. Sweep fewer values, use fewer nodes, fix r and w with --set, or choose regions as in --latency FILE:mumbai,london',
+      );
   }
 }
 

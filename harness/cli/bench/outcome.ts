@@ -10,8 +10,9 @@ import {
   repeatedRecommendation,
   viewOf,
   type BenchView,
+  type SubjectView,
 } from '../../../reports/bench/view.ts';
-import { listed, milliseconds } from '../../../reports/data/format.ts';
+import { listed, milliseconds, share } from '../../../reports/data/format.ts';
 import type { BenchResults, Recommendation } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { wrapped } from '../wrap.ts';
@@ -77,8 +78,15 @@ function briefNotes({ subject, ties = [] }: Recommendation, view: BenchView): re
   return [
     ...describeDeployment(best.results),
     ...measurements,
+    ...(profile?.staleBecause ? [describeStaleReads(best, profile.staleBecause)] : []),
     ...(profile?.tolerance ? [describeSurvival(profile, initial).join(' ')] : []),
     ...(best.failed ? ['Some of its operations failed; the latencies do not include them.'] : []),
     ...(tied.length > 0 ? [`It ties with ${tiedNames}, within 5 %.`] : []),
   ];
+}
+
+function describeStaleReads({ measured }: SubjectView, because: string): string {
+  const fresh = measured?.staleness?.fresh[0]?.fresh ?? null;
+  const evidence = fresh === null ? '' : ` Without faults, ${share(fresh)} saw a write at once.`;
+  return `Reads may be stale: ${because}.${evidence}`;
 }

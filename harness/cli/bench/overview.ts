@@ -58,7 +58,12 @@ function tableOf({ results, subjects, mode }: BenchView, shown: readonly Standin
     const placement = wrapped(`  ${describePlacement(subject.results.subject)}`, columnsMax);
     return (rows[at] ?? []).concat(placement.split('\n'));
   });
-  return ['Mean latency in ms:', ...head, ...placed];
+  const methods = shown.flatMap(({ profile }) => {
+    if (profile === undefined) return [];
+    return profile.isComputed ? 'by formula' : modeNames[mode];
+  });
+  const method = [...new Set(methods)].join(' or ') || modeNames[mode];
+  return [`Mean latency in ms, ${method}:`, ...head, ...placed];
 }
 
 /** The lines of the heading and of each row. A name that leaves no room for the figures gets its own line. */

@@ -5,7 +5,9 @@ import type { BenchConfig } from '../../../../harness/bench/config.ts';
 import { checkComparable } from '../../../../harness/bench/plan/baseline.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { planesOf } from '../../../../reports/bench/planes.ts';
 import { renderBench } from '../../../../reports/bench/report.tsx';
+import { viewOf } from '../../../../reports/bench/view.ts';
 import { planOf, resultsFor } from './planned.ts';
 
 type Cases<Expected> = readonly (readonly [Partial<BenchConfig>, Expected])[];
@@ -59,6 +61,28 @@ describe('the requirements of a benchmark', () => {
       assert.match(text, /If you accept depending on one region, choose raft/);
       assert.match(text, /If you accept a mean latency of 75\.6\sms, choose raft/);
     }
+  });
+
+  it('do not give up surviving a node failure to meet a limit', () => {
+    const results = resultsFor({ latency: 'lan', nodes: 3, surviveDisks: 2 });
+    assert.equal(results.answers[0]?.subject, null);
+    assert.match(outcomeText(results, []), /If you accept surviving no node failure, choose ABD r=1 w=3/);
+    assert.match(renderBench(results, {}), /No configuration is known to meet these requirements/);
+  });
+
+  it('are relaxed no further than the largest cluster needs', () => {
+    const text = outcomeText(resultsFor({ latency: 'lan', surviveNodes: 4 }), []);
+    assert.match(text, /surviving only 3 node failures, choose ABD n=7 r=4 w=4/);
+  });
+
+  it('leave both grids whole under a weak guarantee, and warn of stale reads', () => {
+    const results = resultsFor({ guarantee: 'convergence' });
+    const planes = planesOf(viewOf(results, {}).subjects);
+    assert.deepEqual(
+      planes?.map(({ name, subjects }) => `${name} ${subjects.length}`),
+      ['one-round 9', 'ABD 9'],
+    );
+    assert.match(outcomeText(results, []), /Reads may be stale: with r = 1, w = 2 and n = 3/);
   });
 
   it('include the loss of a region only if some deployment survives it', () => {

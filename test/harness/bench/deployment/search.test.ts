@@ -5,7 +5,7 @@ import { placementsOf } from '../../../../harness/bench/deployment/placements.ts
 import { setupOf } from '../../../../harness/bench/plan/setup.ts';
 import { standingsOf } from '../../../../reports/bench/standings.ts';
 import { viewOf } from '../../../../reports/bench/view.ts';
-import { resultsFor } from './planned.ts';
+import { planOf, resultsFor } from './planned.ts';
 
 interface World {
   readonly regions: readonly number[];
@@ -104,6 +104,25 @@ describe('the search for a deployment', () => {
       });
       assert.deepEqual(one, other, `seed ${seed}`);
     }
+  });
+
+  it('does not make a regional level linearizable by using one region', () => {
+    const { subjects, answers } = resultsFor({ set: ['level=LOCAL_QUORUM'] });
+    assert(subjects.every(({ subject }) => new Set(subject.placement).size > 1));
+    assert.equal(answers[0]?.subject, null);
+  });
+
+  it('measures all suitable quorum sizes if no formula can rank them', () => {
+    const { subjects } = planOf({ latency: 'wan', nodes: 6, set: ['n=5'] });
+    assert.deepEqual(
+      subjects.map(({ options }) => options['r']),
+      [2, 3, 4],
+    );
+  });
+
+  it('refuses what pruning cannot make small enough', () => {
+    const flags = { ...flagsOf(worldOf(createPrng(1), 25)), nodes: 25, set: ['n=12'] };
+    assert.throws(() => planOf(flags), /too large\. Sweep fewer values/);
   });
 
   it('prunes a large network or cluster, and keeps the region of a fixed leader', () => {
