@@ -191,7 +191,7 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
         </li>
       )}
       <li>{describeNodeDown(subject)}</li>
-      <li>
+      <li class="linearizability">
         <LinearizabilityLink subject={subject} />
       </li>
     </ul>

@@ -60,7 +60,7 @@ header.answers>.note{margin:.2rem 0 0}
 .plane caption .metric{display:none;font-size:.88rem;font-weight:400;color:var(--muted)}
 .plane .chip{white-space:normal;border-radius:11px}
 .of-4 .small-figures,.of-5 .small-figures,.of-6 .small-figures,.of-7 .small-figures{font-size:.78rem}
-.of-4 small,.of-5 small,.of-6 small,.of-7 small,.of-6 .small-figures,.of-7 .small-figures,.of-6 .chip span,.of-7 .chip span,.of-6 th span,.of-7 th span{display:none}
+.of-4 small,.of-5 small,.of-6 small,.of-7 small,:is(.of-6,.of-7) .small-figures>:not(.linearizability),.of-6 .chip span,.of-7 .chip span,.of-6 th span,.of-7 th span{display:none}
 .of-6 .shown b,.of-7 .shown b{font-size:1.2rem}
 .plane tbody th{min-width:0;padding-right:6px}
 .plane td.cell{position:relative;border:2px dashed var(--line);border-radius:9px;padding:8px 12px 10px;overflow:hidden}
@@ -128,7 +128,8 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .of-4,.of-5,.of-6,.of-7{width:40rem}
 .plane thead td{width:2.7rem}
 .plane th b{white-space:nowrap;font-size:1rem}
-.plane th span,.small-figures,.shown small,.plane .chip span{display:none}
+.plane th span,.small-figures>:not(.linearizability),.shown small,.plane .chip span{display:none}
+.plane .small-figures{font-size:.72rem}
 .plane .chip{margin:0 4px 0 0;padding:0 6px}
 .plane td.cell{padding:6px 5px}
 .plane .shown b{font-size:1rem}

@@ -133,6 +133,11 @@ describe('the benchmark page in a browser', () => {
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 390);
   });
 
+  it('keeps the verdict of each cell, which links to its counterexample, where space is short', async () => {
+    const { page } = await openFolded(renderBench(quorumBench(1, [7]), {}), { width: 390 });
+    assert.equal(await page.locator('.cell li:visible', { hasText: 'linearizable' }).count(), 49);
+  });
+
   it('labels every line and names the metric of every plane in a large sweep', async () => {
     const { page } = await open(renderBench(quorumBench(1, [3, 7]), {}));
     const lines = page.locator('#charts svg.chart:has(path.line > title)');
