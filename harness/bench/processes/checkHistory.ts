@@ -16,7 +16,7 @@ export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
 export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget: Budget): BenchVerdict {
   return verdictBy(system, (level) => {
     const { valid, reasons, repro } = checkAgainst(system, level, recorded, budget);
-    const runs = level === null ? 1 : 0;
+    const runs = level === null && system.config.faults.length > 0 ? 1 : 0;
     return { valid, runs, ...(reasons[0] !== undefined && { why: reasons[0], repro }) };
   });
 }

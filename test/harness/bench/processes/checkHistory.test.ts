@@ -66,8 +66,9 @@ describe('the benchmark verdict on a history', () => {
       'unknown',
       'no fault was injected',
     );
-    assert.deepEqual(fine, { valid: true, linearizable: true, runs: 1 });
-    const all = worstOf([fine, checkLoad(strict, stale, unlimited), fine]);
+    assert.deepEqual(fine, { valid: true, linearizable: true, runs: 0 });
+    const faulty = checkFaultyRun(strict, { history: stale, failure: null }, unlimited);
+    const all = worstOf([fine, faulty, checkLoad(strict, stale, unlimited), faulty]);
     assert.deepEqual([all.valid, all.linearizable, all.runs], [false, false, 2]);
     assert.match(all.why ?? '', /read of k1/);
   });
