@@ -22,7 +22,7 @@ const series = Array.from(
 export const style = `${runStyle}
 h1::first-letter,h2::first-letter{text-transform:none}
 header.answers{margin-top:22px}
-header.answers>.note{margin:.2rem 0 0}
+header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .answers .columns{margin-top:14px;gap:16px}
 .answer{background:var(--panel);border:1px solid var(--line);border-top:6px solid var(--muted);border-radius:10px;padding:14px 20px 16px}
 .answer.linearizable{border-top-color:var(--good)}

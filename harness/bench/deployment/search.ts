@@ -153,7 +153,7 @@ export class Search {
     this.work += work;
     if (this.work > workMax)
       throw new UsageError(
-        'the search for a deployment is too large. Sweep fewer values, use fewer nodes, fix r and w with --set, or choose regions as in --latency FILE:mumbai,london',
+        'the search for a deployment is too large. Sweep fewer values, use fewer nodes, fix r and w with --set, or choose regions as in --latency FILE:mumbai,london. --placement in-turn skips the search',
       );
   }
 }
