@@ -3,6 +3,7 @@ import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { installation } from '../runtime/guest/native/installation.ts';
 import { compileUnplug } from '../runtime/power/unplug.ts';
 import { faketimeLibrary } from '../runtime/process/faketime.ts';
 import { freePort } from '../runtime/process/freePort.ts';
@@ -41,7 +42,7 @@ const programs = [
   {
     name: 'cc',
     package: 'gcc',
-    so: 'needed only for clock and disk faults on real programs, and for submissions in C',
+    so: 'needed only for clock and disk faults on real programs, for compiled programs in sim, and for submissions in C',
   },
 ] as const;
 
@@ -78,6 +79,12 @@ async function examine(): Promise<readonly Finding[]> {
       '--faults disk',
       await whyNoPowerLoss(),
       "a program's unsynced writes can be undone",
+    ),
+    isolation(
+      'tracing',
+      'sim with compiled programs',
+      await whyNoTracing(),
+      'their system calls can be simulated',
     ),
     isolation(
       'namespaces',
@@ -210,6 +217,13 @@ function faketime(): Finding {
 
 function whyNoPowerLoss(): Promise<string | null> {
   return withTemporaryFolder('ordeal-doctor-', compileUnplug).then(() => null, messageOf);
+}
+
+function whyNoTracing(): Promise<string | null> {
+  return installation().then(
+    () => null,
+    (error: unknown) => `it cannot run ${messageOf(error)}`,
+  );
 }
 
 function isolation(name: string, flag: string, why: Phrase | null, good: string): Finding {

@@ -33,7 +33,7 @@ interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
 export function simCommand(): Command {
   const command = new Command('sim')
     .description('Simulate many runs in virtual time, each exactly reproducible')
-    .argument('[path]', 'the folder of your Python, JavaScript or TypeScript program')
+    .argument('[path]', 'the folder of your program')
     .allowExcessArguments(true);
   addSimFlags(command)
     .addHelpText('after', `\n${examples}`)

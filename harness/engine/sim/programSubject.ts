@@ -1,5 +1,12 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
-import { joined, message, phraseOf, phraseOfError, withCoded } from '../../contract/messages/index.ts';
+import {
+  joined,
+  message,
+  phraseOf,
+  phraseOfError,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import { storedRefusal } from '../../contract/messages/stored.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { flagArgs } from '../../text/flags.ts';
@@ -40,17 +47,15 @@ export async function programSubject(
     new Watchdog(),
   ));
 
+  const refuse = (feature: Phrase): never => {
+    throw new UsageError(message('not-simulated', { feature, command: realRunCommand(options) }));
+  };
   const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
       .catch((error: unknown) => {
         if (!(error instanceof Unsupported)) throw error;
-        throw new UsageError(
-          message('not-simulated', {
-            feature: storedRefusal(phraseOfError(error)),
-            command: realRunCommand(options),
-          }),
-        );
+        return refuse(storedRefusal(phraseOfError(error)));
       });
 
   if (!hasRun) await requireWorking(campaign, simulate);
@@ -58,6 +63,7 @@ export async function programSubject(
   return {
     campaign,
     options,
+    refuse,
     simulate: (each, trace) =>
       simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };

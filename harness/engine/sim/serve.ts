@@ -1,5 +1,5 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
-import { message, phraseOf, withCoded } from '../../contract/messages/index.ts';
+import { message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
@@ -26,6 +26,8 @@ export interface SimSubject<Model extends System = System> {
   /** With their defaults. */
   readonly options: CampaignOptions;
   simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
+  /** For a user's program: ends the campaign, because this cannot be simulated. */
+  refuse?(feature: Phrase): never;
 }
 
 export type Work =
@@ -108,6 +110,7 @@ async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
   // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
   if (trial.kind === null || campaign.target.isSimulatable) return trial;
   if ((await subject.simulate(plan)).hash === trial.hash) return trial;
+  if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed }));
   const explanation = message('nondeterminism', {
     kind: trial.kind,
     explanation: phraseOf(trial, trial.explanation),

@@ -3,15 +3,20 @@ import { basename, resolve } from 'node:path';
 import { joined, message } from '../../contract/messages/index.ts';
 import { javascript } from './javascript/language.ts';
 import { Unsupported, type Language, type Launch } from './machine.ts';
+import { native } from './native/language.ts';
 import { python } from './python/language.ts';
 
-const languages: readonly Language[] = [javascript, python];
+/** Those that may run an untrusted program. */
+export const isolatedLanguages: readonly Language[] = [javascript, python];
+/** The last one takes any command. */
+const allLanguages: readonly Language[] = [...isolatedLanguages, native];
 
 /** Runs none of the program's code. Throws Unsupported. */
 export function launchOf(
   command: readonly string[],
   folder: string,
   subfolder = '.',
+  languages = allLanguages,
 ): readonly [Language, Launch] {
   for (const language of languages) {
     const launch = language.parse(command, resolve(folder, subfolder));

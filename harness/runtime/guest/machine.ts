@@ -20,6 +20,8 @@ export interface Language {
 export interface Origin {
   readonly command: readonly string[];
   readonly folder: string;
+  /** The program is only a command, without a manifest. */
+  readonly isFolderGuessed?: boolean | undefined;
   /** Where in `folder` the command runs, if not at the top. */
   readonly subfolder?: string | undefined;
   readonly env: Readonly<Record<string, string>>;

@@ -7,8 +7,9 @@ import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts'
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { Hosts } from './isolated/hosts.ts';
-import { launchOf } from './languages.ts';
+import { isolatedLanguages, launchOf } from './languages.ts';
 import { Unsupported, type Language, type Origin } from './machine.ts';
+import { native } from './native/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
@@ -29,7 +30,10 @@ import { OwnFiles } from './source/ownFiles.ts';
  */
 const eventsPerSecondMax = 50_000;
 
-type LoadedNode = Pick<ProcessSetup, 'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create'>;
+type LoadedNode = Pick<
+  ProcessSetup,
+  'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create'
+> & { readonly language: Language };
 
 interface StartPlan {
   readonly readyMs: number;
@@ -119,18 +123,20 @@ export class ProgramSimulator {
       .run(step)
       .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
-    const result = { ...ended, statements: executed.finish() };
+    const isNative = loaded.some(({ language }) => language === native);
+    const result = { ...ended, statements: executed.finish(), ...(isNative && { isNative }) };
     if (simulation.isOver) return withSamples(result, setup);
     const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
     return { ...result, abandoned };
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
-    const { folder } = this.program;
+    const { folder, isFolderGuessed, isolation } = this.program;
+    const languages = isolation && isolatedLanguages;
     const launches = nodes.map((node) => {
       const { command, env = {}, stdin } = this.program.programOf(node, config);
-      const origin = unwrapped({ command, folder, env });
-      const [language, launch] = launchOf(origin.command, folder, origin.subfolder);
+      const origin = unwrapped({ command, folder, isFolderGuessed, env });
+      const [language, launch] = launchOf(origin.command, folder, origin.subfolder, languages);
       return { ...launch, node, env: origin.env, stdin, language, origin };
     });
     const creators = await (this.hosts?.load(launches, config.submission?.folder ?? folder) ??

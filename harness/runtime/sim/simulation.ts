@@ -53,6 +53,8 @@ export interface Simulated extends Recorded {
   readonly hash: string;
   /** What a user's program ran of its own files. */
   readonly statements?: readonly FileStatements[];
+  /** Whether some node was simulated only at its system calls. */
+  readonly isNative?: true;
   /** How much virtual time it took. */
   readonly timeNs: number;
 }

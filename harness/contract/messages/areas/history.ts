@@ -139,6 +139,12 @@ export const historyMessages = {
     en: ({ signal, where }) => `was ended by ${signal}${where}`,
     es: ({ signal, where }) => `terminó por la señal ${signal}${where}`,
   }),
+  'cannot-execute': entry<Texts<'program' | 'error'>>({
+    en: ({ program, error }) =>
+      `could not execute ${program} (${error}). Check that it exists, as does its interpreter, and that it is executable`,
+    es: ({ program, error }) =>
+      `no pudo ejecutar ${program} (${error}). Comprueba que existe, al igual que su intérprete, y que es ejecutable`,
+  }),
   'at-line': entry<Texts<'path' | 'line'>>({
     en: ({ path, line }) => ` (at ${path}:${line})`,
     es: ({ path, line }) => ` (en ${path}:${line})`,

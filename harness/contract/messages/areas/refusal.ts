@@ -103,6 +103,94 @@ export const refusalMessages = {
     es: ({ folder }) =>
       `un programa de Python que está directamente en ${folder} (muévelo a una carpeta propia)`,
   }),
+  'system-call': entry<Texts<'call'>>({
+    en: ({ call }) => `the system call ${call}`,
+    es: ({ call }) => `la llamada al sistema ${call}`,
+  }),
+  'path-not-utf8': entry({
+    en: () => 'a file name that is not UTF-8',
+    es: () => 'un nombre de archivo que no es UTF-8',
+  }),
+  'special-file': entry<Texts<'path'>>({
+    en: ({ path }) => `the device or named pipe ${path}`,
+    es: ({ path }) => `el dispositivo o la tubería con nombre ${path}`,
+  }),
+  'change-outside-node': entry<Texts<'path'>>({
+    en: ({ path }) => `changing ${path}, which is outside the node's folders`,
+    es: ({ path }) => `modificar ${path}, que está fuera de las carpetas del nodo`,
+  }),
+  'ended-from-outside': entry({
+    en: () => 'a process that Linux or another program has killed, perhaps for lack of memory',
+    es: () => 'un proceso que Linux u otro programa ha matado, quizá por falta de memoria',
+  }),
+  'machine-exhausted': entry<Texts<'call'>>({
+    en: ({ call }) =>
+      `a program that needs more processes, memory or space than this machine has left (in ${call})`,
+    es: ({ call }) =>
+      `un programa que necesita más procesos, memoria o espacio de los que le quedan a esta máquina (en ${call})`,
+  }),
+  'other-processor': entry<Texts<'processor'>>({
+    en: ({ processor }) => `an executable that is not for ${processor}`,
+    es: ({ processor }) => `un ejecutable que no es para ${processor}`,
+  }),
+  'not-an-executable': entry<Texts<'program'>>({
+    en: ({ program }) =>
+      `${program}, which is neither an executable for this machine nor a script with a #! line`,
+    es: ({ program }) =>
+      `${program}, que no es un ejecutable para esta máquina ni un script con una línea #!`,
+  }),
+  'thread-limit': entry<Texts<'limit'>>({
+    en: ({ limit }) => `more than ${limit} threads in one node`,
+    es: ({ limit }) => `más de ${limit} hilos en un nodo`,
+  }),
+  'exec-with-threads': entry({
+    en: () => 'execve in a process with several threads',
+    es: () => 'execve en un proceso con varios hilos',
+  }),
+  'computes-without-calls': entry<Texts<'seconds'>>({
+    en: ({ seconds }) =>
+      `a thread that computes for over ${seconds} s without a system call (look for a loop that never ends)`,
+    es: ({ seconds }) =>
+      `un hilo que calcula durante más de ${seconds} s sin una llamada al sistema (busca un bucle que nunca termina)`,
+  }),
+  'build-tool-in-node': entry<Texts<'program'>>({
+    en: ({ program }) =>
+      `running ${program} in a node (compile the program first, or in "build", and run the result)`,
+    es: ({ program }) =>
+      `ejecutar ${program} en un nodo (compila el programa antes, o en "build", y ejecuta el resultado)`,
+  }),
+  'does-not-repeat': entry<Texts<'seed'>>({
+    en: ({ seed }) => `a program whose runs do not repeat (two runs of seed ${seed} differed)`,
+    es: ({ seed }) =>
+      `un programa cuyas ejecuciones no se repiten (dos ejecuciones de la semilla ${seed} difirieron)`,
+  }),
+  'native-in-shared-folder': entry<Texts<'folder'>>({
+    en: ({ folder }) => `a compiled program directly in ${folder} (move it to a folder of its own)`,
+    es: ({ folder }) =>
+      `un programa compilado que está directamente en ${folder} (muévelo a una carpeta propia)`,
+  }),
+  'native-needs-linux': entry<Texts<'processor'>>({
+    en: ({ processor }) => `languages other than Python and JavaScript without Linux on ${processor}`,
+    es: ({ processor }) => `lenguajes distintos de Python y JavaScript sin Linux sobre ${processor}`,
+  }),
+  'native-needs-compiler': entry({
+    en: () =>
+      'languages other than Python and JavaScript without a C compiler (apt-get install gcc libc6-dev)',
+    es: () =>
+      'lenguajes distintos de Python y JavaScript sin un compilador de C (apt-get install gcc libc6-dev)',
+  }),
+  'native-needs-headers': entry<Texts<'error'>>({
+    en: ({ error }) =>
+      `languages other than Python and JavaScript without the C headers of libc6-dev (${error})`,
+    es: ({ error }) =>
+      `lenguajes distintos de Python y JavaScript sin las cabeceras de C de libc6-dev (${error})`,
+  }),
+  'native-needs-tracing': entry<Texts<'error'>>({
+    en: ({ error }) =>
+      `languages other than Python and JavaScript without permission for ptrace, seccomp, personality and 4096 open files (${error})`,
+    es: ({ error }) =>
+      `lenguajes distintos de Python y JavaScript sin permiso para ptrace, seccomp, personality y 4096 archivos abiertos (${error})`,
+  }),
   'blocks-in-c': entry<Texts<'where'>>({
     en: ({ where }) => `a call that blocks in C code${where}`,
     es: ({ where }) => `una llamada que se bloquea en código C${where}`,

@@ -102,6 +102,12 @@ export const simulatorMessages = {
     en: ({ link }) => `a sandboxed program that links to a file outside its folder (${link})`,
     es: ({ link }) => `un programa aislado con un enlace a un archivo fuera de su carpeta (${link})`,
   }),
+  'native-blind-spots': entry({
+    en: () =>
+      'threads were switched only at system calls, so a race between two calls, such as on an unlocked map, cannot be seen: also use jepsen or a race detector',
+    es: () =>
+      'los hilos solo se alternaron en las llamadas al sistema, así que no se ve una carrera entre dos llamadas, como la de un mapa sin cerrojo: usa también jepsen o un detector de carreras',
+  }),
   'not-simulated': entry<Texts<'feature' | 'command'>>({
     en: ({ feature, command }) =>
       `sim does not support ${feature}. Test the program as real processes:\n  ${command}`,

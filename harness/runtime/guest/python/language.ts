@@ -1,10 +1,9 @@
 /** Python, with the user's interpreter and packages. See README.md. */
 import { realpathSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
-import { orElse } from '../../../base/orElse.ts';
 import { message } from '../../../contract/messages/index.ts';
 import { Unsupported, type Language } from '../machine.ts';
+import { isSharedFolder } from '../nodeFiles.ts';
 import { parseCommand, type PythonLaunch } from './command.ts';
 import { ForkServer } from './forkServer.ts';
 import { pythonLimits } from './protocol.ts';
@@ -40,7 +39,5 @@ function folderOf({ script, module }: PythonLaunch, [first = '']: readonly strin
 
 /** Every node gets a copy of the folder, and a lone script may lie anywhere. */
 function requireOwnFolder(folder: string): void {
-  const shared = [homedir(), tmpdir()].map((path) => orElse(() => realpathSync(path), path));
-  if (shared.some((path) => join(path, sep).startsWith(join(folder, sep))))
-    throw new Unsupported(message('python-in-shared-folder', { folder }));
+  if (isSharedFolder(folder)) throw new Unsupported(message('python-in-shared-folder', { folder }));
 }

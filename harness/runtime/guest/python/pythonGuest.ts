@@ -1,13 +1,14 @@
 /** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
 import { dirname } from 'node:path';
 import { message } from '../../../contract/messages/index.ts';
+import { Alarm } from '../alarm.ts';
 import type { EffectHandlers, Message } from '../effects.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { NodeFiles } from '../nodeFiles.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import { dataDirectory } from '../virtualProcess.ts';
 import { explainDeath } from './death.ts';
-import { NodeFiles } from './files.ts';
 import type { ForkServer, Life, Remains } from './forkServer.ts';
 import type { LifeSettings } from './protocol.ts';
 import type { SourceNote } from '../source/notes.ts';
@@ -24,9 +25,7 @@ export class PythonGuest implements Guest {
   private readonly files: NodeFiles;
   private effects: EffectHandlers = {};
   private life: Life | undefined;
-  /** When the process's next timer is due, and the earliest time for which a step has been scheduled. */
-  private wakeUs = Infinity;
-  private alarmUs = Infinity;
+  private readonly alarm: Alarm;
   private stderr = '';
   private preempted = 0;
   private isObserved = false;
@@ -37,6 +36,7 @@ export class PythonGuest implements Guest {
     this.machine = machine;
     this.server = server;
     this.files = new NodeFiles(machine, server.settings);
+    this.alarm = new Alarm(machine, () => this.step());
   }
 
   run(): void {
@@ -121,21 +121,8 @@ export class PythonGuest implements Guest {
       const [effects, then] = reply;
       for (const [kind, ...details] of effects)
         message = this.effects[kind]?.(...(details as never[])) ?? null;
-      if (then !== 'ask') return this.wakeAt(then ?? Infinity);
+      if (then !== 'ask') return this.alarm.set(then ?? Infinity);
     }
-  }
-
-  /** Most timers are timeouts that are cancelled, so the process is woken only if one is still due. */
-  private wakeAt(wakeUs: number): void {
-    this.wakeUs = wakeUs;
-    if (wakeUs >= this.alarmUs) return;
-    this.alarmUs = wakeUs;
-    this.machine.schedule(Math.max(0, wakeUs - this.machine.monotonicUs()), () => {
-      if (this.alarmUs !== wakeUs) return;
-      this.alarmUs = Infinity;
-      if (this.wakeUs <= this.machine.monotonicUs()) this.step();
-      else this.wakeAt(this.wakeUs);
-    });
   }
 
   private output(stream: OutputStream, text: string): void {

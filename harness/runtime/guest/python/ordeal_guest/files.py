@@ -1,4 +1,4 @@
-"""The program's files. They are real, in the node's own copy of the program's folder (../files.ts)."""
+"""The program's files. They are real, in the node's own copy of the program's folder (nodeFiles.ts)."""
 from __future__ import annotations
 
 import fcntl

@@ -1,4 +1,4 @@
-"""Tells the simulator what the program has synced, so that a power loss keeps it (../durableFiles.ts).
+"""Tells the simulator what the program has synced, so that a power loss keeps it (../../durableFiles.ts).
 
 A missed sync would blame a correct program, so a way to sync that cannot be followed is refused. C code,
 such as SQLite's, syncs with a system call. On Linux, a filter turns that call into a signal, whose handler

@@ -1,5 +1,5 @@
 /**
- * Power loss for real files, with the rules of ../files.ts: each file reverts to its content at its last fsync, and creating,
+ * Power loss for real files, with the rules of files.ts: each file reverts to its content at its last fsync, and creating,
  * renaming and deleting are durable at once.
  */
 import {
@@ -38,6 +38,11 @@ export class DurableFiles {
       if (!this.synced.has(inode)) linkSync(path, join(this.pins, inode));
       this.synced.set(inode, readFileSync(path));
     }
+  }
+
+  /** Whether one of the file's links is in `pins`. */
+  isPinned(inode: string): boolean {
+    return this.synced.has(inode);
   }
 
   /** Exempts these real paths from power loss. They belong to a database whose syncs cannot be seen on this machine. */

@@ -1,14 +1,16 @@
-/** The files of a Python node. They are real, in a copy of the program's folder that lasts for one run. */
-import { cpSync, lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import type { EffectHandlers } from '../effects.ts';
-import type { Machine } from '../machine.ts';
-import { peekOnDisk, type Peek } from '../nodeFolders.ts';
-import { dataDirectory } from '../virtualProcess.ts';
+/** The files of a node in a process of its own. They are real, in a copy of the program's folder that lasts for one run. */
+import { cpSync, lstatSync, mkdirSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import { basename, dirname, join, sep } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
+import type { EffectHandlers } from './effects.ts';
+import type { Machine } from './machine.ts';
+import { peekOnDisk, type Peek } from './nodeFolders.ts';
+import { dataDirectory } from './virtualProcess.ts';
 import { DurableFiles } from './durableFiles.ts';
-import type { ServerSettings } from './protocol.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
+const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
 
 /** By the folder of a copy: its listing when it was made. */
 const freshListings = new Map<string, string>();
@@ -28,10 +30,11 @@ export class NodeFiles {
     sync: (inode: string | null) => this.durable?.sync(inode),
     keepSynced: (paths: readonly string[]) => this.durable?.keepSynced(paths),
   };
+  /** Present if this run has a power loss. */
+  readonly durable: DurableFiles | undefined;
   private readonly data: string;
-  private readonly durable: DurableFiles | undefined;
 
-  constructor(machine: Machine, { scratch, folder }: ServerSettings) {
+  constructor(machine: Machine, { scratch, folder }: { readonly scratch: string; readonly folder: string }) {
     const root = join(scratch, machine.hostname);
     const { sharedFolder, losesPower } = machine;
     const existing = sharedFolder && sharedCopies.get(sharedFolder);
@@ -61,6 +64,12 @@ export class NodeFiles {
   }
 }
 
+/** Whether a real path has too much else in it to be copied for every node. */
+export function isSharedFolder(folder: string): boolean {
+  const shared = [homedir(), tmpdir()].map((path) => orElse(() => realpathSync(path), path));
+  return shared.some((path) => join(path, sep).startsWith(join(folder, sep)));
+}
+
 /** Empties the parent of `copy` too. Most programs write only to their data folder, so their copy is rarely made again. */
 function restore(copy: string, original: string): void {
   const root = dirname(copy);
@@ -69,7 +78,8 @@ function restore(copy: string, original: string): void {
   for (const name of readdirSync(root))
     if (!isFresh || name !== basename(copy)) rmSync(join(root, name), { recursive: true, force: true });
   if (isFresh) return;
-  const filter = (path: string): boolean => path === original || !notCopied.test(basename(path));
+  const filter = (path: string): boolean =>
+    path === original || !(notCopied.test(basename(path)) || cargoIntermediates.test(path));
   cpSync(original, copy, { recursive: true, preserveTimestamps: true, filter });
   freshListings.set(copy, listingOf(copy));
 }

@@ -1,0 +1,95 @@
+/** What a program can learn about its machine, which has one CPU and no other load. */
+import { encodeDuration, ints, longAt, longs, padded, timeval } from '../bytes.ts';
+import { randomBytesMax } from '../descriptors/devices.ts';
+import { machineBytes } from '../disk/systemFiles.ts';
+import { errno, refuseCall } from '../errors.ts';
+import type { Outcome } from '../kernel/tasks.ts';
+import { sharedLayout } from '../sharedPage.ts';
+import { processor } from '../x64/layouts.ts';
+import { absent, answer, call, int, long, pointer, unsigned, type Caller, type Calls } from './call.ts';
+
+const RLIMIT = { STACK: 3, CORE: 4, NOFILE: 7, MEMLOCK: 8 } as const;
+const SCHED = { OTHER: 0, FIFO: 1, RR: 2 } as const;
+const tickNs = 1e7;
+/** How `getpriority` reports a nice value of 0. */
+const usualPriority = 20;
+
+const isRealTime = (policy: number): boolean => policy === SCHED.FIFO || policy === SCHED.RR;
+
+/** Other limits would have Linux send signals, or depend on the rest of the machine. */
+function mayLimit({ memory }: Caller, resource: number, wanted: number): boolean {
+  if (wanted === 0) return true;
+  if (!Object.values<number>(RLIMIT).includes(resource)) refuseCall('setrlimit', resource);
+  const hard = longAt(memory.read(wanted, 16), 8);
+  return resource !== RLIMIT.NOFILE || (hard >= 0 && hard <= sharedLayout.descriptor);
+}
+
+/** The user cannot be changed, but shells and `posix_spawn` set it to what it is. */
+function keepIdentity(name: string, current: number, wanted: readonly number[]): Outcome {
+  return wanted.every((id) => id === -1 || id === current) ? 0 : refuseCall(name);
+}
+
+export const machineCalls: Calls = {
+  uname: call([pointer], (caller, address) => {
+    const fields = ['Linux', caller.kernel.machine.hostname, '6.1.0', '#1', processor.uname, '(none)'];
+    return answer(caller, address, Buffer.concat(fields.map((field) => padded(Buffer.from(field), 65))));
+  }),
+  sysinfo: call([pointer], (caller, address) => {
+    const uptimeAndLoad = [Math.floor(caller.kernel.clock.nowNs / 1e9), 0, 0, 0];
+    const memoryAndSwap = [machineBytes, machineBytes, 0, 0, 0, 0];
+    const [processes, unitBytes] = [1, 1];
+    return answer(caller, address, longs(...uptimeAndLoad, ...memoryAndSwap, processes, 0, 0, unitBytes));
+  }),
+  getrandom: call([pointer, long], (caller, address, length) => {
+    const bytes = caller.kernel.randomBytes(length < 0 ? randomBytesMax : Math.min(length, randomBytesMax));
+    return answer(caller, address, bytes, bytes.length);
+  }),
+  getrusage: call([int, pointer], (caller, _who, address) =>
+    answer(caller, address, padded(encodeDuration(caller.process.cpuNs, timeval), 144)),
+  ),
+  times: call([pointer], ({ kernel, process, memory }, address) => {
+    memory.writeOptional(address, longs(Math.floor(process.cpuNs / tickNs), 0, 0, 0));
+    return Math.floor(kernel.clock.nowNs / tickNs);
+  }),
+
+  getcpu: call([pointer, pointer], ({ memory }, cpu, node) => {
+    memory.writeOptional(cpu, ints(0));
+    memory.writeOptional(node, ints(0));
+    return 0;
+  }),
+  sched_getaffinity: call([int, unsigned, pointer], (caller, _id, size, address) =>
+    size < 8 ? -errno.EINVAL : answer(caller, address, longs(1), 8),
+  ),
+  // Affinities and priorities promise nothing about the order of threads, which the seed picks.
+  sched_setaffinity: () => 0,
+  setpriority: () => 0,
+  getpriority: () => usualPriority,
+  sched_getscheduler: () => SCHED.OTHER,
+  sched_setscheduler: call([int, int], (_, _id, policy) => (isRealTime(policy) ? -errno.EPERM : 0)),
+  sched_getparam: call([int, pointer], (caller, _id, address) => answer(caller, address, ints(0))),
+  sched_get_priority_min: 'unobserved',
+  sched_get_priority_max: 'unobserved',
+  rseq: absent,
+
+  getrlimit: 'unobserved',
+  setrlimit: call([int, pointer], (caller, resource, wanted) =>
+    mayLimit(caller, resource, wanted) ? 'proceed' : -errno.EPERM,
+  ),
+  prlimit64: call([int, int, pointer], (caller, id, resource, wanted) => {
+    if (id !== 0 && id !== caller.process.id) refuseCall('prlimit64', `pid ${id}`);
+    return mayLimit(caller, resource, wanted) ? caller.tracee.perform([0]) : -errno.EPERM;
+  }),
+
+  getuid: 'unobserved',
+  geteuid: 'unobserved',
+  getresuid: 'unobserved',
+  getgid: 'unobserved',
+  getegid: 'unobserved',
+  getresgid: 'unobserved',
+  getgroups: 'unobserved',
+  capget: absent,
+  setuid: call([int], (_, ...ids) => keepIdentity('setuid', process.getuid!(), ids)),
+  setgid: call([int], (_, ...ids) => keepIdentity('setgid', process.getgid!(), ids)),
+  setresuid: call([int, int, int], (_, ...ids) => keepIdentity('setresuid', process.getuid!(), ids)),
+  setresgid: call([int, int, int], (_, ...ids) => keepIdentity('setresgid', process.getgid!(), ids)),
+};

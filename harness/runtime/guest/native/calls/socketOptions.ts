@@ -1,0 +1,116 @@
+/**
+ * Socket options. Most only tune buffers, segments and probes, which the simulated network does not have, so they are just
+ * stored. The sockets look up the others by name.
+ */
+import { ints, longs, padded, timeval } from '../bytes.ts';
+import { errno, refuseCall } from '../errors.ts';
+import { AF, bufferBytes, SOCK, type Socket } from '../sockets/socket.ts';
+import { answer, call, int, pointer, type Calls } from './call.ts';
+import { anySocket, IPPROTO } from './sockets.ts';
+
+const SOL_SOCKET = 1;
+
+interface Option {
+  readonly name: string;
+  /** Its value until it is set, by default an `int` of 0. */
+  readonly initial?: Buffer;
+  /** For an option that cannot be set. */
+  readonly read?: (socket: Socket) => number;
+  /** The simulated Linux is one without it. Only for options that programs are prepared to miss. */
+  readonly isAbsent?: boolean;
+}
+
+/** By level and number. */
+const options: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
+  [SOL_SOCKET]: {
+    2: { name: 'SO_REUSEADDR' },
+    3: { name: 'SO_TYPE', read: ({ type }) => type },
+    4: { name: 'SO_ERROR', read: (socket) => socket.takeError() },
+    6: { name: 'SO_BROADCAST' },
+    7: { name: 'SO_SNDBUF', initial: ints(bufferBytes) },
+    8: { name: 'SO_RCVBUF', initial: ints(bufferBytes) },
+    9: { name: 'SO_KEEPALIVE' },
+    10: { name: 'SO_OOBINLINE' },
+    12: { name: 'SO_PRIORITY' },
+    13: { name: 'SO_LINGER', initial: ints(0, 0) },
+    15: { name: 'SO_REUSEPORT' },
+    20: { name: 'SO_RCVTIMEO', initial: longs(0, 0) },
+    21: { name: 'SO_SNDTIMEO', initial: longs(0, 0) },
+    30: { name: 'SO_ACCEPTCONN', read: ({ backlog }) => Number(backlog !== undefined) },
+    38: { name: 'SO_PROTOCOL', read: protocolOf },
+    39: { name: 'SO_DOMAIN', read: ({ family }) => family },
+    56: { name: 'SO_INCOMING_NAPI_ID', isAbsent: true },
+    60: { name: 'SO_ZEROCOPY', isAbsent: true },
+  },
+  [IPPROTO.IP]: {
+    1: { name: 'IP_TOS' },
+    2: { name: 'IP_TTL', initial: ints(64) },
+    10: { name: 'IP_MTU_DISCOVER', initial: ints(1) },
+    11: { name: 'IP_RECVERR' },
+    24: { name: 'IP_BIND_ADDRESS_NO_PORT' },
+    49: { name: 'IP_MULTICAST_ALL', initial: ints(1) },
+  },
+  [IPPROTO.IPV6]: {
+    16: { name: 'IPV6_UNICAST_HOPS', initial: ints(64) },
+    18: { name: 'IPV6_MULTICAST_HOPS', initial: ints(1) },
+    25: { name: 'IPV6_RECVERR' },
+    26: { name: 'IPV6_V6ONLY' },
+    29: { name: 'IPV6_MULTICAST_ALL', initial: ints(1) },
+    67: { name: 'IPV6_TCLASS' },
+  },
+  [IPPROTO.TCP]: {
+    1: { name: 'TCP_NODELAY' },
+    3: { name: 'TCP_CORK' },
+    4: { name: 'TCP_KEEPIDLE', initial: ints(7200) },
+    5: { name: 'TCP_KEEPINTVL', initial: ints(75) },
+    6: { name: 'TCP_KEEPCNT', initial: ints(9) },
+    7: { name: 'TCP_SYNCNT', initial: ints(6) },
+    9: { name: 'TCP_DEFER_ACCEPT' },
+    12: { name: 'TCP_QUICKACK', initial: ints(1) },
+    18: { name: 'TCP_USER_TIMEOUT' },
+    23: { name: 'TCP_FASTOPEN' },
+    25: { name: 'TCP_NOTSENT_LOWAT' },
+    36: { name: 'TCP_INQ', isAbsent: true },
+  },
+};
+
+function protocolOf({ family, type }: Socket): number {
+  if (family !== AF.INET && family !== AF.INET6) return 0;
+  return type === SOCK.STREAM ? IPPROTO.TCP : IPPROTO.UDP;
+}
+
+export const socketOptionCalls: Calls = {
+  setsockopt: call(
+    [anySocket, int, int, pointer, int],
+    ({ memory }, socket, level, number, address, length) => {
+      const {
+        name,
+        initial = ints(0),
+        read,
+        isAbsent,
+      } = options[level]?.[number] ?? refuseCall('setsockopt', `${level}, ${number}`);
+      if (read !== undefined || isAbsent === true) return -errno.ENOPROTOOPT;
+      if (length < initial.length && level !== IPPROTO.IP) return -errno.EINVAL;
+      if (name === 'SO_RCVTIMEO') socket.readTimeoutNs = memory.timeNs(address, timeval) || Infinity;
+      if (name === 'SO_SNDTIMEO') socket.writeTimeoutNs = memory.timeNs(address, timeval) || Infinity;
+      socket.options.set(name, padded(memory.read(address, length), initial.length));
+      return 0;
+    },
+  ),
+  getsockopt: call(
+    [anySocket, int, int, pointer, pointer],
+    (caller, socket, level, number, address, lengthAt) => {
+      const {
+        name,
+        initial = ints(0),
+        read,
+        isAbsent,
+      } = options[level]?.[number] ?? refuseCall('getsockopt', `${level}, ${number}`);
+      if (isAbsent === true) return -errno.ENOPROTOOPT;
+      const value = read ? ints(read(socket)) : (socket.options.get(name) ?? initial);
+      const bytes = value.subarray(0, caller.memory.int(lengthAt));
+      caller.memory.write(address, bytes);
+      return answer(caller, lengthAt, ints(bytes.length));
+    },
+  ),
+};

@@ -1,0 +1,104 @@
+/** The threads and processes of a node, with the numbers that the program sees, and what a thread can wait for. */
+import { DescriptorTable } from '../descriptors/descriptorTable.ts';
+import { errno } from '../errors.ts';
+import type { SignalAction } from '../x64/layouts.ts';
+import type { Tracee } from '../x64/tracee.ts';
+import type { Timer } from './clock.ts';
+import type { Spin } from './spins.ts';
+
+/**
+ * How a system call goes on. A number is its result, negated for an error. `proceed` resumes the thread as it is, so Linux
+ * performs the call unless it has already. `repeat` makes the thread call again.
+ */
+export type Outcome = number | Wait | 'proceed' | 'repeat';
+
+/** A blocked call is a stopped thread with a condition and a deadline. */
+export interface Wait {
+  readonly untilNs: number;
+  readonly isReady?: () => boolean;
+  /** Called once the condition holds or the deadline has passed. */
+  readonly finish: (isReady: boolean) => Outcome;
+  /** Called instead for a signal with a handler. `restarts` is SA_RESTART. If this is absent, the signal waits too. */
+  readonly interrupt?: (restarts: boolean) => Outcome;
+  /** The signals that are blocked during the wait, if not the thread's usual ones. */
+  readonly mask?: bigint | undefined;
+}
+
+export const interrupted = (): Outcome => -errno.EINTR;
+export const restartable = (restarts: boolean): Outcome => (restarts ? 'repeat' : -errno.EINTR);
+
+/** The fields of a `siginfo_t`. */
+export interface Signal {
+  readonly number: number;
+  readonly code: number;
+  readonly sender: number;
+  /** For SIGCHLD. */
+  readonly status?: number;
+}
+
+export class Process {
+  readonly id: number;
+  /** The real number. */
+  readonly pid: number;
+  /** Its first thread. If that exits before the others, it really only stays stopped. */
+  readonly leader: Tracee;
+  readonly descriptors: DescriptorTable;
+  /** By signal. */
+  readonly actions: Map<number, SignalAction>;
+  readonly pending: Signal[] = [];
+  threads: Thread[] = [];
+  parent: Process | undefined;
+  group: number;
+  session: number;
+  /** Its wait status, once it has ended. */
+  status: number | undefined;
+  hasExeced = false;
+  cpuNs = 0;
+  alarm: Timer | undefined;
+  /** What it gets when its parent ends, or 0. */
+  orphanSignal = 0;
+  /** The busy loop that was found last. */
+  spin: Spin | undefined;
+
+  constructor(id: number, leader: Tracee, parent?: Process) {
+    this.id = id;
+    this.pid = leader.pid;
+    this.leader = leader;
+    this.parent = parent;
+    this.descriptors = new DescriptorTable(parent?.descriptors);
+    this.actions = new Map(parent?.actions);
+    this.group = parent?.group ?? id;
+    this.session = parent?.session ?? id;
+  }
+}
+
+export class Thread {
+  readonly id: number;
+  readonly tracee: Tracee;
+  readonly process: Process;
+  readonly pending: Signal[] = [];
+  /** Undefined while it runs. */
+  wait: Wait | undefined = { untilNs: 0, finish: () => 'proceed' };
+  /** The address of the futex on which others wait for its end. */
+  exitFutex = 0;
+  /** The address of the circular list of the robust mutexes that it holds. */
+  robustList = 0;
+  /** Since it last blocked or moved data: its calls, and those of them that found nothing to do. */
+  idleCalls = 0;
+  polls = 0;
+  /** It was stopped where it would not have waited. */
+  isPreempted = false;
+  hasEnded = false;
+
+  constructor(id: number, tracee: Tracee, process: Process) {
+    this.id = id;
+    this.tracee = tracee;
+    this.process = process;
+  }
+
+  /** It has blocked or moved data, so it is not in a busy loop. */
+  progressed(): void {
+    this.idleCalls = 0;
+    this.polls = 0;
+  }
+}

@@ -1,0 +1,117 @@
+/** Runs the threads of a node, one at a time and in an order that the seed picks, until all of them wait. */
+import { has } from '../bytes.ts';
+import { CallFailure } from '../errors.ts';
+import { simulatorUsOf } from './clock.ts';
+import type { Kernel } from './kernel.ts';
+import { deliverableTo, SA } from './signals.ts';
+import type { Outcome, Signal, Thread, Wait } from './tasks.ts';
+import { enforceLimits, raise, runTurn } from './turn.ts';
+
+/** The virtual time of a system call, with the code that leads to it. */
+const callNs = 500;
+/** How far a node's clock may run ahead of the simulator's. */
+const leadNs = 100_000;
+/** After this many calls in a row, other threads get a chance. */
+const sliceCalls = 64;
+/** A thread that makes this many calls without blocking or moving data is taken to be polling. */
+const idleCallsMax = 20_000;
+const callsPerMemoryCheck = 4096;
+/** Without stalls, a request would be handled in almost no time, and never overlap with another. Lengths are log-uniform. */
+const stall = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_000 } as const;
+
+export class ThreadScheduler {
+  /** While the node's state is being sampled, no thread is stalled. */
+  isObserved = false;
+  private readonly kernel: Kernel;
+  private readonly dispatch: (kernel: Kernel, thread: Thread) => Outcome;
+  private calls = 0;
+
+  constructor(kernel: Kernel, dispatch: ThreadScheduler['dispatch']) {
+    this.kernel = kernel;
+    this.dispatch = dispatch;
+  }
+
+  /** Returns the simulator's time at which the node has more to do, if nothing arrives before. */
+  step(): number {
+    const { kernel } = this;
+    const { clock, machine } = kernel;
+    const endNs = clock.follow(machine) + leadNs;
+    for (;;) {
+      for (const timer of clock.timers) timer.expireIfDue();
+      const runnable = kernel.threads.filter(this.isRunnable);
+      if (runnable.length === 0) return simulatorUsOf(this.nextDeadlineNs());
+      if (clock.nowNs > endNs) return simulatorUsOf(clock.nowNs);
+      this.run(runnable.length === 1 ? runnable[0]! : machine.prng.pick(runnable));
+    }
+  }
+
+  private readonly isRunnable = (thread: Thread): boolean => {
+    const { untilNs, isReady, interrupt } = thread.wait!;
+    if (untilNs <= this.kernel.clock.nowNs || isReady?.() === true) return true;
+    return interrupt !== undefined && deliverableTo(thread) !== undefined;
+  };
+
+  private nextDeadlineNs(): number {
+    let nextNs = Infinity;
+    for (const { wait } of this.kernel.threads) nextNs = Math.min(nextNs, wait!.untilNs);
+    for (const { dueNs } of this.kernel.clock.timers) nextNs = Math.min(nextNs, dueNs);
+    return nextNs;
+  }
+
+  /** Ends the thread's wait, and runs it until its next one. */
+  private run(thread: Thread): void {
+    const { isReady, finish, interrupt, mask } = thread.wait!;
+    const isSatisfied = isReady?.() === true;
+    const signal = isSatisfied || interrupt === undefined ? undefined : deliverableTo(thread);
+    thread.wait = undefined;
+    thread.isPreempted = false;
+    let outcome: Outcome;
+    if (signal === undefined) outcome = attempt(finish, isSatisfied);
+    else {
+      outcome = attempt(interrupt!, has(thread.process.actions.get(signal.number)?.flags ?? 0, SA.RESTART));
+      outcome = this.resume(thread, outcome, signal, mask);
+    }
+    while (typeof outcome !== 'object' && !thread.hasEnded)
+      outcome = this.resume(thread, outcome, deliverableTo(thread));
+    if (typeof outcome === 'object') thread.wait = outcome;
+  }
+
+  /** Completes the thread's current call, and returns the outcome of its next one. */
+  private resume(thread: Thread, outcome: Outcome, signal: Signal | undefined, mask?: bigint): Outcome {
+    const { kernel } = this;
+    if (signal !== undefined) raise(kernel, thread, signal, mask);
+    if (typeof outcome === 'number') thread.tracee.setResult(outcome);
+    else if (outcome === 'repeat') thread.tracee.rewind();
+    const end = runTurn(kernel, thread, signal);
+    return end === 'call' ? this.enterCall(thread) : kernel.backOff(thread, 'proceed');
+  }
+
+  private enterCall(thread: Thread): Outcome {
+    const { kernel } = this;
+    const { preempts, prng } = kernel.machine;
+    kernel.clock.nowNs += callNs;
+    thread.process.cpuNs += callNs;
+    if (++this.calls % callsPerMemoryCheck === 0) enforceLimits(kernel, thread.process);
+    if (thread.hasEnded) return 'proceed';
+    if (++thread.idleCalls > idleCallsMax) return kernel.backOff(thread, this.preempt(thread, 0));
+    if (preempts && !this.isObserved && prng.chance(stall.share))
+      return this.preempt(thread, stall.shortestNs * (stall.longestNs / stall.shortestNs) ** prng.next());
+    return this.calls % sliceCalls === 0 ? this.preempt(thread, 0) : attempt(this.perform, thread);
+  }
+
+  private preempt(thread: Thread, delayNs: number): Wait {
+    thread.isPreempted = true;
+    return this.kernel.after(delayNs, () => this.perform(thread));
+  }
+
+  private readonly perform = (thread: Thread): Outcome => this.dispatch(this.kernel, thread);
+}
+
+function attempt<Argument>(action: (argument: Argument) => Outcome, argument: Argument): Outcome {
+  try {
+    return action(argument);
+  } catch (error) {
+    if (error instanceof CallFailure) return error.result;
+    throw error;
+  }
+}
