@@ -12,6 +12,8 @@ const packages = {
   flake8: 'flake8',
   mypy: 'mypy',
   cc: 'gcc libc6-dev',
+  go: 'golang-go',
+  rustc: 'rustc',
   sshd: 'openssh-server',
   sbatch: 'slurm-wlm',
 } as const;

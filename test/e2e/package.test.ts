@@ -20,6 +20,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
+import { missingFor } from '../harness/runtime/guest/native/running.ts';
 import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 
@@ -163,6 +164,11 @@ describe('the installed package', () => {
   it('has the sources that power loss compiles', function () {
     needs(this, missingForPowerLoss());
     assert.match(ordeal('jepsen', 'doctor').stdout, /^ok +power loss /m);
+  });
+
+  it('has the sources that the simulator compiles', async function () {
+    needs(this, await missingFor());
+    assert.match(ordeal('doctor').stdout, /^ok +tracing /m);
   });
 
   it('can be packed again, as for an autograder, without the bytecode cached by its runs', () => {

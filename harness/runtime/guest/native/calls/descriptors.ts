@@ -57,6 +57,7 @@ const SIOCGIF = {
   HWADDR: 0x8927,
   INDEX: 0x8933,
 } as const;
+const F_UNLCK = 2;
 const EFD_SEMAPHORE = 1;
 /** The offset in `struct flock`. */
 const lockOwnerAt = 24;
@@ -104,6 +105,9 @@ function fcntl(caller: Caller, file: OpenFile, command: number, value: number): 
     case F.SETFL:
       file.isNonBlocking = has(value, O.NONBLOCK);
       return 0;
+    // etcd asks this of stdin, to learn whether Linux has such locks.
+    case F.OFD_GETLK:
+      return answer(caller, pointer(caller, 2), Buffer.from([F_UNLCK, 0]));
     case F.GETPIPE_SZ:
       return pipeBytes;
     case F.SETPIPE_SZ:

@@ -1,6 +1,6 @@
 /** Creating, replacing, ending and waiting for threads and processes. */
 import { readdirSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { message } from '../../../../contract/messages/index.ts';
 import { Unsupported } from '../../machine.ts';
 import { has, ints } from '../bytes.ts';
@@ -105,9 +105,9 @@ function execute(caller: Caller, path: string): Outcome {
 
 /** Linux puts this path on the new stack, so it should not have the random name of the scratch folder in it. */
 function executablePath(caller: Caller, path: string): string {
-  if (!path.startsWith('/')) return path;
   const { real, origin } = locate(caller, AT.FDCWD, path);
   const current = locate(caller, AT.FDCWD, '.');
+  if (resolve(current.real, path) === real) return path;
   return origin === 'own' && current.origin === 'own' ? `./${relative(current.real, real)}` : real;
 }
 

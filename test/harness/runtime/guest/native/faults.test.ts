@@ -1,0 +1,106 @@
+/** The faults that act on a Linux program itself, rather than on its network. */
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../../harness/base/prng.ts';
+import { launchOf } from '../../../../../harness/runtime/guest/languages.ts';
+import type { GuestTransport } from '../../../../../harness/runtime/guest/transport.ts';
+import { Turns } from '../../../../../harness/runtime/guest/turns.ts';
+import { VirtualProcess } from '../../../../../harness/runtime/guest/virtualProcess.ts';
+import { Scheduler } from '../../../../../harness/runtime/sim/scheduler.ts';
+import type { Simulation } from '../../../../../harness/runtime/sim/simulation.ts';
+import { TraceHash } from '../../../../../harness/runtime/sim/traceHash.ts';
+import { needs } from '../../../../programs.ts';
+import { missingFor, withMain } from './running.ts';
+
+const ignore = (): void => undefined;
+
+/** What two nodes print, if the first one gets the fault after a second. */
+function printedWith(body: string, fault: (node: VirtualProcess) => void): Promise<readonly string[]> {
+  return withMain(body, async ({ folder, command }) => {
+    const [language, launch] = launchOf(command, folder);
+    const create = await language.load(launch.script, { command, folder, env: {} });
+    const scheduler = new Scheduler();
+    const turns = new Turns();
+    const printed = ['', ''];
+    const nodes = printed.map((_, at) => {
+      const stdout = (_node: unknown, text: string): void => void (printed[at] += text);
+      return new VirtualProcess({
+        ...launch,
+        node: nodeId(at + 1),
+        env: {},
+        workingDirectory: folder,
+        stdin: undefined,
+        create,
+        preempts: false,
+        losesPower: true,
+        prng: createPrng(at),
+        simulation: { scheduler, hash: new TraceHash(), steps: 0, fail: ignore } as unknown as Simulation,
+        transport: { started: ignore, ended: ignore, stdout } as unknown as GuestTransport,
+        turns,
+        trace: undefined,
+        excusesExit: () => false,
+      });
+    });
+    for (const node of nodes) node.start(ignore);
+    scheduler.after(1e6, () => fault(nodes[0]!));
+    await turns.run(() => scheduler.step()).finally(() => nodes.forEach((node) => node.discard()));
+    return printed;
+  });
+}
+
+describe('a Linux program under faults', () => {
+  before(async function () {
+    needs(this, await missingFor());
+  });
+
+  it('sees a skew only on its own wall clock', async () => {
+    const body = `
+      struct timespec before, after;
+      long wall = time(0);
+      clock_gettime(CLOCK_MONOTONIC, &before);
+      sleep(2);
+      clock_gettime(CLOCK_MONOTONIC, &after);
+      printf("%ld %ld %ld", time(0) - wall, syscall(SYS_time, 0) - wall, after.tv_sec - before.tv_sec);`;
+    assert.deepEqual(await printedWith(body, (node) => (node.clockOffsetMs = -60_000)), [
+      '-58 -58 2',
+      '2 2 2',
+    ]);
+  });
+
+  it('handles SIGTERM', async () => {
+    const body = 'signal(SIGTERM, exit); printf("flushed"); pause();';
+    assert.deepEqual(await printedWith(body, (node) => node.stop()), ['flushed', '']);
+  });
+
+  const mapped = 'ftruncate(fd, 1); char *page = mmap(0, 1, PROT_WRITE, MAP_SHARED, fd, 0); *page = 1;';
+  const ways = [
+    ['lost', '0', 'write(fd, "x", 1);'],
+    [
+      'lost',
+      '0',
+      'fsync(fd); write(fd, "x", 1); sync_file_range(fd, 0, 1, 7); fsync(open("/data", O_RDONLY));',
+    ],
+    ['lost', '0', mapped],
+    ['kept', '0', `${mapped} msync(page, 1, MS_SYNC);`],
+    ['kept', '0', 'write(fd, "x", 1); fdatasync(open("/data/new", O_RDONLY));'],
+    ['kept', '0', 'write(fd, "x", 1); sync();'],
+    ['kept', '0', 'pwritev2(fd, &(struct iovec){"x", 1}, 1, 0, RWF_DSYNC);'],
+    ['kept', 'O_SYNC', 'write(dup(fd), "x", 1);'],
+    ['kept', 'O_DSYNC', 'pwrite(fd, "x", 1, 0);'],
+  ] as const;
+  for (const [fate, flags, save] of ways)
+    it(`has ${fate} its data in a power loss after open(${flags}); ${save}`, async () => {
+      const body = `
+        char byte = 0;
+        if (read(open("/data/saved", O_RDONLY), &byte, 1) >= 0) return printf(byte ? "kept" : "lost");
+        int fd = open("/data/new", O_RDWR | O_CREAT | ${flags}, 0600);
+        ${save}
+        rename("/data/new", "/data/saved");
+        pause();`;
+      const [printed] = await printedWith(body, (node) => {
+        node.kill('cut');
+        node.start(ignore);
+      });
+      assert.equal(printed, fate);
+    });
+});
