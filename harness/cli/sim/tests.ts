@@ -2,7 +2,7 @@
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized, phraseIn } from '../../contract/messages/index.ts';
+import { localized, message, phraseIn } from '../../contract/messages/index.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../engine/sim/simulate.ts';
@@ -25,17 +25,23 @@ export async function printTests(
 ): Promise<void> {
   const verdicts = new Map<string, Validity>();
   const cases: Case[] = [];
+  // It is about the program and not about a test, so it is printed once, at the end.
+  const blindSpots = warningLine(phraseIn(message('native-blind-spots'), language), language);
+  let hasBlindSpots = false;
   const count = await simulateTests(options, (result, total) => {
     verdicts.set(result.test, result.valid);
     clearStatus();
     const title = total === 1 ? result.test : `${result.test} (${verdicts.size}/${total})`;
     const details = testLines(localized(result, language), language);
+    hasBlindSpots ||= details.includes(blindSpots);
+    const own = details.filter((line) => line !== blindSpots);
     if (json) process.stdout.write(`${campaignJson(result)}\n`);
-    else print(paragraph(result.valid, title, details));
+    else print(paragraph(result.valid, title, own));
     cases.push(caseOfText(result.test, result.valid, secondsOf(result), details.join('\n')));
   });
   const { valid, text, exitCode } = testsVerdict(verdicts, count, language);
   if (!json && count > 1) print(`\n${marked(valid, text)}`);
+  if (!json && hasBlindSpots) print(`  ${blindSpots}`);
   reportCases(reporter, cases);
   process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCode;
 }

@@ -143,6 +143,10 @@ export const refusalMessages = {
     en: ({ limit }) => `more than ${limit} threads in one node`,
     es: ({ limit }) => `más de ${limit} hilos en un nodo`,
   }),
+  'descriptor-limit': entry<Texts<'limit'>>({
+    en: ({ limit }) => `${limit} open files and connections in one process`,
+    es: ({ limit }) => `${limit} archivos y conexiones abiertos en un proceso`,
+  }),
   'exec-with-threads': entry({
     en: () => 'execve in a process with several threads',
     es: () => 'execve en un proceso con varios hilos',

@@ -102,6 +102,7 @@ function connect(caller: Caller, socket: Socket, address: number, length: number
   const to = addressAt(caller, address, length);
   const result = socket.connect(to);
   if (socket.isNonBlocking || (result !== -errno.EINPROGRESS && result !== -errno.EALREADY)) return result;
+  caller.thread.hold(socket);
   const isReady = (): boolean => has(socket.events(), POLL.OUT);
   return { untilNs: Infinity, isReady, finish: () => socket.connect(to), interrupt: restartable };
 }

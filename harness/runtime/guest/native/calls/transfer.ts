@@ -2,7 +2,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { has, longAt, longs } from '../bytes.ts';
 import { broken, POLL, type OpenFile } from '../descriptors/openFile.ts';
-import { pipeBytes } from '../descriptors/pipe.ts';
 import { DiskFile, statsOfDescriptor } from '../disk/disk.ts';
 import { errno, fail } from '../errors.ts';
 import { SI, signals } from '../kernel/signals.ts';
@@ -23,7 +22,7 @@ export const MSG = {
   CMSG_CLOEXEC: 0x40000000,
 } as const;
 const IOV_MAX = 1024;
-const sendfileBytesMax = 256 * pipeBytes;
+const sendfileBytesMax = 2 ** 24;
 
 /** A buffer of the program. */
 export interface Span {
@@ -73,6 +72,7 @@ export function blocking(
   if (first !== -errno.EAGAIN) return first;
   if (file.isNonBlocking || has(flags, MSG.DONTWAIT)) return partial?.() ?? kernel.polled(thread, first);
   thread.progressed();
+  thread.hold(file);
   const wait: Outcome = {
     untilNs,
     isReady: () => has(file.events(), event | broken),

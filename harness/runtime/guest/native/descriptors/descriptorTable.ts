@@ -1,5 +1,8 @@
 /** The descriptors of a process. Each is also open for real, if only as a placeholder, so Linux numbers them and keeps their flags. */
+import { message } from '../../../../contract/messages/index.ts';
+import { Unsupported } from '../../machine.ts';
 import { errno, fail } from '../errors.ts';
+import { sharedLayout } from '../sharedPage.ts';
 import type { OpenFile } from './openFile.ts';
 
 export class DescriptorTable {
@@ -27,6 +30,9 @@ export class DescriptorTable {
     file.retain();
     this.close(fd);
     this.files.set(fd, file);
+    // A real run may allow many more, so the program is not left to fail with EMFILE.
+    if (this.files.size >= sharedLayout.descriptor)
+      throw new Unsupported(message('descriptor-limit', { limit: this.files.size }));
     return fd;
   }
 

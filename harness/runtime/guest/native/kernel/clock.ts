@@ -6,6 +6,8 @@ import { longs, type TimeFormat } from '../bytes.ts';
 const uptimeNs = 1000e9;
 /** The fields of the clock page. */
 const field = { nowNs: 0, wallOffsetUs: 1, readsLeft: 2 } as const;
+/** After this many reads of the page, a thread yields. */
+const readsPerTurn = 1000;
 /** More than the reads of one turn can take. */
 const turnNsMax = 1e6;
 
@@ -29,11 +31,11 @@ export class Clock {
     return simulatorNs;
   }
 
-  /** Precedes a thread's turn. After that many `reads` of the page, the thread yields. */
-  publish(reads: number): void {
+  /** Precedes a thread's turn. */
+  publish(): void {
     this.page[field.nowNs] = this.nowNs;
     this.page[field.wallOffsetUs] = this.wallOffsetUs;
-    this.page[field.readsLeft] = reads;
+    this.page[field.readsLeft] = readsPerTurn;
   }
 
   /** Counts the time that the thread's reads took. It could have written anything to the page. */
@@ -49,8 +51,9 @@ export class Clock {
   }
 }
 
+/** Runtimes use the largest integer for "never". */
 export function simulatorUsOf(ns: number): number {
-  return Math.ceil((ns - uptimeNs) / 1000);
+  return ns > Number.MAX_SAFE_INTEGER ? Infinity : Math.ceil((ns - uptimeNs) / 1000);
 }
 
 /** What is behind a `timerfd` or an `alarm`. */

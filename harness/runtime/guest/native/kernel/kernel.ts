@@ -23,7 +23,7 @@ export interface KernelEvents {
 
 const threadsMax = 2000;
 /** A thread that keeps polling waits longer each time, or a virtual second would take millions of calls. */
-export const polling = { free: 8, firstNs: 1000, growth: 1.3, longestNs: 5e6 } as const;
+const polling = { free: 8, firstNs: 1000, growth: 1.3, longestNs: 5e6 } as const;
 
 export class Kernel {
   readonly machine: Machine;
@@ -81,9 +81,11 @@ export class Kernel {
 
   endProcess(process: Process, status: number): void {
     const isFirst = process === this.processes[0];
-    if (!isFirst) process.threads.forEach(requireNoRobustMutex);
+    const { threads } = process;
+    if (!isFirst) threads.forEach(requireNoRobustMutex);
     this.destroy(process, status);
     if (isFirst) return this.events.onExit(status);
+    for (const thread of threads) thread.hold(undefined);
     process.descriptors.closeAll();
     for (const child of this.processes) if (child.parent === process) this.orphan(child);
     const { parent } = process;

@@ -1,5 +1,6 @@
 /** The threads and processes of a node, with the numbers that the program sees, and what a thread can wait for. */
 import { DescriptorTable } from '../descriptors/descriptorTable.ts';
+import type { OpenFile } from '../descriptors/openFile.ts';
 import { errno } from '../errors.ts';
 import type { SignalAction } from '../x64/layouts.ts';
 import type { Tracee } from '../x64/tracee.ts';
@@ -83,12 +84,13 @@ export class Thread {
   exitFutex = 0;
   /** The address of the circular list of the robust mutexes that it holds. */
   robustList = 0;
-  /** Since it last blocked or moved data: its calls, and those of them that found nothing to do. */
+  /** Since it last made progress: its calls, and those of them that found nothing to do. */
   idleCalls = 0;
   polls = 0;
   /** It was stopped where it would not have waited. */
   isPreempted = false;
   hasEnded = false;
+  private held: OpenFile | undefined;
 
   constructor(id: number, tracee: Tracee, process: Process) {
     this.id = id;
@@ -96,7 +98,14 @@ export class Thread {
     this.process = process;
   }
 
-  /** It has blocked or moved data, so it is not in a busy loop. */
+  /** A file on which it blocks stays open until the call ends, even if another thread closes the descriptor. */
+  hold(file: OpenFile | undefined): void {
+    file?.retain();
+    this.held?.release();
+    this.held = file;
+  }
+
+  /** It has blocked, received data or changed a file, so it is not in a busy loop. */
   progressed(): void {
     this.idleCalls = 0;
     this.polls = 0;

@@ -13,7 +13,7 @@ const callNs = 500;
 const leadNs = 100_000;
 /** After this many calls in a row, other threads get a chance. */
 const sliceCalls = 64;
-/** A thread that makes this many calls without blocking or moving data is taken to be polling. */
+/** A thread that makes this many calls without progress is taken to be polling. */
 const idleCallsMax = 20_000;
 const callsPerMemoryCheck = 4096;
 /** Without stalls, a request would be handled in almost no time, and never overlap with another. Lengths are log-uniform. */
@@ -79,6 +79,7 @@ export class ThreadScheduler {
   /** Completes the thread's current call, and returns the outcome of its next one. */
   private resume(thread: Thread, outcome: Outcome, signal: Signal | undefined, mask?: bigint): Outcome {
     const { kernel } = this;
+    thread.hold(undefined);
     if (signal !== undefined) raise(kernel, thread, signal, mask);
     if (typeof outcome === 'number') thread.tracee.setResult(outcome);
     else if (outcome === 'repeat') thread.tracee.rewind();

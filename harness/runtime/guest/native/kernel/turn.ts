@@ -5,13 +5,13 @@ import { guestLimits } from '../../watchdog.ts';
 import { has } from '../bytes.ts';
 import { hostCall, turnCpuMs } from '../tracer.ts';
 import { stops } from '../x64/tracee.ts';
-import { polling, type Kernel } from './kernel.ts';
+import type { Kernel } from './kernel.ts';
 import { dequeue, effectOf, encodeSignal, encodeSignalSet, SA, SI, signals } from './signals.ts';
 import { findSpin, isSpinningAgain } from './spins.ts';
 import type { Process, Signal, Thread } from './tasks.ts';
 
-/** How often a thread may read the clock in one turn. */
-const clockReads = { usual: 1000, whilePolling: 20 } as const;
+/** After this many reads of the cycle counter, a thread yields. */
+const counterReadsMax = 100;
 const counterReadNs = 20;
 
 /** `busy`: the thread is waiting in a loop. `ended`: a signal or a limit has ended its process. */
@@ -21,11 +21,11 @@ export type TurnEnd = 'call' | 'busy' | 'ended';
 export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEnd {
   const { tracee, process } = thread;
   const { clock } = kernel;
-  let reads: number = thread.polls > polling.free ? clockReads.whilePolling : clockReads.usual;
+  let counterReads = 0;
   let expected = raised;
   let delivered = 0;
   let cpuMs = 0;
-  clock.publish(reads);
+  clock.publish();
   while (!thread.hasEnded) {
     tracee.setBreakpoint(process.spin?.address ?? 0);
     const stop = tracee.run(delivered);
@@ -45,8 +45,8 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
       if (isSpinningAgain(tracee, process.spin)) return 'busy';
     } else if (stop === signals.SIGSEGV && tracee.completeCounterRead(clock.nowNs)) {
       clock.nowNs += counterReadNs;
-      if (--reads < 0) return 'busy';
-      clock.publish(reads);
+      if (++counterReads > counterReadsMax) return 'busy';
+      clock.publish();
     } else delivered = onFault(kernel, thread, stop);
   }
   return 'ended';

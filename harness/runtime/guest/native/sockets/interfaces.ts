@@ -20,11 +20,13 @@ export interface Interface {
 
 const IFF = { UP: 0x1, LOOPBACK: 0x8, RUNNING: 0x40 } as const;
 const ARPHRD = { ETHER: 1, LOOPBACK: 772 } as const;
-const RTM = { NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22 } as const;
+const RTM = { NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22, GETROUTE: 26 } as const;
 const NLM_F = { MULTI: 0x2, DUMP: 0x300 } as const;
 const NLMSG_DONE = 3;
 const IFLA = { ADDRESS: 1, IFNAME: 3, MTU: 4 } as const;
 const IFA = { ADDRESS: 1, LOCAL: 2, LABEL: 3 } as const;
+/** The list of routes is empty, since no node has a gateway. */
+const dumps: readonly number[] = [RTM.GETLINK, RTM.GETADDR, RTM.GETROUTE];
 const headerBytes = 16;
 const kernelAddress = ints(AF.NETLINK, 0, 0);
 
@@ -94,7 +96,7 @@ export class RoutingSocket extends Socket {
   write(request: Buffer): number {
     if (request.length <= headerBytes) return -errno.EINVAL;
     const type = request.readUInt16LE(4);
-    if (!has(request.readUInt16LE(6), NLM_F.DUMP) || (type !== RTM.GETLINK && type !== RTM.GETADDR))
+    if (!has(request.readUInt16LE(6), NLM_F.DUMP) || !dumps.includes(type))
       refuseCall('sendto', `NETLINK_ROUTE ${type}`);
     const reply = (kind: number, body: Buffer): void => {
       const header = ints(
@@ -107,7 +109,8 @@ export class RoutingSocket extends Socket {
     };
     for (const one of interfacesOf(this.network))
       if (type === RTM.GETLINK) reply(RTM.NEWLINK, linkMessage(one));
-      else if (request[headerBytes] !== AF.INET6) reply(RTM.NEWADDR, addressMessage(one));
+      else if (type === RTM.GETADDR && request[headerBytes] !== AF.INET6)
+        reply(RTM.NEWADDR, addressMessage(one));
     reply(NLMSG_DONE, ints(0));
     this.notify(readable);
     return request.length;

@@ -53,6 +53,16 @@ describe('a Linux program in the simulator', () => {
     assert.equal(stdout, 'over');
   });
 
+  it('keeps a file open while a thread is blocked on it', async () => {
+    const { stdout } = await outcomeOf(`
+      int ends[2]; pthread_t reader;
+      pipe(ends); dup2(ends[0], 0); close(ends[0]);
+      pthread_create(&reader, 0, (void *)getchar, 0);
+      sleep(1); close(0);
+      show("write", write(ends[1], "x", 1));`);
+    assert.equal(stdout, 'write = 1\n');
+  });
+
   it('is quoted when it crashes', async () => {
     const { failure } = await outcomeOf('fputs("no quorum\\n", stderr); abort();');
     assert.equal(failure?.explanation, 'n1 was ended by SIGABRT\n  no quorum');
@@ -63,6 +73,7 @@ describe('a Linux program in the simulator', () => {
     ['send(socket(AF_INET, SOCK_STREAM, 0), "x", 1, MSG_OOB);', /^the system call sendmsg \(0x1\)$/],
     ['raise(SIGSTOP);', /^the system call kill \(SIGSTOP\)$/],
     ['execl("./cargo", "cargo", "run", NULL);', /^running cargo in a node/],
+    ['while (dup(0) > 0);', /^4095 open files/],
     // Its registers repeat, but its memory does not.
     ['static long count; for (;;) __sync_fetch_and_add(&count, 1);', /^a thread that computes/],
   ] as const;
