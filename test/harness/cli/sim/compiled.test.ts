@@ -53,7 +53,15 @@ describe('sim with a compiled program', () => {
 
   it('passes a correct one, and says what it cannot see', () =>
     withIdServer('', async (args) => {
-      const { code, stdout } = await runCommand([...args, '--seeds', '2', '--time-limit', '2', '--rate', '20']);
+      const { code, stdout } = await runCommand([
+        ...args,
+        '--seeds',
+        '2',
+        '--time-limit',
+        '2',
+        '--rate',
+        '20',
+      ]);
       assert.equal(code, 0, stdout);
       assert.match(stdout, /a race between two calls/);
     }));
