@@ -4,6 +4,7 @@ import { rosterOf } from '../../contract/roster.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { keepHeapSmall } from '../../runtime/guest/javascript/heap.ts';
+import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
@@ -46,6 +47,7 @@ export async function programSubject(
   return {
     campaign,
     options,
+    refuse: (feature) => rethrowUnsupported(new Unsupported(feature), options),
     simulate: (each, trace) =>
       simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };

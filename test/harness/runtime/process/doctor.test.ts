@@ -19,6 +19,7 @@ describe('npm run jepsen -- doctor', () => {
       'chromium',
       'libfaketime',
       'power loss',
+      'tracing',
     ])
       assert.ok(names.includes(name), name);
     assert.ok(names.some((name) => name.startsWith('fdatasync')));
