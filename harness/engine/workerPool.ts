@@ -30,6 +30,7 @@ interface PoolWorker<Task, Result> {
   /** One request at a time. If the worker dies, the response is an error with its stderr. */
   request(task: Task): Promise<Response<Result>>;
   kill(): void;
+  readonly exited: Promise<unknown>;
 }
 
 type Response<Result> =
@@ -93,6 +94,11 @@ export class WorkerPool<Task, Result> {
   close(): void {
     this.isClosed = true;
     for (const worker of this.all) worker.kill();
+  }
+
+  /** After `close`. A process that exits sooner is not credited with its workers' CPU time. */
+  async exited(): Promise<void> {
+    await Promise.all([...this.all].map(({ exited }) => exited));
   }
 
   private startTasks(): void {
@@ -167,6 +173,7 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
     signal.removeEventListener('abort', close);
     process.removeListener('exit', close);
     close();
+    await pool.exited();
   }
 }
 
@@ -175,7 +182,8 @@ function startWorker<Task, Result>(program: string): PoolWorker<Task, Result> {
     execArgv: [...jobFlags],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
-  return { request: connectTo(child), kill: () => void child.kill('SIGKILL') };
+  const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
+  return { exited, request: connectTo(child), kill: () => void child.kill('SIGKILL') };
 }
 
 function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<Response<Result>> {
