@@ -106,6 +106,19 @@ describe('the installed package', () => {
     assert.equal(ordeal('check', 'runs/latest', '--spec', 'one.ordeal.ts').code, 1);
   });
 
+  it('simulates replicas from a test runner', () => {
+    if (!existsSync(join(project, 'node_modules/esbuild')))
+      symlinkSync(resolve('node_modules/esbuild'), join(project, 'node_modules/esbuild'));
+    const test = `import { defineReplicas } from 'ordeal';
+      export default defineReplicas({
+        start: () => [], operations: { add: (list) => list.push(1) }, generate: () => ({ f: 'add' }), view: (list) => list,
+      });`;
+    writeFileSync(join(project, 'silent.mjs'), test);
+    const call = `require('node:test')('converges', () => require('ordeal').simulate('silent.mjs', { seed: 1, jobs: 1, shrink: false }))`;
+    const { stdout } = spawnSync(process.execPath, ['-e', call], { cwd: project, encoding: 'utf8' });
+    assert.match(stdout, /Violates convergence[^]*replay {2}npx ordeal sim --replay /);
+  });
+
   it('simulates, with the same outcome as the sources', () => {
     const flags = ['sim', '--model', 'raft', '--seeds', '4', '--seed', '1', '--json'];
     const { hash } = JSON.parse(ordeal(...flags).stdout) as { readonly hash: string };

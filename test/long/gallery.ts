@@ -1,13 +1,20 @@
 /** The commands of the manual's gallery find their bugs, and the fixes pass. */
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { simulate, SimulationError, type SimulationResult } from '../../harness/index.ts';
 import { whyNoNamespaces } from '../../harness/runtime/netns/machine.ts';
+import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { missingServers } from '../testFiles.ts';
 import { realRun, seededRuns } from './runs.ts';
 import type { Unit } from './unit.ts';
 
 const page = readFileSync('harness/docs/gallery.md', 'utf8');
 const entry = /^npx ordeal jepsen --system (\S+) (.*) --time-limit (\d+)\n```\s+Fix: `(--set \S+)`/gm;
+const libraryEntry =
+  /^npm install --no-save (\S+)\nnpx ordeal sim (\S+) --seeds (\d+)\n```\s+Fix: `npm install --no-save (\S+)`/gm;
+const fixedLibrarySeeds = 200;
+const shrunkOperationsMax = 10;
 const seeds = 5;
 const foundMin = 4;
 
@@ -33,10 +40,44 @@ async function galleryUnit([, file = '', flags = '', limit = '', fix = '']: RegE
   };
 }
 
+function libraryUnit([, broken = '', file = '', count = '', fixed = '']: RegExpMatchArray): Unit {
+  return {
+    name: `gallery: ${basename(file, '.ordeal.js')}`,
+    seconds: 120,
+    async run() {
+      const [failure] = (await simulateWith(broken, file, Number(count))).failures;
+      const { operations = Infinity, finalOperations = 0 } = failure?.shrunk ?? {};
+      const size = operations - finalOperations;
+      const { valid } = await simulateWith(fixed, file, fixedLibrarySeeds);
+      return {
+        passed: size <= shrunkOperationsMax && valid === true,
+        figure: `${broken}: shrunk to ${size} operations; ${fixed}: valid is ${valid}`,
+      };
+    },
+  };
+}
+
+/** Simulates a copy of the file, in a project that has this version of its library. */
+function simulateWith(version: string, file: string, count: number): Promise<SimulationResult> {
+  return withTemporaryFolder('ordeal-gallery-', async (folder) => {
+    const copy = join(folder, basename(file));
+    copyFileSync(file, copy);
+    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+    execFileSync('npm', ['install', '--silent', '--no-audit', '--ignore-scripts', version], { cwd: folder });
+    try {
+      return await simulate(copy, { seed: 1, seeds: count, out: join(folder, 'runs') });
+    } catch (error) {
+      if (error instanceof SimulationError) return error.result;
+      throw error;
+    }
+  });
+}
+
+const libraries = [...page.matchAll(libraryEntry)];
 const entries = [...page.matchAll(entry)];
-if (entries.length !== page.split('\n## ').length - 1)
-  throw new Error('each section of the gallery needs a command, followed by "Fix: `--set …`"');
+if (entries.length + libraries.length !== page.split('\n## ').length - 1)
+  throw new Error('each section of the gallery needs a command, followed by "Fix: `…`"');
 
 // One at a time: side by side, each file would compile the library and start a loader, within the others' deadlines.
-export const galleryUnits: Unit[] = [];
+export const galleryUnits: Unit[] = libraries.map(libraryUnit);
 for (const one of entries) galleryUnits.push(await galleryUnit(one));

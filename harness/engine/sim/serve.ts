@@ -54,7 +54,9 @@ function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { round
   if (campaign.target.isSimulatable) return steps;
   // Rounds spend most of their steps on timers, which cost far less than requests.
   if (rounds !== undefined) return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
-  return options.isSlow === true ? 6000 + 30 * steps : 10 * steps;
+  if (options.isSlow === true) return 6000 + 30 * steps;
+  // Every run of a user's test loads its drivers or libraries again, which is most of the cost of a small one.
+  return options.system === undefined ? 10 * steps : 3000 + 5 * steps;
 }
 
 /** Throws UsageError. */
