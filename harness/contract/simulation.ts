@@ -50,6 +50,8 @@ export interface StoredSimulation {
   readonly operations: number;
   /** Those of the operations that followed the healing, such as final reads. */
   readonly finalOperations?: number;
+  /** The other operations and the faults, if they are few. */
+  readonly steps?: readonly string[];
   readonly explanation: string;
   readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
   /** The command that replays it. */

@@ -80,9 +80,10 @@ function failureLines(failure: SimulationFailure, notes: readonly string[]): rea
     ...[...details, ...notes].map(indented),
   ];
   if (shrunk !== undefined) {
-    const { faults, operations, finalOperations = 0 } = shrunk;
+    const { faults, operations, finalOperations = 0, steps = [] } = shrunk;
     lines.push(
       `shrunk  seed ${seed} to ${counted(faults, 'fault')} and ${counted(operations - finalOperations, 'operation')}`,
+      ...steps.map(indented),
     );
   }
   if (stored !== undefined)

@@ -149,6 +149,7 @@ function storedLines(failure: SimFailure, { replay }: SimResult, language: Langu
     `${replay ? words.stored.replayed : ofSeed} ${sizeText(stored, language)}:`,
     ...[
       ...rounds,
+      ...(stored.steps ?? []),
       ...details,
       ...sourceLines(stored.lines ?? [], language),
       reportLine(runPaths(folder).report, language),

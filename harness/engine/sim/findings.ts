@@ -21,6 +21,7 @@ import { explainStored } from '../explainStored.ts';
 import { replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
 import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
+import { stepsOf } from './steps.ts';
 import type { Workers } from './workers.ts';
 
 export interface FindingOptions extends Storage {
@@ -124,11 +125,13 @@ export async function storeRun(
   const results = resultsIn(folder);
   const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
   const lines = keyLinesOf(run, results, storage.describeIn);
+  const steps = run.config.system === undefined || run.scenario.rounds ? [] : stepsOf(run.history);
   const stored: ShrunkFailure = withCoded({
     ...sizeOf(run),
     ...(run.scenario.rounds && {
       roundSteps: roundSentences(run.history, run.failure?.timeNs, storage.describeIn),
     }),
+    ...(steps.length > 0 && { steps }),
     explanation: phraseOf(run.trial, run.trial.explanation),
     ...(diagnosis && { diagnosis }),
     ...(lines.length > 0 && { lines }),

@@ -30,6 +30,8 @@ export interface ShrunkFailure extends Coded {
   readonly rounds?: number;
   /** What happened in each round, including a last one that reconnects all nodes. */
   readonly roundSteps?: readonly string[];
+  /** The operations and faults of a user's test, if they are few. */
+  readonly steps?: readonly string[];
   readonly operations: number;
   /** Those of them that Ordeal added after the scenario's own, such as final reads. */
   readonly finalOperations?: number;

@@ -80,6 +80,8 @@ export function withTransportKept(target: SystemUnderTest, { transport }: Replic
     ...target,
     model,
     baseModel: model,
+    // Otherwise a pass would suggest a power loss, which no system claims to survive.
+    access: { ...target.access, immune: { disks: message('own.crash-loses-messages', { fault: 'disk' }) } },
     validateFaults(faults) {
       const fault = faults.find((name) => ending.includes(name));
       if (fault !== undefined) throw new UsageError(message('own.crash-loses-messages', { fault }));

@@ -5,7 +5,7 @@ import type { RunConfig } from '../../../contract/config.ts';
 import { message } from '../../../contract/messages/index.ts';
 import type { RunSettings } from '../../../contract/runOptions.ts';
 import type { System } from '../../../contract/system.ts';
-import { faultOf, faultsDefault } from '../../../faults/index.ts';
+import { faultOf, faultsDefault, survivedBy } from '../../../faults/index.ts';
 import { Unsupported } from '../../../runtime/guest/machine.ts';
 import type { VirtualProgram } from '../../../runtime/guest/transport.ts';
 import { rejectConflicts } from '../../database/target.ts';
@@ -43,7 +43,7 @@ export async function virtualTarget(path: string, settings: RunSettings): Promis
     baseModel: model,
     settings,
     assumptions,
-    onlyFaults: model.faultsDefault ?? faultsDefault,
+    onlyFaults: model.faultsDefault ?? faultsDefault.filter((fault) => survivedBy(model, {}).includes(fault)),
     warnings: () => assumptions,
     virtual: () => Promise.resolve(programOf(loaded, realpathSync(fileAt(path)), copy)),
   };

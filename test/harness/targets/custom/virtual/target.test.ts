@@ -44,6 +44,7 @@ describe('an own test in virtual time', function () {
       /^tickets.mjs: Not linearizable[^]*^shrunk {2}seed 1 to 0 faults and 2 operations$/m,
     );
     assert.match(message, /^repeat .*--system \S+tickets.mjs .*--set mode=racy/m);
+    assert.match(message, /operations\n( {2}[\d.]+ s {2}n1 take k\d\n){2}report/);
     assert.equal(result.seeds, 1);
     const replay = ['sim', '--replay', result.failures[0]?.folder ?? '', '--no-store'];
     assert.equal((await runCommand(replay)).code, 1);
@@ -64,6 +65,11 @@ describe('an own test in virtual time', function () {
     const entries = Array.from({ length: 60 }, (_, seed) => planTrial(campaign, seed).config.schedule).flat();
     assert.deepEqual(new Set(entries.map(({ fault }) => fault)), new Set(['partition', 'disk', 'kill']));
     assert.ok(entries.every(({ fault, params }) => fault !== 'kill' || params['role'] === 'worker'));
+  });
+
+  it('asks for no partition of a single node by default', async () => {
+    const { campaign } = await openCampaign({ system: tickets('faults: undefined') });
+    assert.deepEqual(campaign.target.onlyFaults, ['kill', 'pause']);
   });
 
   it('gives each seed fresh variables, shared by generate and the checkers, and seeds Math.random', async () => {
