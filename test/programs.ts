@@ -15,6 +15,7 @@ const packages = {
   cc: 'gcc libc6-dev',
   go: 'golang-go',
   rustc: 'rustc',
+  javac: 'default-jdk-headless',
   sshd: 'openssh-server',
   sbatch: 'slurm-wlm',
 } as const;

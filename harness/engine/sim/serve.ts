@@ -190,5 +190,9 @@ export async function record<Model extends System>(
   const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
   const simulated = await subject.simulate(plan, trace);
   const trial = trialOf(asPlayed(plan, simulated.history), simulated);
+  if (simulated.isNative && trial.kind !== null) {
+    const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
+    if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
+  }
   return { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
 }

@@ -19,7 +19,7 @@ export function launchOf(
   languages = allLanguages,
 ): readonly [Language, Launch] {
   for (const language of languages) {
-    const launch = language.parse(command, resolve(folder, subfolder));
+    const launch = language.parse(command, resolve(folder, subfolder), subfolder);
     if (launch !== null) return [language, { ...launch, subfolder }];
   }
   const names = joined(

@@ -10,8 +10,11 @@ import type { SourceNote } from './source/notes.ts';
 
 export interface Language {
   readonly name: Phrase;
-  /** The script that a command runs, and its arguments. Null if the command belongs to another language. */
-  parse(command: readonly string[], folder: string): Launch | null;
+  /**
+   * The script that a command runs, and its arguments. Null if the command belongs to another language. `folder` is where the
+   * command runs, which is this `subfolder` of the program's.
+   */
+  parse(command: readonly string[], folder: string, subfolder?: string): Launch | null;
   /** Throws Unsupported, or ProgramError if the script does not compile. */
   load(script: string, origin: Origin): Promise<(machine: Machine) => Guest>;
 }

@@ -70,6 +70,11 @@ export function isSharedFolder(folder: string): boolean {
   return shared.some((path) => join(path, sep).startsWith(join(folder, sep)));
 }
 
+/** Whether a node's copy of the program lacks this entry of the original. */
+export function isLeftOut(path: string): boolean {
+  return notCopied.test(basename(path)) || cargoIntermediates.test(path);
+}
+
 /** Empties the parent of `copy` too. Most programs write only to their data folder, so their copy is rarely made again. */
 function restore(copy: string, original: string): void {
   const root = dirname(copy);
@@ -78,8 +83,7 @@ function restore(copy: string, original: string): void {
   for (const name of readdirSync(root))
     if (!isFresh || name !== basename(copy)) rmSync(join(root, name), { recursive: true, force: true });
   if (isFresh) return;
-  const filter = (path: string): boolean =>
-    path === original || !(notCopied.test(basename(path)) || cargoIntermediates.test(path));
+  const filter = (path: string): boolean => path === original || !isLeftOut(path);
   cpSync(original, copy, { recursive: true, preserveTimestamps: true, filter });
   freshListings.set(copy, listingOf(copy));
 }

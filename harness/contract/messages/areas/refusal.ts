@@ -163,6 +163,23 @@ export const refusalMessages = {
     es: ({ program }) =>
       `ejecutar ${program} en un nodo (compila el programa antes, o en "build", y ejecuta el resultado)`,
   }),
+  'compiles-at-start': entry<Texts<'command' | 'build' | 'executable'>>({
+    en: ({ command, build, executable }) =>
+      `"${command}", which compiles at every start (replace those words with ${executable}, and put "build": ${build} in submission.json or run that command first)`,
+    es: ({ command, build, executable }) =>
+      `"${command}", que compila en cada arranque (sustituye esas palabras por ${executable}, y pon "build": ${build} en submission.json o ejecuta antes esa orden)`,
+  }),
+  'hidden-file': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `a program that needs this machine's ${path} (a node has its own /tmp, /data, /proc and /sys: keep the program's files in its folder)`,
+    es: ({ path }) =>
+      `un programa que necesita ${path} de esta máquina (cada nodo tiene sus propios /tmp, /data, /proc y /sys: guarda los archivos del programa en su carpeta)`,
+  }),
+  'hidden-variable': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `a program that inherits the variable ${name} (start the command with env ${name}=VALUE)`,
+    es: ({ name }) => `un programa que hereda la variable ${name} (empieza la orden con env ${name}=VALOR)`,
+  }),
   'does-not-repeat': entry<Texts<'seed'>>({
     en: ({ seed }) => `a program whose runs do not repeat (two runs of seed ${seed} differed)`,
     es: ({ seed }) =>

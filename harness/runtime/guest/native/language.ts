@@ -1,19 +1,25 @@
 /** Any Linux program, at the boundary of its system calls. See README.md. */
-import { existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { message } from '../../../contract/messages/index.ts';
+import { findProgram } from '../../netns/systemPath.ts';
 import { Unsupported, type Language } from '../machine.ts';
-import { isSharedFolder } from '../nodeFiles.ts';
-import { parseCommand } from './command.ts';
+import { isLeftOut, isSharedFolder } from '../nodeFiles.ts';
+import { isBuildTool, refuseBuildTool } from './buildTools.ts';
+import { commonVariables, searchedFolders } from './environment.ts';
 import { installation, missingForNative } from './installation.ts';
 import { NativeGuest } from './nativeGuest.ts';
 
 export const native: Language = {
   name: 'Linux',
-  parse(command, folder) {
+  parse(command, folder, subfolder) {
     const missing = missingForNative();
     if (missing !== undefined) throw new Unsupported(missing);
-    return parseCommand(command, folder);
+    const [program = '', ...args] = command;
+    if (isBuildTool(program)) refuseBuildTool(command, folder, subfolder);
+    // The executable need not exist yet, since a build may create it.
+    const onPath = program.includes('/') ? null : findProgram(program);
+    return { script: resolve(folder, onPath ?? program), args };
   },
   async load(script, { command, folder, isFolderGuessed = false }) {
     if (!isFolderGuessed && isSharedFolder(realpathSync(folder)))
@@ -23,19 +29,27 @@ export const native: Language = {
     // A bare command runs where it is, in an empty working directory.
     const copied = isFolderGuessed ? join(scratch, 'empty') : folder;
     mkdirSync(copied, { recursive: true });
-    const uncovered = coveredFoldersOf(isFolderGuessed ? [script, ...command] : [script, folder]);
-    return (machine) =>
-      new NativeGuest(machine, {
-        ...installed,
-        scratch,
-        folder: realpathSync(copied),
-        uncovered,
-        isFolderGuessed,
-      });
+    const variables = commonVariables();
+    const uncovered = coveredFoldersOf([
+      script,
+      ...(isFolderGuessed ? command : [folder]),
+      ...searchedFolders(),
+      ...Object.values(variables).flatMap((value) => value.split(':')),
+    ]);
+    const files = { scratch, folder: realpathSync(copied), packages: packageFoldersIn(copied), uncovered };
+    return (machine) => new NativeGuest(machine, { ...installed, ...files, variables, isFolderGuessed });
   },
 };
 
-/** The program may lie in a real folder that one of the node's own would hide. */
+function packageFoldersIn(root: string, subfolder = '.'): readonly string[] {
+  return readdirSync(join(root, subfolder), { withFileTypes: true }).flatMap((entry) => {
+    const path = join(subfolder, entry.name);
+    if (/^(node_modules|\.?venv)$/.test(entry.name)) return [path];
+    return entry.isDirectory() && !isLeftOut(join(root, path)) ? packageFoldersIn(root, path) : [];
+  });
+}
+
+/** The program and its tools may lie in a real folder that one of the node's own would hide. */
 function coveredFoldersOf(paths: readonly string[]): readonly string[] {
   return paths
     .filter((path) => existsSync(path))

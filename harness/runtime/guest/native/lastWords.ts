@@ -23,9 +23,14 @@ export class LastWords {
       signal === 0
         ? `exited with code ${status >> 8}`
         : message('ended-by', { signal: nameOfSignal(signal), where: '' }).text;
-    const lines = status === 0 ? [] : this.stderr.split('\n').filter(Boolean);
+    return [how, ...(status === 0 ? [] : this.lines())].join('\n  ');
+  }
+
+  /** The start of the report of a crash, or else the last lines. */
+  lines(): readonly string[] {
+    const lines = this.stderr.split('\n').filter(Boolean);
     const report = lines.findLastIndex((line) => crashReport.test(line));
     const quoted = report < 0 ? lines.slice(-shown.lines) : lines.slice(report, report + shown.lines);
-    return [how, ...quoted.map((line) => line.slice(0, shown.lineLength))].join('\n  ');
+    return quoted.map((line) => line.slice(0, shown.lineLength));
   }
 }

@@ -5,7 +5,7 @@ import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import { message } from '../../../contract/messages/index.ts';
 import { Unsupported } from '../machine.ts';
 import { has, longAt, type TimeFormat } from './bytes.ts';
-import { errno, fail } from './errors.ts';
+import { errno, fail, refuseCall } from './errors.ts';
 import { tracer } from './tracer.ts';
 import { pageBytes } from './x64/layouts.ts';
 
@@ -34,7 +34,8 @@ export class Memory {
   }
 
   read(address: number, length: number): Buffer {
-    if (length < 0 || length > readBytesMax) fail(errno.EINVAL);
+    if (length < 0) fail(errno.EINVAL);
+    if (length > readBytesMax) refuseCall('write', `${length} bytes`);
     const bytes = Buffer.allocUnsafe(length);
     if (length > 0 && tracer.read(this.pid, address, bytes, length) !== length) fail(errno.EFAULT);
     return bytes;
@@ -74,6 +75,13 @@ export class Memory {
     if (end < 0) fail(bytes.length < pathBytesMax ? errno.EFAULT : errno.ENAMETOOLONG);
     if (!isUtf8(bytes.subarray(0, end))) throw new Unsupported(message('path-not-utf8'));
     return bytes.toString('utf8', 0, end);
+  }
+
+  /** A list that ends with a null pointer, such as `argv`. */
+  strings(address: number): readonly string[] {
+    const strings = [];
+    for (let at = address; this.long(at) !== 0; at += 8) strings.push(this.path(this.long(at)));
+    return strings;
   }
 
   /** A time less `offsetUs`, in nanoseconds. A null pointer means never. */

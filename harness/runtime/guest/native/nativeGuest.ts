@@ -5,36 +5,24 @@ import { message } from '../../../contract/messages/index.ts';
 import { Alarm } from '../alarm.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
-import { dataDirectory } from '../virtualProcess.ts';
 import { holdCpu, releaseCpu } from './affinity.ts';
 import { dispatch } from './calls/index.ts';
 import { Output, PipeReader } from './descriptors/pipe.ts';
 import { Disk, programDirectory, type DiskSettings } from './disk/disk.ts';
-import { commandsFolder, isWithin } from './disk/paths.ts';
+import { isWithin } from './disk/paths.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { SI, signals } from './kernel/signals.ts';
 import { ThreadScheduler } from './kernel/threadScheduler.ts';
 import { LastWords } from './lastWords.ts';
 import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped, type Start } from './spawn.ts';
-import { processorVariables } from './x64/layouts.ts';
 
 export interface NativeSettings extends DiskSettings {
   readonly vdso: Buffer;
+  readonly variables: Readonly<Record<string, string>>;
   /** The program is only a command, so nothing of it is copied. */
   readonly isFolderGuessed: boolean;
 }
-
-/** Even the length of a variable changes addresses, so none comes from the user's environment. */
-const fixedVariables = {
-  PATH: `${commandsFolder}:/usr/local/bin:/usr/bin:/bin`,
-  HOME: dataDirectory,
-  LANG: 'C.UTF-8',
-  TZ: 'UTC',
-  PYTHONUNBUFFERED: '1',
-  PYTHONDONTWRITEBYTECODE: '1',
-  ...processorVariables,
-} as const;
 
 export class NativeGuest implements Guest {
   readonly isRemote = true;
@@ -45,6 +33,7 @@ export class NativeGuest implements Guest {
   private readonly alarm: Alarm;
   private readonly stdin = new PipeReader();
   private readonly lastWords = new LastWords();
+  private isTerminating = false;
   private hasEnded = false;
 
   constructor(machine: Machine, settings: NativeSettings) {
@@ -52,7 +41,7 @@ export class NativeGuest implements Guest {
     this.settings = settings;
     this.kernel = new Kernel(machine, new Disk(machine, settings), SharedPage.take(settings.vdso), {
       onInput: this.step,
-      onExit: (status) => machine.exit(this.lastWords.explain(status)),
+      onExit: (status) => this.exited(status),
     });
     this.scheduler = new ThreadScheduler(this.kernel, dispatch);
     this.alarm = new Alarm(machine, this.step);
@@ -88,6 +77,7 @@ export class NativeGuest implements Guest {
 
   /** As in a real run, every process gets the signal. One without a handler ends by itself. */
   terminate(): boolean {
+    this.isTerminating = true;
     for (const process of this.kernel.processes)
       this.kernel.signal(process, { number: signals.SIGTERM, code: SI.USER, sender: 1 });
     this.step();
@@ -124,11 +114,24 @@ export class NativeGuest implements Guest {
 
   private readonly step = (): void => this.alarm.set(this.scheduler.step());
 
+  private exited(status: number): void {
+    const { machine, kernel, lastWords } = this;
+    const { env } = this.start();
+    // For real, only a Maelstrom node inherits the user's environment.
+    const inherited = machine.hasEndlessInput ? Object.keys(process.env) : [];
+    const withheld = inherited.filter((name) => !(name in env));
+    const omission = kernel.omissions.behind(lastWords.lines().join('\n'), withheld);
+    if (omission !== undefined && !this.isTerminating) throw new Unsupported(omission);
+    machine.exit(lastWords.explain(status));
+  }
+
   /** Paths in the program's folder are moved to the node's copy. */
   private start(): Start {
     const { script, args, env, workingDirectory, subfolder = '.' } = this.machine;
     const isCopied = (path: string): boolean =>
-      !this.settings.isFolderGuessed && isWithin(path, workingDirectory);
+      !this.settings.isFolderGuessed &&
+      isWithin(path, workingDirectory) &&
+      !this.settings.packages.some((name) => isWithin(path, join(workingDirectory, name)));
     const moved = (word: string): string =>
       isCopied(word) ? programDirectory + word.slice(workingDirectory.length) : word;
     return {
@@ -136,7 +139,7 @@ export class NativeGuest implements Guest {
       program: isCopied(script) ? `./${relative(join(workingDirectory, subfolder), script)}` : script,
       args: args.map(moved),
       env: {
-        ...fixedVariables,
+        ...this.settings.variables,
         ...Object.fromEntries(Object.entries(env).map(([name, value]) => [name, moved(value)])),
       },
     };

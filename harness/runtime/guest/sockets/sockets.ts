@@ -24,7 +24,7 @@ export interface StreamEvents {
   error(code: StreamError): void;
 }
 
-/** One end of a TCP connection. */
+/** One end of a TCP connection. The address of the connecting end is one object at both ends, and identifies the connection. */
 export interface Stream {
   readonly local: SocketAddress;
   readonly remote: SocketAddress;

@@ -1,6 +1,6 @@
 /** `sim` with programs that run in the guest for Linux executables. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../../../harness/base/orElse.ts';
 import type { SimResult } from '../../../../harness/engine/sim/result.ts';
@@ -93,6 +93,22 @@ describe('sim with a compiled program', () => {
       const { code, stderr } = await runCommand([...args, '--seeds', '1']);
       assert.equal(code, 254, stderr);
       assert.match(stderr, /whose runs do not repeat[^]*jepsen/);
+    });
+  });
+
+  it('refuses a replayed failure that does not repeat', function () {
+    needs(this, readFileSync('/proc/cpuinfo', 'utf8').includes(' rdrand') ? [] : ['RDRAND']);
+    const onRequest = `{
+      if (access(strcat(strcpy(line, argv[0]), ".c"), F_OK)) __asm__("rdrand %0" : "=r"(id));
+      return dprintf(2, "%d", id);
+    }`;
+    return withIdServer(onRequest, async (args, folder) => {
+      const { stdout } = await runCommand([...args, '--seeds', '1', '--no-shrink', '--json']);
+      const [found] = (JSON.parse(stdout) as SimResult).failures;
+      rmSync(join(folder, 'main.c'));
+      const { code, stderr } = await runCommand(['sim', '--replay', found!.folder!, '--out', folder]);
+      assert.equal(code, 254, stderr);
+      assert.match(stderr, /whose runs do not repeat/);
     });
   });
 

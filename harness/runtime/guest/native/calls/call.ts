@@ -4,11 +4,12 @@
  */
 import { has } from '../bytes.ts';
 import type { OpenFile } from '../descriptors/openFile.ts';
-import { errno, fail } from '../errors.ts';
+import { fail } from '../errors.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { Excuse } from '../kernel/omissions.ts';
 import type { Outcome, Process, Thread } from '../kernel/tasks.ts';
 import type { Memory } from '../memory.ts';
-import type { CallName } from '../x64/callNumbers.ts';
+import { nameOfCall, type CallName } from '../x64/callNumbers.ts';
 import { O } from '../x64/layouts.ts';
 import type { Tracee } from '../x64/tracee.ts';
 
@@ -58,8 +59,13 @@ export function call<const List extends readonly Parameter<unknown>[]>(
     handle(caller, ...(parameters.map((decode, at) => decode(caller, at)) as ValuesOf<List>));
 }
 
-/** The simulated Linux is one without this call. Only for calls that programs are prepared to miss. */
-export const absent: Call = () => -errno.ENOSYS;
+/** A call that always fails. Only for those that programs are prepared to miss. */
+export function declined(excuse: Excuse): Call {
+  return ({ kernel, tracee }) => kernel.omissions.decline(nameOfCall(tracee.callNumber), excuse);
+}
+
+/** The simulated Linux is one without this call. */
+export const absent = declined('ENOSYS');
 
 /** Ends a call by storing its answer. */
 export function answer({ memory }: Caller, address: number, bytes: Buffer, result = 0): number {

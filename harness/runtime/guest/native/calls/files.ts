@@ -53,7 +53,7 @@ function open(caller: Caller, folder: number, path: string, flags: number, mode:
   const followsLink = !has(flags, O.NOFOLLOW) && !(has(flags, O.CREAT) && has(flags, O.EXCL));
   const location = locate(caller, folder, path, followsLink ? 0 : AT.SYMLINK_NOFOLLOW);
   // As on file systems that lack it. A file without a name could not be synced.
-  if (has(flags, O.TMPFILE)) return -errno.EOPNOTSUPP;
+  if (has(flags, O.TMPFILE)) return kernel.omissions.decline('openat (O_TMPFILE)', 'ENOTSUP');
   if (location.path === '/dev/tty') return -errno.ENXIO;
   if (/^\/dev\/u?random$/.test(location.path))
     return install(caller, new RandomDevice((length) => kernel.randomBytes(length)), flags);

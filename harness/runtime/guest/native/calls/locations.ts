@@ -27,6 +27,7 @@ export function locate(caller: Caller, folder: number, path: string, flags = 0):
   if (path === '') return locateDescriptor(caller, folder);
   const absolute = path.startsWith('/') ? path : `${locateDescriptor(caller, folder).path}/${path}`;
   const location = kernel.disk.paths.resolve(absolute, process, !has(flags, AT.SYMLINK_NOFOLLOW));
+  kernel.omissions.lookedUp(location);
   if (isChanging(location.path))
     writeFileSync(kernel.disk.paths.locate(location.path).real, contentOf(caller, location.path));
   return location;

@@ -1,7 +1,7 @@
-/** What a program can learn about its machine, which has one CPU and no other load. */
+/** What a program can learn about its machine, which has no other load. */
 import { encodeDuration, ints, longAt, longs, padded, timeval } from '../bytes.ts';
 import { randomBytesMax } from '../descriptors/devices.ts';
-import { machineBytes } from '../disk/systemFiles.ts';
+import { cpuCount, machineBytes } from '../disk/systemFiles.ts';
 import { errno, refuseCall } from '../errors.ts';
 import type { Outcome } from '../kernel/tasks.ts';
 import { sharedLayout } from '../sharedPage.ts';
@@ -58,7 +58,7 @@ export const machineCalls: Calls = {
     return 0;
   }),
   sched_getaffinity: call([int, unsigned, pointer], (caller, _id, size, address) =>
-    size < 8 ? -errno.EINVAL : answer(caller, address, longs(1), 8),
+    size < 8 ? -errno.EINVAL : answer(caller, address, longs(2 ** cpuCount - 1), 8),
   ),
   // Affinities and priorities promise nothing about the order of threads, which the seed picks.
   sched_setaffinity: () => 0,

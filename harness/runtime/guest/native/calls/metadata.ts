@@ -10,10 +10,10 @@ import {
   answer,
   anyFile,
   call,
+  declined,
   int,
   pointer,
   text,
-  type Call,
   type Caller,
   type Calls,
 } from './call.ts';
@@ -110,7 +110,7 @@ const changeByDescriptor = call([anyFile], (_, file) => {
 });
 
 /** The file system is one without extended attributes. */
-const noAttributes: Call = () => -errno.ENOTSUP;
+const noAttributes = declined('ENOTSUP');
 
 export const metadataCalls: Calls = {
   newfstatat: call([int, text, pointer, int], stat),
@@ -153,4 +153,10 @@ export const metadataCalls: Calls = {
   listxattr: noAttributes,
   llistxattr: noAttributes,
   flistxattr: noAttributes,
+  setxattr: noAttributes,
+  lsetxattr: noAttributes,
+  fsetxattr: noAttributes,
+  removexattr: noAttributes,
+  lremovexattr: noAttributes,
+  fremovexattr: noAttributes,
 };

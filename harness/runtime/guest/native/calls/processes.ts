@@ -3,8 +3,9 @@ import { readdirSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { message } from '../../../../contract/messages/index.ts';
 import { Unsupported } from '../../machine.ts';
+import { isBuildTool, refuseBuildTool } from '../buildTools.ts';
 import { has, ints } from '../bytes.ts';
-import { refuseBuildTool } from '../command.ts';
+import { programDirectory } from '../disk/disk.ts';
 import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
 import { encodeSignal, SIG_IGN, signalOfEnd, signals } from '../kernel/signals.ts';
 import { restartable, type Outcome, type Process } from '../kernel/tasks.ts';
@@ -84,11 +85,15 @@ function clone(caller: Caller, flags: number, stack = 0, parentTid = 0): Outcome
   return { untilNs: Infinity, isReady, finish: () => child.id };
 }
 
-function execute(caller: Caller, path: string): Outcome {
+function execute(caller: Caller, path: string, argv: number): Outcome {
   const { kernel, thread, process, tracee } = caller;
   if (process.threads.length > 1 || tracee !== process.leader)
     throw new Unsupported(message('exec-with-threads'));
-  refuseBuildTool(path);
+  if (isBuildTool(path)) {
+    const current = locate(caller, AT.FDCWD, '.');
+    const subfolder = current.origin === 'own' ? relative(programDirectory, current.path) : current.path;
+    refuseBuildTool(caller.memory.strings(argv), current.real, subfolder || '.');
+  }
   const result = tracee.perform([kernel.page.pass(executablePath(caller, path))]);
   if (result < 0) return result;
   prepareImage(tracee, kernel.randomBytes(16));
@@ -142,7 +147,7 @@ export const processCalls: Calls = {
   vfork: (caller) => clone(caller, vforkFlags),
   clone3: absent,
   pidfd_open: absent,
-  execve: call([text], execute),
+  execve: call([text, pointer], execute),
   exit_group: call([int], exitProcess),
   exit: call([int], (caller, code) => {
     if (caller.process.threads.length === 1) return exitProcess(caller, code);

@@ -6,7 +6,7 @@ import { DiskFile, statsOfDescriptor } from '../disk/disk.ts';
 import { errno, fail } from '../errors.ts';
 import { SI, signals } from '../kernel/signals.ts';
 import { restartable, type Outcome } from '../kernel/tasks.ts';
-import { absent, anyFile, call, int, long, pointer, type Caller, type Calls } from './call.ts';
+import { absent, anyFile, call, declined, int, long, pointer, type Caller, type Calls } from './call.ts';
 import { changeFile, readFile, SEEK } from './files.ts';
 
 export const MSG = {
@@ -172,5 +172,5 @@ export const transferCalls: Calls = {
   sendfile: call([anyFile, int, pointer, long], sendFile),
   copy_file_range: absent,
   // As for descriptors that cannot be spliced. It is the one error after which both Go and Rust copy the data themselves.
-  splice: () => -errno.EINVAL,
+  splice: declined('EINVAL'),
 };

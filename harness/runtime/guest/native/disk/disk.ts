@@ -16,6 +16,8 @@ export interface DiskSettings {
   readonly scratch: string;
   /** What each node gets a copy of. */
   readonly folder: string;
+  /** The installed packages in `folder`, which are not copied. */
+  readonly packages: readonly string[];
   /** Holds the files of systemFiles.ts. */
   readonly system: string;
   /** Real folders that stay visible although they are in one of the node's own. */
@@ -34,8 +36,6 @@ export const programDirectory = '/program';
 export const installedAt = longs(1_749_000_000, 0);
 
 const temporaryFolders = { '/tmp': 'tmp', '/var/tmp': 'var-tmp', '/dev/shm': 'shm' };
-/** NodeFiles does not copy them. */
-const packageFolders = ['node_modules', '.venv', 'venv'];
 
 class Inodes {
   readonly byRealId = new Map<string, Inode>();
@@ -129,14 +129,17 @@ export function statsOfDescriptor(pid: number, fd: number): BigIntStats {
   return statSync(`/proc/${pid}/fd/${fd}`, { bigint: true });
 }
 
-function mountsOf(files: NodeFiles, { folder, system, uncovered }: DiskSettings): readonly Location[] {
+function mountsOf(
+  files: NodeFiles,
+  { folder, packages, system, uncovered }: DiskSettings,
+): readonly Location[] {
   const { root } = files.settings;
   const mount = (origin: Location['origin'], path: string, real = path): Location => ({ path, real, origin });
   return [
     // A script that is started from an installed folder is told its real path.
     mount('own', files.folder),
     ...uncovered.map((path) => mount('installed', path)),
-    ...packageFolders.map((name) => mount('installed', join(programDirectory, name), join(folder, name))),
+    ...packages.map((name) => mount('installed', join(programDirectory, name), join(folder, name))),
     mount('own', programDirectory, files.folder),
     mount('own', dataDirectory, join(root, 'data')),
     ...Object.entries(temporaryFolders).map(([path, name]) => mount('own', path, join(root, name))),

@@ -3,7 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nameServer } from '../sockets/nameServer.ts';
 
-export const machineBytes = 2 ** 31;
+/** From 1792 MiB on, Java would choose a collector with many threads. */
+export const machineBytes = 1.5 * 2 ** 30;
+/** Thread pools are sized by it. With one thread, a task that waits for another would hang, as it does on no real machine. */
+export const cpuCount = 4;
 export const ownDescriptors = '/proc/self/fd';
 
 const memoryLines = ['MemTotal', 'MemFree', 'MemAvailable'].map(
@@ -16,8 +19,8 @@ const texts: Readonly<Record<string, string>> = {
   '/etc/resolv.conf': `nameserver ${nameServer.host}`,
   '/proc/meminfo': memoryLines.join('\n'),
   '/proc/sys/net/core/somaxconn': '4096',
-  '/sys/devices/system/cpu/online': '0',
-  '/sys/devices/system/cpu/possible': '0',
+  '/sys/devices/system/cpu/online': `0-${cpuCount - 1}`,
+  '/sys/devices/system/cpu/possible': `0-${cpuCount - 1}`,
 };
 
 /** These are written again whenever a process looks at them. */

@@ -11,6 +11,7 @@ import { hostCall } from '../tracer.ts';
 import { Tracee } from '../x64/tracee.ts';
 import { Clock } from './clock.ts';
 import { Futexes } from './futexes.ts';
+import { Omissions } from './omissions.ts';
 import { effectOf, enqueue, nameOfSignal, SA, SI, SIG_IGN, signalOfEnd, signals } from './signals.ts';
 import { Process, Thread, type Outcome, type Signal, type Wait } from './tasks.ts';
 
@@ -32,6 +33,7 @@ export class Kernel {
   readonly clock: Clock;
   readonly network: Network;
   readonly futexes = new Futexes();
+  readonly omissions = new Omissions();
   /** By name, or by the inode of their file. */
   readonly unixSockets = new Map<string, UnixSocket>();
   /** Each is called when a signal becomes pending. */
@@ -103,6 +105,7 @@ export class Kernel {
   /** Kills every real process. The network closes the node's sockets by itself. */
   shutDown(): void {
     for (const process of this.processes) this.destroy(process, signals.SIGKILL);
+    for (const window of this.network.windows) window.abandon();
   }
 
   signal(process: Process, signal: Signal, thread?: Thread): void {
@@ -128,8 +131,11 @@ export class Kernel {
 
   /** For a thread that is waiting for another without blocking. */
   backOff(thread: Thread, outcome: Outcome): Wait {
-    const delayNs = polling.firstNs * polling.growth ** Math.max(0, ++thread.polls - polling.free);
-    return this.after(Math.min(polling.longestNs, delayNs), () => outcome);
+    const grownNs = polling.firstNs * polling.growth ** Math.max(0, ++thread.polls - polling.free);
+    const delayNs = Math.round(Math.min(polling.longestNs, grownNs));
+    // For real it would have been running, and it may be waiting for `clock()` to advance.
+    thread.process.cpuNs += delayNs;
+    return this.after(delayNs, () => outcome);
   }
 
   randomBytes(length: number): Buffer {

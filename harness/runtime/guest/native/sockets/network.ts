@@ -14,6 +14,7 @@ import type {
 } from '../../sockets/sockets.ts';
 import { errno, fail } from '../errors.ts';
 import { isWildcard } from './inetAddress.ts';
+import type { Window } from './window.ts';
 
 interface Member {
   readonly local: SocketAddress;
@@ -80,6 +81,8 @@ export class Network {
       choose(receivers, this.hostFacing(from), from).onDatagram(bytes, from),
     ),
   );
+  /** Those from which this node reads. */
+  readonly windows = new Set<Window>();
   private readonly machine: Machine;
 
   constructor(machine: Machine, wake: () => void) {
@@ -89,6 +92,11 @@ export class Network {
 
   get sockets(): Sockets {
     return this.machine.sockets();
+  }
+
+  /** Runs an event in a step of this node, which need not be the one that is running. */
+  post(event: () => void): void {
+    this.machine.schedule(0, event);
   }
 
   isOwn(host: string): boolean {

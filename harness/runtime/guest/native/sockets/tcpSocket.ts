@@ -1,4 +1,4 @@
-/** A TCP socket, on a stream of the simulated network. That has unbounded buffers, so a write never waits for the peer. */
+/** A TCP socket, on a stream of the simulated network. */
 import type { SocketAddress, Stream, StreamEvents } from '../../sockets/sockets.ts';
 import { ByteQueue, noBytes } from '../descriptors/byteQueue.ts';
 import { anyEvent, POLL, readable, writable } from '../descriptors/openFile.ts';
@@ -6,12 +6,15 @@ import { errno } from '../errors.ts';
 import { decodeAddress, decodeDestination, encodeAddress, wildcardOf } from './inetAddress.ts';
 import type { Listener, Network } from './network.ts';
 import { SOCK, Socket } from './socket.ts';
+import { windowsOf, type Window } from './window.ts';
 
 export class TcpSocket extends Socket implements Listener {
   local: SocketAddress;
   private readonly network: Network;
   private readonly received = new ByteQueue();
   private stream: Stream | undefined;
+  private incoming: Window | undefined;
+  private outgoing: Window | undefined;
   private state: 'unconnected' | 'connecting' | 'connected' | 'failed' = 'unconnected';
   /** Whether `connect` has yet to report how the attempt ended. */
   private owesResult = false;
@@ -61,8 +64,11 @@ export class TcpSocket extends Socket implements Listener {
   onConnection(stream: Stream): StreamEvents {
     const socket = new TcpSocket(this.network, this.family);
     socket.stream = stream;
+    const { toServer, toClient } = windowsOf(stream.remote);
+    socket.attach(toServer, toClient);
     socket.state = 'connected';
     socket.readTimeoutNs = this.readTimeoutNs;
+    socket.writeTimeoutNs = this.writeTimeoutNs;
     for (const [name, value] of this.options) socket.options.set(name, value);
     this.backlog!.push(socket);
     this.arrived(readable);
@@ -78,6 +84,8 @@ export class TcpSocket extends Socket implements Listener {
       this.streamEvents(),
       this.local.port,
     );
+    const { toServer, toClient } = windowsOf(this.stream.local);
+    this.attach(toClient, toServer);
     this.state = 'connecting';
     this.owesResult = true;
     return -errno.EINPROGRESS;
@@ -92,14 +100,20 @@ export class TcpSocket extends Socket implements Listener {
         return 0;
       case 'failed':
         return readable | writable | POLL.RDHUP | POLL.HUP | (this.error === 0 ? 0 : POLL.ERR);
-      case 'connected':
-        if (this.hasReadEnded) return readable | writable | POLL.RDHUP | (this.hasWriteEnded ? POLL.HUP : 0);
-        return writable | (this.received.length > 0 ? readable : 0);
+      case 'connected': {
+        const output = this.outgoing!.hasRoom || this.hasWriteEnded ? writable : 0;
+        if (this.hasReadEnded) return readable | output | POLL.RDHUP | (this.hasWriteEnded ? POLL.HUP : 0);
+        return output | (this.received.length > 0 ? readable : 0);
+      }
     }
   }
 
   override read(length: number, isPeek = false): Buffer | number {
-    if (this.received.length > 0 || this.hasReadEnded) return this.received.take(length, isPeek);
+    if (this.received.length > 0 || this.hasReadEnded) {
+      const bytes = this.received.take(length, isPeek);
+      if (!isPeek) this.incoming?.consume(bytes.length);
+      return bytes;
+    }
     if (this.error !== 0) return -this.takeError();
     if (this.state === 'unconnected') return -errno.ENOTCONN;
     return this.state === 'failed' ? noBytes : -errno.EAGAIN;
@@ -108,8 +122,9 @@ export class TcpSocket extends Socket implements Listener {
   write(bytes: Buffer): number {
     if (this.state === 'connecting') return -errno.EAGAIN;
     if (this.state !== 'connected' || this.hasWriteEnded) return -(this.takeError() || errno.EPIPE);
-    this.stream!.write(bytes);
-    return bytes.length;
+    const count = this.outgoing!.reserve(bytes.length);
+    this.stream!.write(bytes.subarray(0, count));
+    return count === 0 && bytes.length > 0 ? -errno.EAGAIN : count;
   }
 
   override unreadBytes(): number {
@@ -134,11 +149,29 @@ export class TcpSocket extends Socket implements Listener {
     // RFC 2525, 2.17: the peer must learn that its data was not read.
     if (isAbortive || this.received.length > 0) this.stream?.reset();
     else this.stream?.close();
+    this.detach();
+  }
+
+  private attach(incoming: Window, outgoing: Window): void {
+    this.incoming = incoming;
+    this.outgoing = outgoing;
+    incoming.hasReader = true;
+    outgoing.onRoom = (): void => this.network.post(() => this.arrived(writable));
+    this.network.windows.add(incoming);
+  }
+
+  private detach(): void {
+    if (this.incoming === undefined) return;
+    this.incoming.abandon();
+    this.network.windows.delete(this.incoming);
   }
 
   private stopListening(): void {
     this.network.tcp.leave(this);
-    for (const waiting of this.backlog as TcpSocket[]) waiting.stream!.reset();
+    for (const waiting of this.backlog as TcpSocket[]) {
+      waiting.stream!.reset();
+      waiting.detach();
+    }
     this.backlog = undefined;
   }
 
@@ -147,7 +180,9 @@ export class TcpSocket extends Socket implements Listener {
     this.owesResult = false;
     if (this.state === 'connected') return 0;
     this.stream!.close();
+    this.detach();
     this.stream = undefined;
+    this.hasReadEnded = false;
     this.state = 'unconnected';
     return -(this.takeError() || errno.ECONNABORTED);
   }

@@ -370,6 +370,8 @@ export const callNumbers = {
 
 export type CallName = keyof typeof callNumbers;
 
+const names = new Map<number, string>(Object.entries(callNumbers).map(([name, number]) => [number, name]));
+
 export function nameOfCall(number: number): string {
-  return Object.entries(callNumbers).find(([, other]) => other === number)?.[0] ?? String(number);
+  return names.get(number) ?? String(number);
 }

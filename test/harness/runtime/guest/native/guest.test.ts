@@ -68,11 +68,26 @@ describe('a Linux program in the simulator', () => {
     assert.equal(failure?.explanation, 'n1 was ended by SIGABRT\n  no quorum');
   });
 
+  it('is blamed for a file that the real machine lacks too', async () => {
+    const { failure } = await outcomeOf('open("/proc/uptime", 0); open("log", 0); perror("open"); return 1;');
+    assert.equal(failure?.explanation, 'n1 exited with code 1\n  open: No such file or directory');
+  });
+
+  it('sees several CPUs, so that its pools have several threads', async () => {
+    const { stdout } = await outcomeOf(`
+      cpu_set_t set;
+      sched_getaffinity(0, sizeof set, &set);
+      printf("%d %ld", CPU_COUNT(&set), sysconf(_SC_NPROCESSORS_ONLN));`);
+    assert.equal(stdout, '4 4');
+  });
+
   const refusals = [
     ['syscall(SYS_inotify_init1, 0);', /^the system call inotify_init1$/],
     ['send(socket(AF_INET, SOCK_STREAM, 0), "x", 1, MSG_OOB);', /^the system call sendmsg \(0x1\)$/],
     ['raise(SIGSTOP);', /^the system call kill \(SIGSTOP\)$/],
-    ['execl("./cargo", "cargo", "run", NULL);', /^running cargo in a node/],
+    ['execl("./cargo", "cargo", "run", NULL);', /^"cargo run", which compiles/],
+    ['if (memfd_create("log", 0) < 0) perror("log");', /^the system call memfd_create$/],
+    ['if (open("/proc/uptime", O_RDONLY) < 0) perror("open");', /needs this machine's \/proc\/uptime/],
     ['while (dup(0) > 0);', /^4095 open files/],
     // Its registers repeat, but its memory does not.
     ['static long count; for (;;) __sync_fetch_and_add(&count, 1);', /^a thread that computes/],
