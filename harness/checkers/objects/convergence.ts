@@ -33,7 +33,7 @@ import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
 import { markedFinal, quiescenceOf } from './quiescence.ts';
 import { nodeOf, rowsByKey } from './rows.ts';
-import { downNodes, silenceReason } from './silence.ts';
+import { downNodes, silenceReason, silentNodes } from './silence.ts';
 
 export interface ConvergenceOptions {
   /** The number of unchanged rounds after which disagreement counts as permanent. */
@@ -75,6 +75,9 @@ function check(
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
+    // A user's read may throw at the very replica whose state is corrupt.
+    const unread = isExact ? silentNodes(history, rows, spec) : [];
+    if (unread.length > 0) findings.markUnknown(silenceReason(unread));
     const marked = markedFinal(history, finalReads);
     const isMarked = marked.length > 1;
     const compared = isMarked ? marked : finalReads.filter((row) => nodeOf(history, row) >= 0);

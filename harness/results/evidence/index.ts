@@ -21,7 +21,7 @@ import { faultEventsOf } from './nemesisEvents.ts';
 import { restartGap } from './restarts.ts';
 import { silenceGap } from './silentNodes.ts';
 import { situationGap } from './situation.ts';
-import { kindGap, roleGap, stats } from './successes.ts';
+import { blankGap, kindGap, roleGap, stats } from './successes.ts';
 import { writeGap } from './writes.ts';
 
 /** What is known about a history that Ordeal recorded. */
@@ -62,10 +62,11 @@ function gapsOf(
   if (run === undefined) return [unsuccessful];
   const events = faultEventsOf(history);
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
+  const comparesOwnReads = run.config.workload === 'custom' && plan.levels.includes('convergence');
   const gaps = [
     run.config.system === undefined ? undefined : memberGap(events),
     silenceGap(history, events),
-    unsuccessful,
+    unsuccessful ?? (comparesOwnReads ? blankGap(history, plan.observers) : undefined),
     finalGap(history, events, spec),
     mustRecover ? writeGap(history, events, plan.observers) : undefined,
     situationGap(events),

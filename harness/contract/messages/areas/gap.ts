@@ -137,6 +137,12 @@ export const gapMessages = {
     es: ({ tried, cause }) =>
       `datos insuficientes: ninguna operación de estos tipos tuvo éxito: ${tried}${cause}`,
   }),
+  'blank-reads': entry<Texts<'names' | 'value'>>({
+    en: ({ names, value }) =>
+      `too little to check: every ${names} returned ${value}. Return the replica's data as JSON`,
+    es: ({ names, value }) =>
+      `datos insuficientes: cada ${names} devolvió ${value}. Devuelve los datos de la réplica como JSON`,
+  }),
   'no-transaction': entry<Texts<'role' | 'cause'>>({
     en: ({ role, cause }) => `too little to check: no transaction that ${role}s ever succeeded${cause}`,
     es: ({ role, cause }) =>

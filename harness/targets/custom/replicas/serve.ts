@@ -35,6 +35,7 @@ export async function serveReplica(test: ReplicasTest, platform: Platform): Prom
     readFrames<PeerFrame | Request>(socket, platform, (frame) => {
       if (frame.type === 'call' || frame.type === 'state')
         return answer(
+          frame.type === 'call' ? frame.f : frame.type,
           () => perform(frame),
           (reply) => writeFrame(socket, reply),
         );
@@ -89,8 +90,9 @@ function linkedNode(
 }
 
 /** No fault can excuse an exception in a local call, so it is left to crash the replica. A promise may have waited for peers. */
-function answer(perform: () => unknown, reply: (reply: Reply) => void): void {
-  const succeed = (result: unknown): void => reply({ result: copyAsJson(result, 'the result') });
+function answer(name: string, perform: () => unknown, reply: (reply: Reply) => void): void {
+  const succeed = (result: unknown): void =>
+    reply({ result: copyAsJson(result, `what the test's ${name} returns`) });
   const fail = (error: unknown): void => reply({ error: fieldsOfError(error) });
   try {
     const result = perform();

@@ -72,6 +72,25 @@ describe('defineReplicas', function () {
     assert.equal((await runCommand(['check', failure.folder ?? '', '--spec', file])).code, 1);
   });
 
+  const unreadable = {
+    'returns nothing': ['() => {}', /No verdict[^]*every view returned null/],
+    'has only private fields': [
+      '(logs) => new (class { #logs = logs })()',
+      /No verdict[^]*every view returned {}/,
+    ],
+    'is a Map': ['() => new Map()', /the test's view returns must be JSON, but contains a Map/],
+    'fails at one replica': [
+      `async (name) => (name === 'n2' ? Promise.reject(new Error('corrupt')) : 1)`,
+      /No verdict[^]*n2/,
+    ],
+  } as const;
+  for (const [what, [view, expected]] of Object.entries(unreadable))
+    it(`does not pass a view that ${what}`, async () => {
+      const file = fileWith(`start: ({ name }) => name, operations: { add() {} }, faults: [], view: ${view}`);
+      const { message } = await errorOf(simulated(file, { seeds: 1, timeLimit: 1, shrink: false }));
+      assert.match(message, expected);
+    });
+
   it('runs on real processes too', async () => {
     const options = { timeLimit: 1, rate: 30, faults: [], seed: 1, out: folder() };
     assert.equal((await verify(fileWith(''), options)).valid, true);
