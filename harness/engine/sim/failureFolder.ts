@@ -65,7 +65,7 @@ export async function writeRunFolder(
   const { entries } = campaign.settings;
   if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);
 
-  const judged = resultsOf(plan, run);
+  const judged = run.results ?? resultsOf(plan, run);
   const results = withCoded({
     ...judged,
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),

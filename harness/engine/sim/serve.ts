@@ -4,20 +4,23 @@ import type { System } from '../../contract/system.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError, stackOf, UsageError } from '../../contract/exit.ts';
-import { stallKind } from '../../contract/results.ts';
+import { stallKind, type Results } from '../../contract/results.ts';
 import type { SimTrace } from '../../contract/trace.ts';
 import { sessionsFor } from '../../run/sessions.ts';
 import type { Constraints } from './trials/reductions.ts';
 import { planScenario, recordSeed, type Scenario } from './trials/scenario.ts';
 import { shrink, shrinkHurried, type Attempt } from './trials/shrink.ts';
+import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../../runtime/sim/simulation.ts';
 import { Trace } from '../../runtime/sim/trace.ts';
 import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
 import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/trial.ts';
+import { resultsOf } from '../results.ts';
 import { serveTasks } from '../workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
+import { workloads } from '../../../workloads/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 
 /** A reference model or a user's program, ready to run. */
@@ -44,6 +47,8 @@ export interface RecordedRun extends Recorded, SimTrace {
   readonly scenario: Scenario;
   readonly trial: Trial;
   readonly config: RunConfig;
+  /** Set if the user's own checkers judged the run. They may read variables that only this process has seen change. */
+  readonly results?: Results;
 }
 
 /** Limits on one shrink, which keep it under about a minute. */
@@ -142,13 +147,14 @@ export async function shrinkSeed<Model extends System>(
   const { campaign } = subject;
   const { plan, scenarioOf } = recordSeed(campaign, seed);
   const original = await subject.simulate(plan);
-  const wanted = signatureOf(trialOf(plan, original));
+  const ownCheckers = ownCheckersOf(plan);
+  const wanted = signatureOf(trialOf(plan, original), original.history, ownCheckers);
   const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
     const planned = planScenario(campaign, scenario);
     const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
     const simulated = await subject.simulate(candidate);
     const { history, failure } = simulated;
-    const hasFailed = signatureOf(trialOf(candidate, simulated)) === wanted;
+    const hasFailed = signatureOf(trialOf(candidate, simulated), history, ownCheckers) === wanted;
     return { hasFailed, history, failedNs: failure?.timeNs, steps: costOf(subject, simulated, scenario) };
   };
   const isStall = wanted === stallKind;
@@ -164,20 +170,22 @@ export async function shrinkSeed<Model extends System>(
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
 }
 
-/** Two crashes are the same kind of failure only if their messages match, apart from numbers. */
-function signatureOf({ kind, explanation, isAbandoned }: Trial): string | null {
-  if (isAbandoned) return 'abandoned';
-  return kind === 'crash' ? explanation.replace(/\d+/g, '') : kind;
+/** The names of the checkers in a user's test. */
+function ownCheckersOf({ config, workload }: TrialPlan): readonly string[] {
+  if (config.system?.hasOwnChecks !== true) return [];
+  const builtIn = workloads.find(({ name }) => name === workload.name)?.always ?? [];
+  return workload.always.filter((checker) => !builtIn.includes(checker)).map(({ name }) => name);
 }
 
-function constraintsOf({ settings }: Campaign<System>, { model, config, workload }: TrialPlan): Constraints {
+function constraintsOf({ settings }: Campaign<System>, plan: TrialPlan): Constraints {
+  const { model, config } = plan;
   const { options, guarantee } = config;
   return {
     // Options such as quorum sizes were validated only for the sizes that seeds choose.
     sizes: settings.nodes === undefined ? [3] : [],
     entrances: (size) => rosterOf(model, options, size).entrances,
     isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
-    keepsFinalReads: config.system?.hasOwnChecks === true && workload.always.length > 0,
+    keepsFinalReads: ownCheckersOf(plan).length > 0,
   };
 }
 
@@ -194,5 +202,8 @@ export async function record<Model extends System>(
     const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
     if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
   }
-  return { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
+  const run = { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
+  if (ownCheckersOf(plan).length === 0) return run;
+  const { inCampaign: _, ...alone } = plan;
+  return { ...run, results: resultsOf(alone, run) };
 }

@@ -2,6 +2,7 @@
  * Each simulated run evaluates the test file anew, for its clients. `generate` and the checkers are taken from that copy too.
  * So they share variables with the operations, as in a real run, `Math.random` is seeded, and no run affects the next.
  */
+import type { Checker } from '../../../checkers/checker.ts';
 import { testWithDeadlines } from '../deadlines.ts';
 import type { CustomTest, RunCheck, TestDefinition } from '../defineTest.ts';
 
@@ -20,11 +21,13 @@ export class CurrentCopy {
 
   /** The same test, whose functions call those of the current copy once there is one. */
   delegating(original: TestDefinition): TestDefinition {
-    const { checkers = [] } = original;
+    const { checkers } = original;
     return {
       ...original,
       ...(original.workload === undefined && { generate: this.generateOf(original) }),
-      ...(!Array.isArray(checkers) && { checkers: this.checksOf(checkers as Checks) }),
+      ...(checkers && {
+        checkers: Array.isArray(checkers) ? this.checkersOf(checkers) : this.checksOf(checkers as Checks),
+      }),
     } as TestDefinition;
   }
 
@@ -33,6 +36,18 @@ export class CurrentCopy {
       ((this.test ?? original) as CustomTest).generate(...args);
     // The number of parameters tells whether it reacts to results.
     return Object.defineProperty(generate, 'length', { value: original.generate.length });
+  }
+
+  private checkersOf(originals: readonly Checker[]): readonly Checker[] {
+    return originals.map((original, at) => ({
+      ...original,
+      name: original.name,
+      meaning: original.meaning,
+      check: (...args) => {
+        const current = (this.test?.checkers as readonly Checker[] | undefined)?.[at] ?? original;
+        return current.check(...args);
+      },
+    }));
   }
 
   private checksOf(originals: Checks): Checks {
