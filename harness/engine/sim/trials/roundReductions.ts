@@ -1,14 +1,15 @@
 /** The ways to make a scenario of rounds simpler. */
 import { roundEvents, type Round } from '../../../contract/round.ts';
-import { deltaDebug, type Current, type Reduction } from './reductions.ts';
+import { deltaDebug, type Constraints, type Current, type Reduction } from './reductions.ts';
 import { withoutIdleFields } from './randomRounds.ts';
 import type { Scenario } from './scenario.ts';
 
 const roundsOf = ({ scenario }: Current): readonly Round[] => scenario.rounds ?? [];
 
 /** The run is the same up to the failure, so this needs no luck. */
-export function* endAtFailure(current: Current): Iterable<Scenario> {
+export function* endAtFailure(current: Current, { keepsFinalReads }: Constraints): Iterable<Scenario> {
   const { scenario, history, failedNs = Infinity } = current;
+  if (keepsFinalReads && failedNs === Infinity) return;
   const reached = history.filter(({ f, timeNs }) => f === roundEvents.start && timeNs <= failedNs).length;
   if (reached > roundsOf(current).length) return;
   const rounds = roundsOf(current).slice(0, reached);

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import type { Op } from '../../../../../harness/contract/event.ts';
 import { resultsIn } from '../../../../../harness/engine/sim/findings.ts';
+import { endAtFailure } from '../../../../../harness/engine/sim/trials/roundReductions.ts';
+import type { Scenario } from '../../../../../harness/engine/sim/trials/scenario.ts';
 import { signatureOf } from '../../../../../harness/engine/sim/trials/signature.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { errorOf, simulated, written } from './simulated.ts';
@@ -48,5 +50,12 @@ describe('own checkers in virtual time', function () {
       signatureOf({ kind: 'kept', explanation }, history, ['kept']);
     assert.equal(signature('k7 lost 2 items: fig, pear'), signature('k0 lost 1 item: pear'));
     assert.notEqual(signature('k0 lost pear'), signature('k0 invented pear'));
+  });
+
+  it('keeps the final reads of rounds too', () => {
+    const current = { scenario: { hasFinalReads: true } as Scenario, history: [], failedNs: undefined };
+    const constraints = { sizes: [], entrances: () => [], isRoaming: true };
+    assert.equal([...endAtFailure(current, constraints)].length, 1);
+    assert.deepEqual([...endAtFailure(current, { ...constraints, keepsFinalReads: true })], []);
   });
 });
