@@ -30,7 +30,7 @@ export function commonVariables(): Readonly<Record<string, string>> {
     TZ: 'UTC',
     PYTHONUNBUFFERED: '1',
     PYTHONDONTWRITEBYTECODE: '1',
-    // Go loses nothing by it, since a goroutine that blocks gives up its CPU, and makes far fewer calls.
+    // Go then makes far fewer calls. Unlike a pool of threads it cannot hang, since it pre-empts goroutines.
     GOMAXPROCS: '1',
     ...processorVariables,
   };

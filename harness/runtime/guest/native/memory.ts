@@ -89,7 +89,7 @@ export class Memory {
     if (address === 0) return Infinity;
     const bytes = this.read(address, 16);
     const [seconds, fraction] = [longAt(bytes), longAt(bytes, 8)];
-    if (seconds < 0 || fraction < 0 || fraction >= 1e9) fail(errno.EINVAL);
+    if (seconds < 0 || fraction < 0 || fraction * format >= 1e9) fail(errno.EINVAL);
     // Nanoseconds since 1970 do not fit in a double.
     return (seconds * 1e6 - offsetUs) * 1000 + fraction * format;
   }

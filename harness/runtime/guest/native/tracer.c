@@ -77,7 +77,11 @@ static char *split(char *strings, char **list, long count) {
   return strings;
 }
 
-static int set_limit(int resource, rlim_t value) { return setrlimit(resource, &(struct rlimit){value, value}); }
+/* Only the soft limit, so that the program can raise it as it could for real. */
+static int set_limit(int resource, rlim_t value) {
+  struct rlimit limit;
+  return getrlimit(resource, &limit) || setrlimit(resource, &(struct rlimit){value, limit.rlim_max});
+}
 
 /* Leaves a new child with nothing of this process's state. Returns 0 on success. */
 static int prepare_child(int page, int page_target) {

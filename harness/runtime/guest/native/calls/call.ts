@@ -2,9 +2,9 @@
  * An entry of the table of system calls. It declares the type of each argument, because a register holds more than an `int`:
  * callers may leave garbage in the upper half.
  */
-import { has } from '../bytes.ts';
+import { has, ints } from '../bytes.ts';
 import type { OpenFile } from '../descriptors/openFile.ts';
-import { fail } from '../errors.ts';
+import { errno, fail } from '../errors.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Excuse } from '../kernel/omissions.ts';
 import type { Outcome, Process, Thread } from '../kernel/tasks.ts';
@@ -35,6 +35,11 @@ export const pointer = long;
 export const text: Parameter<string> = ({ tracee, memory }, at) => memory.path(tracee.longArgument(at));
 export const anyFile: Parameter<OpenFile> = ({ tracee, process }, at) =>
   process.descriptors.get(tracee.intArgument(at));
+
+/** For a call of which Linux knows no other flags. */
+export function flagsAmong(known: number): Parameter<number> {
+  return (caller, at) => (has(int(caller, at), ~known) ? fail(errno.EINVAL) : int(caller, at));
+}
 
 /** A descriptor of one kind. For others, the call fails with `code`. */
 export function fileOfKind<File>(
@@ -78,4 +83,24 @@ export function install({ tracee, process }: Caller, file: OpenFile, flags = 0):
   file.isNonBlocking ||= has(flags, O.NONBLOCK);
   const fd = tracee.perform([0, (flags & O.CLOEXEC) | O.NONBLOCK], 'eventfd2');
   return fd < 0 ? fail(-fd) : process.descriptors.set(fd, file);
+}
+
+/** Installs both files or neither, and stores their descriptors. */
+export function installPair(
+  caller: Caller,
+  files: readonly [OpenFile, OpenFile],
+  flags: number,
+  address: number,
+): number {
+  const fds: number[] = [];
+  try {
+    for (const file of files) fds.push(install(caller, file, flags));
+    return answer(caller, address, ints(...fds));
+  } catch (error) {
+    for (const fd of fds) {
+      caller.process.descriptors.close(fd);
+      caller.tracee.perform([fd], 'close');
+    }
+    throw error;
+  }
 }

@@ -15,7 +15,9 @@ import {
   answer,
   anyFile,
   call,
+  flagsAmong,
   install,
+  installPair,
   int,
   pointer,
   unsigned,
@@ -87,7 +89,7 @@ function duplicate({ process, tracee }: Caller, file: OpenFile): Outcome {
 function createPipe(caller: Caller, address: number, flags = 0): Outcome {
   requireFlags('pipe2', flags, O.NONBLOCK | O.CLOEXEC);
   const writer = new PipeWriter();
-  return answer(caller, address, ints(install(caller, writer.reader, flags), install(caller, writer, flags)));
+  return installPair(caller, [writer.reader, writer], flags, address);
 }
 
 function createCounter(caller: Caller, count: number, flags = 0): Outcome {
@@ -193,5 +195,5 @@ export const descriptorCalls: Calls = {
   pipe: call([pointer], createPipe),
   pipe2: call([pointer, int], createPipe),
   eventfd: call([unsigned], createCounter),
-  eventfd2: call([unsigned, int], createCounter),
+  eventfd2: call([unsigned, flagsAmong(EFD_SEMAPHORE | O.NONBLOCK | O.CLOEXEC)], createCounter),
 };

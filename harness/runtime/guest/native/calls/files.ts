@@ -28,7 +28,6 @@ import {
   AT,
   inCurrentFolder,
   locate,
-  locateDescriptor,
   noteCreated,
   noteModified,
   performWithPaths,
@@ -41,6 +40,7 @@ const RWF = { DSYNC: 2, SYNC: 4, APPEND: 16 } as const;
 const MS_SYNC = 4;
 const LOCK_NB = 4;
 const FALLOC_FL_KEEP_SIZE = 1;
+const changingFlags = O.WRONLY | O.RDWR | O.CREAT | O.TRUNC;
 
 const syncNs = { shortest: 100_000, longest: 2_000_000 } as const;
 const lockRetryNs = 1_000_000;
@@ -60,8 +60,23 @@ function open(caller: Caller, folder: number, path: string, flags: number, mode:
   const fd = descriptorAt(location.path);
   if (fd === undefined) return openOnDisk(caller, location, flags, mode);
   const file = process.descriptors.find(fd) ?? fail(errno.ENOENT);
-  if (file instanceof DiskFile) return openOnDisk(caller, locateDescriptor(caller, fd), flags, mode);
+  if (file instanceof DiskFile) return reopen(caller, fd, file, flags);
   return install(caller, file, flags & O.CLOEXEC);
+}
+
+/** Through /proc/self/fd, which also reaches a file that has been deleted. */
+function reopen(caller: Caller, fd: number, { location, inode, listing }: DiskFile, flags: number): Outcome {
+  if (has(flags, changingFlags) && !isSink(location)) requireOwn(location);
+  const file = new DiskFile(location, inode);
+  file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  file.listing = listing && { entries: [], position: 0 };
+  const result = performWithPaths(caller, 'openat', AT.FDCWD, `/proc/self/fd/${fd}`, flags & ~O.DIRECT, 0);
+  return caller.process.descriptors.set(result, file);
+}
+
+/** The only real devices that a node may open. */
+function isSink({ path }: Location): boolean {
+  return path === '/dev/null' || path === '/dev/zero';
 }
 
 function openOnDisk(caller: Caller, location: Location, flags: number, mode: number): Outcome {
@@ -70,10 +85,10 @@ function openOnDisk(caller: Caller, location: Location, flags: number, mode: num
   const before = statsAt(real);
   if (before === undefined && !has(flags, O.CREAT)) return -errno.ENOENT;
   if (before?.isSocket() === true) return -errno.ENXIO;
-  if (path !== '/dev/null' && path !== '/dev/zero') {
+  if (!isSink(location)) {
     if (before && (before.isFIFO() || before.isCharacterDevice() || before.isBlockDevice()))
       throw new Unsupported(message('special-file', { path }));
-    if (has(flags, O.WRONLY | O.RDWR | O.CREAT | O.TRUNC)) requireOwn(location);
+    if (has(flags, changingFlags)) requireOwn(location);
   }
   const fd = performWithPaths(caller, 'openat', AT.FDCWD, real, flags & ~O.DIRECT, mode);
   if (fd < 0) return fd;
@@ -87,6 +102,7 @@ function openOnDisk(caller: Caller, location: Location, flags: number, mode: num
 
 /** Takes time, so that other threads run and the power can fail before it is done. Null stands for all files. */
 function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
+  if (file !== null && isSink(file.location)) return -errno.EINVAL;
   return kernel.after(kernel.machine.prng.int(syncNs.shortest, syncNs.longest), () => {
     kernel.disk.files.durable?.sync(file && file.inode.realNumber);
     return result;
@@ -171,9 +187,9 @@ export const fileCalls: Calls = {
   io_setup: absent,
   io_uring_setup: absent,
 
-  flock: call([diskFile, int], (caller, _file, operation) =>
-    has(operation, LOCK_NB)
-      ? 'proceed'
-      : awaitLock(caller, () => caller.tracee.perform([undefined, operation | LOCK_NB])),
-  ),
+  flock: call([anyFile, int], (caller, file, operation) => {
+    if (!(file instanceof DiskFile)) refuseCall('flock', 'S_IFIFO, S_IFSOCK');
+    if (has(operation, LOCK_NB)) return 'proceed';
+    return awaitLock(caller, () => caller.tracee.perform([undefined, operation | LOCK_NB]));
+  }),
 };

@@ -1,6 +1,6 @@
 /** Listing folders, and adding, moving and removing their entries. */
 import { readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { orElse } from '../../../../base/orElse.ts';
 import { has, longs, padded } from '../bytes.ts';
 import { DiskFile, statsAt } from '../disk/disk.ts';
@@ -26,7 +26,7 @@ const entryField = { length: 16, type: 18, name: 19 } as const;
 
 /** `perform` creates the entry. `mkdir -p` also tries those that exist, which need not be the node's own. */
 export function create(caller: Caller, location: Location, perform: (real: string) => number): number {
-  if (statsAt(location.real) !== undefined) return -errno.EEXIST;
+  if (statsAt(resolve(location.real)) !== undefined) return -errno.EEXIST;
   requireOwn(location);
   const result = perform(location.real);
   if (result === 0) noteCreated(caller, location);
@@ -94,7 +94,7 @@ function link(
 }
 
 function readLink(caller: Caller, folder: number, path: string, address: number, size: number): Outcome {
-  const entry = locateEntry(caller, folder, path);
+  const entry = locate(caller, folder, path, AT.SYMLINK_NOFOLLOW);
   const target = caller.kernel.disk.paths.linkAt(entry.path, caller.process);
   if (target === undefined || size <= 0)
     return statsAt(entry.real) === undefined ? -errno.ENOENT : -errno.EINVAL;
@@ -139,7 +139,9 @@ export const folderCalls: Calls = {
   ),
   fchdir: 'unobserved',
   getcwd: call([pointer, long], (caller, address, size) => {
-    const bytes = Buffer.from(`${locateDescriptor(caller, AT.FDCWD).path}\0`);
+    const { path, real } = locateDescriptor(caller, AT.FDCWD);
+    if (statsAt(real) === undefined) return -errno.ENOENT;
+    const bytes = Buffer.from(`${path}\0`);
     return bytes.length > size ? -errno.ERANGE : answer(caller, address, bytes, bytes.length);
   }),
 

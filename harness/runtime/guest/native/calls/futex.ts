@@ -25,6 +25,7 @@ function wait(
   untilNs: number,
 ): Outcome {
   const { futexes, clock } = kernel;
+  if (bits === 0) return -errno.EINVAL;
   if (memory.int(futex.address) !== expected) return -errno.EAGAIN;
   futexes.add(thread, futex, bits);
   thread.progressed();
@@ -41,6 +42,7 @@ function wait(
 }
 
 function wake({ kernel }: Caller, futex: Futex, countMax: number, bits: number): Outcome {
+  if (bits === 0) return -errno.EINVAL;
   const count = kernel.futexes.wake(futex, Math.max(1, countMax), bits);
   // The thread that was woken may run first.
   return count > 0 && kernel.machine.preempts ? kernel.after(0, () => count) : count;
@@ -50,6 +52,7 @@ export const futexCalls: Calls = {
   futex: call(
     [pointer, int, int, pointer, pointer, int],
     (caller, address, operation, value, timeout, target, extra) => {
+      if (address % 4 !== 0) return -errno.EINVAL;
       const futex = { process: caller.process, address, isPrivate: has(operation, FUTEX.PRIVATE_FLAG) };
       const clockId = has(operation, FUTEX.CLOCK_REALTIME) ? CLOCK.REALTIME : CLOCK.MONOTONIC;
       const command = operation & ~(FUTEX.PRIVATE_FLAG | FUTEX.CLOCK_REALTIME);

@@ -17,6 +17,7 @@ import { signalCalls } from './signals.ts';
 import { socketOptionCalls } from './socketOptions.ts';
 import { socketCalls } from './sockets.ts';
 import { timeCalls } from './time.ts';
+import { timerCalls } from './timers.ts';
 import { transferCalls } from './transfer.ts';
 
 export const families: readonly Calls[] = [
@@ -33,6 +34,7 @@ export const families: readonly Calls[] = [
   socketCalls,
   socketOptionCalls,
   timeCalls,
+  timerCalls,
   transferCalls,
 ];
 

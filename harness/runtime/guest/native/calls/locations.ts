@@ -1,6 +1,6 @@
 /** Turns the path arguments of calls into real paths, and keeps a node's changes within its own folders. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { message } from '../../../../contract/messages/index.ts';
 import { Unsupported } from '../../machine.ts';
 import { has, timespec } from '../bytes.ts';
@@ -33,9 +33,15 @@ export function locate(caller: Caller, folder: number, path: string, flags = 0):
   return location;
 }
 
-/** For a call that acts on a symbolic link itself. */
+/** For a call that acts on an entry of a folder. A link is not followed, and a final `/` or `.` is left for Linux to judge. */
 export function locateEntry(caller: Caller, folder: number, path: string): Location {
-  return locate(caller, folder, path, AT.SYMLINK_NOFOLLOW);
+  if (basename(path) === '.') {
+    const itself = locate(caller, folder, path);
+    return { ...itself, real: `${itself.real}.` };
+  }
+  const name = path.replace(/(?<=[^/])\/+$/, '');
+  const entry = locate(caller, folder, name, AT.SYMLINK_NOFOLLOW);
+  return name === path ? entry : { ...entry, real: `${entry.real}/` };
 }
 
 export function locateDescriptor({ kernel, process }: Caller, fd: number): Location {

@@ -1,5 +1,5 @@
 /** What a program can learn about its machine, which has no other load. */
-import { encodeDuration, ints, longAt, longs, padded, timeval } from '../bytes.ts';
+import { encodeDuration, ints, longs, padded, timeval } from '../bytes.ts';
 import { randomBytesMax } from '../descriptors/devices.ts';
 import { cpuCount, machineBytes } from '../disk/systemFiles.ts';
 import { errno, refuseCall } from '../errors.ts';
@@ -10,18 +10,35 @@ import { absent, answer, call, int, long, pointer, unsigned, type Caller, type C
 
 const RLIMIT = { STACK: 3, CORE: 4, NOFILE: 7, MEMLOCK: 8 } as const;
 const SCHED = { OTHER: 0, FIFO: 1, RR: 2 } as const;
+/** Linux's default for fs.nr_open. */
+const filesMax = 2 ** 20;
 const tickNs = 1e7;
 /** How `getpriority` reports a nice value of 0. */
 const usualPriority = 20;
 
 const isRealTime = (policy: number): boolean => policy === SCHED.FIFO || policy === SCHED.RR;
 
-/** Other limits would have Linux send signals, or depend on the rest of the machine. */
-function mayLimit({ memory }: Caller, resource: number, wanted: number): boolean {
-  if (wanted === 0) return true;
-  if (!Object.values<number>(RLIMIT).includes(resource)) refuseCall('setrlimit', resource);
-  const hard = longAt(memory.read(wanted, 16), 8);
-  return resource !== RLIMIT.NOFILE || (hard >= 0 && hard <= sharedLayout.descriptor);
+/** Either address may be null. */
+function limit(caller: Caller, resource: number, wanted: number, previous: number): Outcome {
+  if (resource === RLIMIT.NOFILE) return limitFiles(caller, wanted, previous);
+  // Other limits would have Linux send signals, or depend on the rest of the machine.
+  if (wanted !== 0 && !Object.values<number>(RLIMIT).includes(resource)) refuseCall('setrlimit', resource);
+  return caller.tracee.perform([0, resource, wanted, previous], 'prlimit64');
+}
+
+/** Servers ask for far more than they use. The real limit stays low, and a program that reaches it is refused. */
+function limitFiles({ kernel, process, tracee, memory }: Caller, wanted: number, previous: number): Outcome {
+  const realMax = sharedLayout.descriptor;
+  const before = process.fileLimit ?? longs(realMax, filesMax);
+  if (wanted !== 0) {
+    const [soft, hard] = [memory.long(wanted), memory.long(wanted + 8)];
+    if (hard < 0 || hard > filesMax) return -errno.EPERM;
+    if (soft < 0 || soft > hard) return -errno.EINVAL;
+    tracee.perform([RLIMIT.NOFILE, kernel.page.pass(longs(Math.min(soft, realMax), realMax))], 'setrlimit');
+    process.fileLimit = longs(soft, hard);
+  }
+  memory.writeOptional(previous, before);
+  return 0;
 }
 
 /** The user cannot be changed, but shells and `posix_spawn` set it to what it is. */
@@ -71,13 +88,11 @@ export const machineCalls: Calls = {
   sched_get_priority_max: 'unobserved',
   rseq: absent,
 
-  getrlimit: 'unobserved',
-  setrlimit: call([int, pointer], (caller, resource, wanted) =>
-    mayLimit(caller, resource, wanted) ? 'proceed' : -errno.EPERM,
-  ),
-  prlimit64: call([int, int, pointer], (caller, id, resource, wanted) => {
+  getrlimit: call([int, pointer], (caller, resource, previous) => limit(caller, resource, 0, previous)),
+  setrlimit: call([int, pointer], (caller, resource, wanted) => limit(caller, resource, wanted, 0)),
+  prlimit64: call([int, int, pointer, pointer], (caller, id, resource, wanted, previous) => {
     if (id !== 0 && id !== caller.process.id) refuseCall('prlimit64', `pid ${id}`);
-    return mayLimit(caller, resource, wanted) ? caller.tracee.perform([0]) : -errno.EPERM;
+    return limit(caller, resource, wanted, previous);
   }),
 
   getuid: 'unobserved',

@@ -57,7 +57,7 @@ function statDescriptor(caller: Caller, fd: number, address: number): Outcome {
       links: 1,
       mode: file.mode,
       ...owner,
-      rdev: 0,
+      rdev: file.deviceNumber,
       size: 0,
       modified: installedAt,
     }),
@@ -69,7 +69,8 @@ function stat(caller: Caller, folder: number, path: string, address: number, fla
     return statDescriptor(caller, folder, address);
   const location = locate(caller, folder, path, flags);
   const fd = descriptorAt(location.path);
-  if (fd !== undefined) return statDescriptor(caller, fd, address);
+  if (fd !== undefined)
+    return caller.process.descriptors.find(fd) ? statDescriptor(caller, fd, address) : -errno.ENOENT;
   const stats = statsAt(location.real);
   return stats
     ? answer(caller, address, encodeStat(caller.kernel.disk.statusOf(stats, location.origin)))
@@ -134,6 +135,9 @@ export const metadataCalls: Calls = {
   fchmodat2: absent,
   fchownat: call([int, text, int, int, int], changeOwner),
   chown: call([text, int, int], inCurrentFolder(changeOwner)),
+  lchown: call([text, int, int], (caller, path, uid, gid) =>
+    changeOwner(caller, AT.FDCWD, path, uid, gid, AT.SYMLINK_NOFOLLOW),
+  ),
   fchown: changeByDescriptor,
   utimensat: call([int, pointer, pointer, int], (caller, folder, path, times, flags) => {
     const { kernel, memory } = caller;
@@ -142,8 +146,10 @@ export const metadataCalls: Calls = {
     const inode = kernel.disk.inodeOf(statsAt(location.real) ?? fail(errno.ENOENT));
     requireOwn(location);
     const modified = times === 0 ? longs(0, UTIME.NOW) : memory.read(times + 16, 16);
-    if (longAt(modified, 8) === UTIME.NOW) inode.modified = kernel.clock.wallTime(timespec);
-    else if (longAt(modified, 8) !== UTIME.OMIT) inode.modified = modified;
+    const ns = longAt(modified, 8);
+    if (ns === UTIME.NOW) inode.modified = kernel.clock.wallTime(timespec);
+    else if (ns >= 0 && ns < 1e9) inode.modified = modified;
+    else if (ns !== UTIME.OMIT) return -errno.EINVAL;
     return 0;
   }),
 

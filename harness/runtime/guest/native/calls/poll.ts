@@ -2,15 +2,16 @@
 import { encodeDuration, has, timespec, timeval, type TimeFormat } from '../bytes.ts';
 import { Epoll, Interest } from '../descriptors/epoll.ts';
 import { broken, POLL } from '../descriptors/openFile.ts';
-import { errno } from '../errors.ts';
+import { errno, fail } from '../errors.ts';
 import { hasPending } from '../kernel/signals.ts';
 import type { Outcome } from '../kernel/tasks.ts';
 import { sharedLayout } from '../sharedPage.ts';
-import { epollEvent } from '../x64/layouts.ts';
+import { epollEvent, O } from '../x64/layouts.ts';
 import {
   answer,
   call,
   fileOfKind,
+  flagsAmong,
   install,
   int,
   pointer,
@@ -37,10 +38,19 @@ const milliseconds: Parameter<Timeout> = (caller, at) => {
   return { ns: ms < 0 ? Infinity : ms * 1e6 };
 };
 
+/** Only `select` accepts more than a second of microseconds. */
+function selectTimeoutNs({ memory }: Caller, address: number): number {
+  const us = memory.long(address) * 1e6 + memory.long(address + 8);
+  return us < 0 ? fail(errno.EINVAL) : us * 1000;
+}
+
 function updatedTimeout(format: TimeFormat): Parameter<Timeout> {
   return (caller, at) => {
     const address = pointer(caller, at);
-    const ns = caller.memory.timeNs(address, format);
+    const ns =
+      format === timeval && address !== 0
+        ? selectTimeoutNs(caller, address)
+        : caller.memory.timeNs(address, format);
     if (ns === 0 || ns === Infinity) return { ns };
     return { ns, update: (leftNs) => caller.memory.write(address, encodeDuration(leftNs, format)) };
   };
@@ -116,7 +126,13 @@ function select(
   const sets = [reads, writes, others].flatMap((address, kind) =>
     address === 0
       ? []
-      : [{ address, events: selectedEvents[kind]!, bits: memory.read(address, Math.ceil(fds.length / 8)) }],
+      : [
+          {
+            address,
+            events: selectedEvents[kind]!,
+            bits: memory.read(address, 8 * Math.ceil(fds.length / 64)),
+          },
+        ],
   );
   const entries = sets.flatMap(({ events, bits }) =>
     fds
@@ -143,7 +159,7 @@ function controlEpoll(
   const file = process.descriptors.get(fd);
   if (!file.isPollable) return -errno.EPERM;
   if (file === epoll || operation < EPOLL_CTL.ADD || operation > EPOLL_CTL.MOD) return -errno.EINVAL;
-  if (file instanceof Epoll && file.reaches(epoll)) return -errno.ELOOP;
+  if (operation === EPOLL_CTL.ADD && file instanceof Epoll && file.reaches(epoll)) return -errno.ELOOP;
   const interest = epoll.find(fd, file);
   if (operation === EPOLL_CTL.ADD && interest !== undefined) return -errno.EEXIST;
   if (operation !== EPOLL_CTL.ADD && interest === undefined) return -errno.ENOENT;
@@ -186,7 +202,7 @@ export const pollCalls: Calls = {
   select: call([int, pointer, pointer, pointer, updatedTimeout(timeval)], select),
   pselect6: call([int, pointer, pointer, pointer, updatedTimeout(timespec), indirectMask], select),
   epoll_create: call([int], (caller, size) => (size > 0 ? install(caller, new Epoll()) : -errno.EINVAL)),
-  epoll_create1: call([int], (caller, flags) => install(caller, new Epoll(), flags)),
+  epoll_create1: call([flagsAmong(O.CLOEXEC)], (caller, flags) => install(caller, new Epoll(), flags)),
   epoll_ctl: call([epollFile, int, int, pointer], controlEpoll),
   epoll_wait: call([epollFile, pointer, int, milliseconds], awaitEpoll),
   epoll_pwait: call([epollFile, pointer, int, milliseconds, signalMask], awaitEpoll),

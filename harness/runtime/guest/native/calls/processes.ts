@@ -8,7 +8,7 @@ import { has, ints } from '../bytes.ts';
 import { programDirectory } from '../disk/disk.ts';
 import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
 import { encodeSignal, SIG_IGN, signalOfEnd, signals } from '../kernel/signals.ts';
-import { restartable, type Outcome, type Process } from '../kernel/tasks.ts';
+import { restartable, supervisorId, type Outcome, type Process } from '../kernel/tasks.ts';
 import { prepareImage } from '../x64/image.ts';
 import { childTidArgument } from '../x64/layouts.ts';
 import { Tracee } from '../x64/tracee.ts';
@@ -102,7 +102,8 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
   for (const [number, { handler }] of process.actions)
     if (handler !== SIG_IGN) process.actions.delete(number);
   process.hasExeced = true;
-  process.spin = undefined;
+  process.spins = [];
+  process.deleteTimers();
   thread.exitFutex = 0;
   thread.robustList = 0;
   return 'proceed';
@@ -182,11 +183,13 @@ export const processCalls: Calls = {
 
   gettid: ({ thread }) => thread.id,
   getpid: ({ process }) => process.id,
-  getppid: ({ process }) => process.parent?.id ?? 1,
+  getppid: ({ kernel, process }) =>
+    process.parent?.id ?? (process === kernel.processes[0] ? supervisorId : 1),
   getpgrp: ({ process }) => process.group,
   getpgid: call([someProcess], (_, { group }) => group),
   getsid: call([someProcess], (_, { session }) => session),
   setpgid: call([someProcess, int], (_, target, group) => {
+    if (group < 0) return -errno.EINVAL;
     target.group = group || target.id;
     return 0;
   }),

@@ -1,7 +1,8 @@
 /** Sending, blocking and waiting for signals. Targets are looked up among the node's own processes, so no other can be hit. */
 import { ints, padded } from '../bytes.ts';
 import { OpenFile, readable } from '../descriptors/openFile.ts';
-import { errno, fail } from '../errors.ts';
+import { errno, fail, refuseCall } from '../errors.ts';
+import type { Kernel } from '../kernel/kernel.ts';
 import {
   bitOf,
   dequeue,
@@ -14,7 +15,7 @@ import {
   signalMax,
   signals,
 } from '../kernel/signals.ts';
-import { interrupted, type Outcome, type Process } from '../kernel/tasks.ts';
+import { interrupted, supervisorId, type Outcome, type Process, type Signal } from '../kernel/tasks.ts';
 import { decodeSigaction, sigactionBytes } from '../x64/layouts.ts';
 import {
   answer,
@@ -38,42 +39,49 @@ export const signalNumber: Parameter<number> = (caller, at) => {
 };
 const signalSet: Parameter<bigint> = (caller, at) => caller.memory.signalSet(pointer(caller, at));
 
-/** A `signalfd`. It reads the signals of the thread that created it, and those of its process. */
+/** A `signalfd`. Each thread that uses it finds its own signals there, and those of its process. */
 class SignalFile extends OpenFile {
   set: bigint;
-  private readonly creator: Caller;
+  private readonly kernel: Kernel;
   private readonly onSignal = (): void => this.notify(readable);
 
-  constructor(creator: Caller, set: bigint) {
+  constructor(kernel: Kernel, set: bigint) {
     super();
-    this.creator = creator;
+    this.kernel = kernel;
     this.set = set;
-    creator.kernel.signalWatchers.add(this.onSignal);
+    kernel.signalWatchers.add(this.onSignal);
   }
 
   events(): number {
-    return pendingIn(this.creator.thread, this.set) === undefined ? 0 : readable;
+    return pendingIn(this.kernel.current!, this.set) === undefined ? 0 : readable;
   }
 
   override read(length: number): Buffer | number {
     if (length < signalRecordBytes) return -errno.EINVAL;
-    const { thread } = this.creator;
+    const thread = this.kernel.current!;
     const records: Buffer[] = [];
     while ((records.length + 1) * signalRecordBytes <= length) {
       const signal = pendingIn(thread, this.set);
       if (signal === undefined) break;
       dequeue(thread, signal);
-      const { number, code, sender, status = 0 } = signal;
-      records.push(
-        padded(ints(number, 0, code, sender, process.getuid!(), 0, 0, 0, 0, 0, status), signalRecordBytes),
-      );
+      records.push(padded(recordOf(signal), signalRecordBytes));
     }
     return records.length === 0 ? -errno.EAGAIN : Buffer.concat(records);
   }
 
   protected override close(): void {
-    this.creator.kernel.signalWatchers.delete(this.onSignal);
+    this.kernel.signalWatchers.delete(this.onSignal);
   }
+}
+
+/** The start of a `struct signalfd_siginfo`. */
+function recordOf({ number, code, sender, status = 0, expiry }: Signal): Buffer {
+  if (expiry === undefined) return ints(number, 0, code, sender, process.getuid!(), 0, 0, 0, 0, 0, status);
+  const { overruns, value } = expiry;
+  return Buffer.concat([
+    ints(number, 0, code, 0, 0, 0, sender, 0, overruns, 0, 0, value.readInt32LE()),
+    value,
+  ]);
 }
 
 /** Whether the first argument of `kill` or `wait4` selects a process. */
@@ -98,6 +106,7 @@ const changeMask: Call = ({ thread, tracee }) => {
 
 export const signalCalls: Calls = {
   kill: call([int, signalNumber], ({ kernel, process }, id, number) => {
+    if (id === supervisorId) return number === 0 ? 0 : refuseCall('kill', 'getppid()');
     const targets = kernel.processes.filter((candidate) => selects(id, process, candidate));
     for (const target of targets) kernel.signal(target, { number, code: SI.USER, sender: process.id });
     return targets.length === 0 ? -errno.ESRCH : 0;
@@ -146,7 +155,7 @@ export const signalCalls: Calls = {
     return { untilNs: deadlineNs(caller, timeout), isReady, finish, interrupt: interrupted };
   }),
   signalfd4: call([int, signalSet, long, int], (caller, fd, set, _size, flags) => {
-    if (fd === -1) return install(caller, new SignalFile(caller, set), flags);
+    if (fd === -1) return install(caller, new SignalFile(caller.kernel, set), flags);
     const file = caller.process.descriptors.get(fd);
     if (!(file instanceof SignalFile)) return -errno.EINVAL;
     file.set = set;

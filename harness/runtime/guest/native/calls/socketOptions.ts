@@ -2,13 +2,14 @@
  * Socket options. Most only tune buffers, segments and probes, which the simulated network does not have, so they are just
  * stored. The sockets look up the others by name.
  */
-import { ints, longs, padded, timeval } from '../bytes.ts';
-import { errno, refuseCall } from '../errors.ts';
+import { ints, longAt, longs, padded } from '../bytes.ts';
+import { errno, fail, refuseCall } from '../errors.ts';
 import { AF, bufferBytes, SOCK, type Socket } from '../sockets/socket.ts';
 import { answer, call, int, pointer, type Calls } from './call.ts';
 import { anySocket, IPPROTO } from './sockets.ts';
 
 const SOL_SOCKET = 1;
+const switches = /_(REUSEADDR|REUSEPORT|BROADCAST|KEEPALIVE|OOBINLINE|V6ONLY|NODELAY|CORK)$/;
 
 interface Option {
   readonly name: string;
@@ -79,6 +80,26 @@ function protocolOf({ family, type }: Socket): number {
   return type === SOCK.STREAM ? IPPROTO.TCP : IPPROTO.UDP;
 }
 
+function hasLevel(socket: Socket, level: number): boolean {
+  if (level === SOL_SOCKET) return true;
+  if (socket.family === AF.UNIX) fail(errno.EOPNOTSUPP);
+  if (level === IPPROTO.IPV6) return socket.family === AF.INET6;
+  return level === IPPROTO.IP || level === protocolOf(socket);
+}
+
+function timeoutNsOf(timeval: Buffer): number {
+  const [seconds, us] = [longAt(timeval), longAt(timeval, 8)];
+  if (us < 0 || us >= 1e6) fail(errno.EDOM);
+  return seconds < 0 ? 0 : seconds * 1e9 + us * 1000 || Infinity;
+}
+
+/** What `getsockopt` reports after this value has been set. */
+function storedForm(name: string, value: Buffer): Buffer {
+  if (name === 'SO_SNDBUF' || name === 'SO_RCVBUF')
+    return ints(2 * Math.min(value.readUInt32LE(), bufferBytes));
+  return switches.test(name) ? ints(Number(value.readInt32LE() !== 0)) : value;
+}
+
 export const socketOptionCalls: Calls = {
   setsockopt: call(
     [anySocket, int, int, pointer, int],
@@ -89,11 +110,12 @@ export const socketOptionCalls: Calls = {
         read,
         isAbsent,
       } = options[level]?.[number] ?? refuseCall('setsockopt', `${level}, ${number}`);
-      if (read !== undefined || isAbsent === true) return -errno.ENOPROTOOPT;
+      if (read !== undefined || isAbsent === true || !hasLevel(socket, level)) return -errno.ENOPROTOOPT;
       if (length < initial.length && level !== IPPROTO.IP) return -errno.EINVAL;
-      if (name === 'SO_RCVTIMEO') socket.readTimeoutNs = memory.timeNs(address, timeval) || Infinity;
-      if (name === 'SO_SNDTIMEO') socket.writeTimeoutNs = memory.timeNs(address, timeval) || Infinity;
-      socket.options.set(name, padded(memory.read(address, length), initial.length));
+      const value = padded(memory.read(address, Math.min(length, initial.length)), initial.length);
+      if (name === 'SO_RCVTIMEO') socket.readTimeoutNs = timeoutNsOf(value);
+      if (name === 'SO_SNDTIMEO') socket.writeTimeoutNs = timeoutNsOf(value);
+      socket.options.set(name, storedForm(name, value));
       return 0;
     },
   ),
@@ -106,6 +128,7 @@ export const socketOptionCalls: Calls = {
         read,
         isAbsent,
       } = options[level]?.[number] ?? refuseCall('getsockopt', `${level}, ${number}`);
+      if (!hasLevel(socket, level)) return -errno.EOPNOTSUPP;
       if (isAbsent === true) return -errno.ENOPROTOOPT;
       const value = read ? ints(read(socket)) : (socket.options.get(name) ?? initial);
       const bytes = value.subarray(0, caller.memory.int(lengthAt));

@@ -14,7 +14,9 @@ import {
   answer,
   call,
   fileOfKind,
+  flagsAmong,
   install,
+  installPair,
   int,
   long,
   pointer,
@@ -85,6 +87,7 @@ function createSocket(caller: Caller, family: number, typeAndFlags: number, prot
 }
 
 function accept(caller: Caller, listener: Socket, address: number, lengthAt: number, flags = 0): Outcome {
+  if (listener.type === SOCK.DGRAM) return -errno.EOPNOTSUPP;
   const attempt = (): number => {
     const { backlog } = listener;
     if (backlog === undefined) return -errno.EINVAL;
@@ -196,18 +199,14 @@ export const socketCalls: Calls = {
   socketpair: call([int, int, int, pointer], (caller, family, type, protocol, address) => {
     const first = createSocket(caller, family, type, protocol);
     if (!(first instanceof UnixSocket)) return -errno.EOPNOTSUPP;
-    return answer(
-      caller,
-      address,
-      ints(install(caller, first, type), install(caller, first.createPeer(), type)),
-    );
+    return installPair(caller, [first, first.createPeer()], type, address);
   }),
   bind: call([addressedSocket, pointer, int], (caller, socket, address, length) =>
     socket.bind(addressAt(caller, address, length)),
   ),
   listen: call([anySocket], (_, socket) => socket.listen()),
   accept: call([anySocket, pointer, pointer], accept),
-  accept4: call([anySocket, pointer, pointer, int], accept),
+  accept4: call([anySocket, pointer, pointer, flagsAmong(O.NONBLOCK | O.CLOEXEC)], accept),
   connect: call([addressedSocket, pointer, int], connect),
   shutdown: call([anySocket, unsigned], (_, socket, how) =>
     how > SHUT.RDWR ? -errno.EINVAL : socket.shutdown(how !== SHUT.WR, how !== SHUT.RD),

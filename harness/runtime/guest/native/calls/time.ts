@@ -1,21 +1,8 @@
-/** Clocks, sleeps and timers. A deadline on the wall clock is converted once, so a later jump of that clock does not move it. */
-import { encodeDuration, has, ints, longAt, longs, timespec, timeval, type TimeFormat } from '../bytes.ts';
-import { TimerFile } from '../descriptors/devices.ts';
-import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
-import { Timer } from '../kernel/clock.ts';
-import { SI, signals } from '../kernel/signals.ts';
+/** Clocks and sleeps. A deadline on the wall clock is converted once, so a later jump of that clock does not move it. */
+import { encodeDuration, has, ints, longAt, longs, timespec, timeval } from '../bytes.ts';
+import { errno, fail, refuseCall } from '../errors.ts';
 import type { Outcome } from '../kernel/tasks.ts';
-import {
-  answer,
-  call,
-  fileOfKind,
-  install,
-  int,
-  pointer,
-  unsigned,
-  type Caller,
-  type Calls,
-} from './call.ts';
+import { answer, call, int, pointer, type Caller, type Calls } from './call.ts';
 
 export const CLOCK = {
   REALTIME: 0,
@@ -28,15 +15,11 @@ export const CLOCK = {
   BOOTTIME: 7,
   TAI: 11,
 } as const;
-const TIMER_ABSTIME = 1;
-const ITIMER_REAL = 0;
+export const TIMER_ABSTIME = 1;
 /** Linux ends a wait this much later than asked. */
 export const slackNs = 50_000;
-const timeBytes = 16;
 
-const timerFile = fileOfKind(TimerFile, errno.EINVAL);
-
-function kindOf(clockId: number): 'wall' | 'monotonic' | 'cpu' {
+export function kindOf(clockId: number): 'wall' | 'monotonic' | 'cpu' {
   if (clockId === CLOCK.REALTIME || clockId === CLOCK.REALTIME_COARSE || clockId === CLOCK.TAI) return 'wall';
   if (clockId < 0 || clockId === CLOCK.PROCESS_CPUTIME_ID || clockId === CLOCK.THREAD_CPUTIME_ID)
     return 'cpu';
@@ -61,20 +44,6 @@ function sleep({ kernel, thread, memory }: Caller, untilNs: number, remainder: n
   return { untilNs: untilNs + slackNs, finish: () => 0, interrupt };
 }
 
-function alarmOf({ kernel, process }: Caller): Timer {
-  process.alarm ??= new Timer(kernel.clock, () =>
-    kernel.signal(process, { number: signals.SIGALRM, code: SI.KERNEL, sender: 0 }),
-  );
-  return process.alarm;
-}
-
-function encodeTimer(timer: Timer | undefined, format: TimeFormat): Buffer {
-  return Buffer.concat([
-    encodeDuration(timer?.intervalNs ?? 0, format),
-    encodeDuration(timer?.remainingNs ?? 0, format),
-  ]);
-}
-
 export const timeCalls: Calls = {
   clock_gettime: call([int, pointer], (caller, clockId, address) => {
     const { clock } = caller.kernel;
@@ -86,7 +55,8 @@ export const timeCalls: Calls = {
       encodeDuration(kind === 'cpu' ? caller.process.cpuNs : clock.nowNs, timespec),
     );
   }),
-  clock_getres: call([int, pointer], ({ memory }, _clockId, address) => {
+  clock_getres: call([int, pointer], ({ memory }, clockId, address) => {
+    kindOf(clockId);
     memory.writeOptional(address, encodeDuration(1, timespec));
     return 0;
   }),
@@ -109,51 +79,5 @@ export const timeCalls: Calls = {
     if (kindOf(clockId) === 'cpu') refuseCall('clock_nanosleep', 'CLOCK_PROCESS_CPUTIME_ID');
     if (has(flags, TIMER_ABSTIME)) return sleep(caller, deadlineNs(caller, time, clockId), 0);
     return sleep(caller, deadlineNs(caller, time), remainder);
-  }),
-
-  alarm: call([unsigned], (caller, seconds) => {
-    const alarm = alarmOf(caller);
-    const { remainingNs } = alarm;
-    alarm.set(seconds === 0 ? Infinity : caller.kernel.clock.nowNs + seconds * 1e9);
-    return remainingNs === 0 ? 0 : Math.max(1, Math.round(remainingNs / 1e9));
-  }),
-  getitimer: call([int, pointer], (caller, which, address) =>
-    answer(caller, address, encodeTimer(which === ITIMER_REAL ? alarmOf(caller) : undefined, timeval)),
-  ),
-  setitimer: call([int, pointer, pointer], (caller, which, setting, previous) => {
-    const { kernel, memory } = caller;
-    const alarm = which === ITIMER_REAL ? alarmOf(caller) : undefined;
-    const intervalNs = memory.timeNs(setting, timeval);
-    const delayNs = setting === 0 ? 0 : memory.timeNs(setting + timeBytes, timeval);
-    memory.writeOptional(previous, encodeTimer(alarm, timeval));
-    if (delayNs === 0) alarm?.set(Infinity);
-    else if (alarm === undefined) refuseCall('setitimer', 'ITIMER_PROF, ITIMER_VIRTUAL');
-    else alarm.set(kernel.clock.nowNs + delayNs, intervalNs);
-    return 0;
-  }),
-
-  timerfd_create: call([int, int], (caller, clockId, flags) =>
-    kindOf(clockId) === 'cpu'
-      ? -errno.EINVAL
-      : install(caller, new TimerFile(caller.kernel.clock, clockId), flags),
-  ),
-  timerfd_gettime: call([timerFile, pointer], (caller, { timer }, address) =>
-    answer(caller, address, encodeTimer(timer, timespec)),
-  ),
-  timerfd_settime: call([timerFile, int, pointer, pointer], (caller, file, flags, setting, previous) => {
-    const { memory } = caller;
-    requireFlags('timerfd_settime', flags, TIMER_ABSTIME);
-    const before = encodeTimer(file.timer, timespec);
-    const isOff = memory.timeNs(setting + timeBytes, timespec) === 0;
-    const dueNs = deadlineNs(
-      caller,
-      setting + timeBytes,
-      has(flags, TIMER_ABSTIME) ? file.clockId : undefined,
-    );
-    file.expiries = 0;
-    file.timer.set(isOff ? Infinity : dueNs, memory.timeNs(setting, timespec));
-    file.timer.expireIfDue();
-    memory.writeOptional(previous, before);
-    return 0;
   }),
 };

@@ -98,6 +98,8 @@ export function receive(
   let count = 0;
   const partial = (): number | undefined => (count > 0 ? report(count) : undefined);
   const attempt = (): number => {
+    // An error is kept for the next call.
+    if (count > 0 && file.unreadBytes() === 0 && has(file.events(), POLL.ERR)) return report(count);
     const bytes = file.read(wanted - count, has(flags, MSG.PEEK));
     if (typeof bytes === 'number') return bytes === -errno.EAGAIN ? bytes : (partial() ?? bytes);
     if (bytes.length === 0) return report(count);
@@ -156,9 +158,11 @@ export const transferCalls: Calls = {
     if (file instanceof DiskFile) return readFile(caller);
     return length === 0 ? 0 : receive(caller, file, [{ address, length }]);
   }),
-  readv: call([anyFile, pointer, int], (caller, file, address, count) =>
-    file instanceof DiskFile ? readFile(caller) : receive(caller, file, spansAt(caller, address, count)),
-  ),
+  readv: call([anyFile, pointer, int], (caller, file, address, count) => {
+    if (file instanceof DiskFile) return readFile(caller);
+    const spans = spansAt(caller, address, count);
+    return spans.every(({ length }) => length === 0) ? 0 : receive(caller, file, spans);
+  }),
   write: call([anyFile, pointer, long], (caller, file, address, length) =>
     file instanceof DiskFile
       ? changeFile(caller, file)

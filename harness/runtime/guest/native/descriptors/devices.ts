@@ -1,6 +1,6 @@
 /** The descriptors that yield counts or random bytes: `eventfd`, `timerfd` and /dev/urandom. */
 import { longs } from '../bytes.ts';
-import { errno } from '../errors.ts';
+import { errno, refuseCall } from '../errors.ts';
 import { Timer, type Clock } from '../kernel/clock.ts';
 import { OpenFile, readable, S_IF, writable } from './openFile.ts';
 
@@ -34,7 +34,7 @@ export class EventCounter extends OpenFile {
   override write(bytes: Buffer): number {
     if (bytes.length < 8 || bytes.readBigUInt64LE() > countMax) return -errno.EINVAL;
     const sum = this.count + bytes.readBigUInt64LE();
-    if (sum > countMax) return -errno.EAGAIN;
+    if (sum > countMax) return this.isNonBlocking ? -errno.EAGAIN : refuseCall('write', 'eventfd');
     this.count = sum;
     this.notify(readable);
     return 8;
@@ -73,6 +73,8 @@ export class TimerFile extends OpenFile {
 
 export class RandomDevice extends OpenFile {
   override readonly mode = S_IF.CHR | 0o666;
+  /** Major 1, minor 9. Some libraries check that it is genuine. */
+  override readonly deviceNumber = 0x109;
   override readonly isPollable = false;
   private readonly draw: (length: number) => Buffer;
 

@@ -21,6 +21,7 @@ export interface Watcher {
 export abstract class OpenFile {
   /** As in `struct stat`. */
   readonly mode: number = 0o600;
+  readonly deviceNumber: number = 0;
   readonly access: number = O.RDWR;
   /** Whether epoll accepts it. */
   readonly isPollable: boolean = true;

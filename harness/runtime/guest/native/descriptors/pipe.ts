@@ -80,6 +80,10 @@ export class PipeWriter extends WritingEnd {
     return taken.length;
   }
 
+  override unreadBytes(): number {
+    return this.reader.unreadBytes();
+  }
+
   protected override close(): void {
     this.reader.end();
   }

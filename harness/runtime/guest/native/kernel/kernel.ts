@@ -39,6 +39,8 @@ export class Kernel {
   /** Each is called when a signal becomes pending. */
   readonly signalWatchers = new Set<() => void>();
   threads: readonly Thread[] = [];
+  /** The one that is running, or whose wait is being examined. */
+  current: Thread | undefined;
   /** Oldest first, including those that have ended but have not been waited for. */
   processes: readonly Process[] = [];
   private readonly events: KernelEvents;
@@ -155,6 +157,7 @@ export class Kernel {
     if (process.status !== undefined) return;
     process.status = status;
     process.alarm?.set(Infinity);
+    process.deleteTimers();
     hostCall('kill', process.pid, signals.SIGKILL);
     for (const thread of process.threads) this.remove(thread);
     // Linux reports the end of the first thread only after that of all others.

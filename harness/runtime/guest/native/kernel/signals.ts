@@ -5,7 +5,7 @@ import type { Process, Signal, Thread } from './tasks.ts';
 
 export const { signals } = constants;
 export const signalMax = 64;
-export const SI = { USER: 0, KERNEL: 0x80, TKILL: -6 } as const;
+export const SI = { USER: 0, KERNEL: 0x80, TIMER: -2, TKILL: -6 } as const;
 export const SA = { NOCLDWAIT: 2, RESTART: 0x10000000, RESETHAND: 0x80000000 } as const;
 export const SIG_IGN = 1;
 const SIG_DFL = 0;
@@ -28,7 +28,8 @@ export function encodeSignalSet(set: bigint): Buffer {
   return Buffer.from(BigUint64Array.of(set).buffer);
 }
 
-export function encodeSignal({ number, code, sender, status = 0 }: Signal): Buffer {
+export function encodeSignal({ number, code, sender, status = 0, expiry }: Signal): Buffer {
+  if (expiry) return Buffer.concat([ints(number, 0, code, 0, sender, expiry.overruns), expiry.value], 128);
   return padded(ints(number, 0, code, 0, sender, process.getuid!(), status), 128);
 }
 
@@ -53,7 +54,8 @@ export function enqueue(process: Process, signal: Signal, thread?: Thread): void
   const { pending } = thread ?? process;
   // A blocked signal is kept even so, for `sigwait` or for a later handler.
   if (effectOf(process, number) === 'ignore' && !blocks(thread ?? process.threads[0]!, number)) return;
-  if (number >= realTimeMin || !pending.some((other) => other.number === number)) pending.push(signal);
+  const isQueued = number >= realTimeMin || signal.expiry !== undefined;
+  if (isQueued || !pending.some((other) => other.number === number)) pending.push(signal);
   pending.sort((left, right) => left.number - right.number);
 }
 

@@ -3,7 +3,8 @@
  *
  * A limit on CPU time stops such a thread at an arbitrary place. If single steps then lead back to the same registers and
  * memory, the number of rounds so far has left no trace. The thread is parked at the least state of the cycle, which is the
- * same in every run. From then on, a breakpoint there catches the loop at once.
+ * same in every run. From then on, a breakpoint there catches the loop at once. That state is in the outermost function, which
+ * other code is least likely to share.
  */
 import type { Tracee } from '../x64/tracee.ts';
 
@@ -16,7 +17,7 @@ const instructionsMax = 400;
 
 /** For a thread that was stopped by chance. If it is not spinning, it has only run a little further. */
 export function findSpin(tracee: Tracee): Spin | undefined {
-  const cycle = findCycle(tracee, instructionsMax);
+  const cycle = findCycle(tracee);
   if (cycle === undefined) return undefined;
   const before = tracee.memory.fingerprint();
   if (!advance(tracee, cycle.length) || tracee.memory.fingerprint() !== before) return undefined;
@@ -26,14 +27,14 @@ export function findSpin(tracee: Tracee): Spin | undefined {
 
 /** For a thread at the breakpoint. No chance is involved in that stop, so memory need not be compared. */
 export function isSpinningAgain(tracee: Tracee, spin: Spin): boolean {
-  return findCycle(tracee, 2 * spin.instructions) !== undefined;
+  const before = tracee.state();
+  return advance(tracee, spin.instructions) && tracee.state() === before;
 }
 
 /** Steps until a state repeats. The cycle starts with the state in which the thread is left. */
-function findCycle(tracee: Tracee, stepsMax: number): readonly string[] | undefined {
-  tracee.setBreakpoint(0);
+function findCycle(tracee: Tracee): readonly string[] | undefined {
   const states = [tracee.state()];
-  while (states.length <= stepsMax && tracee.step()) {
+  while (states.length <= instructionsMax && tracee.step()) {
     const state = tracee.state();
     const first = states.indexOf(state);
     if (first >= 0) return states.slice(first);

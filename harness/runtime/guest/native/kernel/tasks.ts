@@ -35,7 +35,20 @@ export interface Signal {
   readonly sender: number;
   /** For SIGCHLD. */
   readonly status?: number;
+  /** For that of a timer, whose number is then the `sender`: the program's eight bytes, and the expiries that were merged. */
+  readonly expiry?: { readonly value: Buffer; overruns: number };
 }
+
+/** One of `timer_create`. */
+export interface SignalTimer {
+  readonly timer: Timer;
+  readonly clockId: number;
+  /** Those of its latest signal that has been taken. */
+  overruns(): number;
+}
+
+/** Stands for Ordeal, as the parent of a node's first process. With 1, a program would take itself for an orphan. */
+export const supervisorId = 2;
 
 export class Process {
   readonly id: number;
@@ -47,6 +60,7 @@ export class Process {
   /** By signal. */
   readonly actions: Map<number, SignalAction>;
   readonly pending: Signal[] = [];
+  readonly timers = new Map<number, SignalTimer>();
   threads: Thread[] = [];
   parent: Process | undefined;
   group: number;
@@ -58,8 +72,10 @@ export class Process {
   alarm: Timer | undefined;
   /** What it gets when its parent ends, or 0. */
   orphanSignal = 0;
-  /** The busy loop that was found last. */
-  spin: Spin | undefined;
+  /** The busy loops that were found last. */
+  spins: readonly Spin[] = [];
+  /** RLIMIT_NOFILE as the program sees it, once it has been set. */
+  fileLimit: Buffer | undefined;
 
   constructor(id: number, leader: Tracee, parent?: Process) {
     this.id = id;
@@ -68,8 +84,14 @@ export class Process {
     this.parent = parent;
     this.descriptors = new DescriptorTable(parent?.descriptors);
     this.actions = new Map(parent?.actions);
+    this.fileLimit = parent?.fileLimit;
     this.group = parent?.group ?? id;
     this.session = parent?.session ?? id;
+  }
+
+  deleteTimers(): void {
+    for (const { timer } of this.timers.values()) timer.set(Infinity);
+    this.timers.clear();
   }
 }
 

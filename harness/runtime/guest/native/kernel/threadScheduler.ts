@@ -3,7 +3,7 @@ import { has } from '../bytes.ts';
 import { CallFailure } from '../errors.ts';
 import { simulatorUsOf } from './clock.ts';
 import type { Kernel } from './kernel.ts';
-import { deliverableTo, SA } from './signals.ts';
+import { deliverableTo, hasPending, SA } from './signals.ts';
 import type { Outcome, Signal, Thread, Wait } from './tasks.ts';
 import { enforceLimits, raise, runTurn } from './turn.ts';
 
@@ -25,6 +25,7 @@ export class ThreadScheduler {
   private readonly kernel: Kernel;
   private readonly dispatch: (kernel: Kernel, thread: Thread) => Outcome;
   private calls = 0;
+  private turns = 0;
 
   constructor(kernel: Kernel, dispatch: ThreadScheduler['dispatch']) {
     this.kernel = kernel;
@@ -47,6 +48,7 @@ export class ThreadScheduler {
 
   private readonly isRunnable = (thread: Thread): boolean => {
     const { untilNs, isReady, interrupt } = thread.wait!;
+    this.kernel.current = thread;
     if (untilNs <= this.kernel.clock.nowNs || isReady?.() === true) return true;
     return interrupt !== undefined && deliverableTo(thread) !== undefined;
   };
@@ -61,6 +63,7 @@ export class ThreadScheduler {
   /** Ends the thread's wait, and runs it until its next one. */
   private run(thread: Thread): void {
     const { isReady, finish, interrupt, mask } = thread.wait!;
+    this.kernel.current = thread;
     const isSatisfied = isReady?.() === true;
     const signal = isSatisfied || interrupt === undefined ? undefined : deliverableTo(thread);
     thread.wait = undefined;
@@ -84,7 +87,16 @@ export class ThreadScheduler {
     if (typeof outcome === 'number') thread.tracee.setResult(outcome);
     else if (outcome === 'repeat') thread.tracee.rewind();
     const end = runTurn(kernel, thread, signal);
+    this.turns++;
+    if (end === 'spinning') return this.spin(thread, this.turns);
     return end === 'call' ? this.enterCall(thread) : kernel.backOff(thread, 'proceed');
+  }
+
+  /** Checking a loop takes single steps, which are slow. Only another turn or a signal can have ended it. */
+  private spin(thread: Thread, turns: number): Wait {
+    const finish = (): Outcome =>
+      turns === this.turns && !hasPending(thread) ? this.spin(thread, turns) : 'proceed';
+    return { ...this.kernel.backOff(thread, 'proceed'), finish };
   }
 
   private enterCall(thread: Thread): Outcome {

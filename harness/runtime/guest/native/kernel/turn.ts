@@ -4,7 +4,7 @@ import { Unsupported } from '../../machine.ts';
 import { guestLimits } from '../../watchdog.ts';
 import { has } from '../bytes.ts';
 import { hostCall, turnCpuMs } from '../tracer.ts';
-import { stops } from '../x64/tracee.ts';
+import { breakpointsMax, stops } from '../x64/tracee.ts';
 import type { Kernel } from './kernel.ts';
 import { dequeue, effectOf, encodeSignal, encodeSignalSet, SA, SI, signals } from './signals.ts';
 import { findSpin, isSpinningAgain } from './spins.ts';
@@ -13,9 +13,14 @@ import type { Process, Signal, Thread } from './tasks.ts';
 /** After this many reads of the cycle counter, a thread yields. */
 const counterReadsMax = 100;
 const counterReadNs = 20;
+/** A thread that passes breakpoints this often without spinning runs the rest of its turn without them. */
+const passesMax = 32;
 
-/** `busy`: the thread is waiting in a loop. `ended`: a signal or a limit has ended its process. */
-export type TurnEnd = 'call' | 'busy' | 'ended';
+/**
+ * `busy`: the thread is waiting in a loop for time to pass. `spinning`: it is waiting in a loop for memory to change. `ended`: a
+ * signal or a limit has ended its process.
+ */
+export type TurnEnd = 'call' | 'busy' | 'spinning' | 'ended';
 
 /** `raised` is the signal that has just been passed to `raise`. */
 export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEnd {
@@ -25,24 +30,27 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
   let expected = raised;
   let delivered = 0;
   let cpuMs = 0;
+  let passes = 0;
   clock.publish();
   while (!thread.hasEnded) {
-    tracee.setBreakpoint(process.spin?.address ?? 0);
+    tracee.setBreakpoints(passes < passesMax ? process.spins : []);
     const stop = tracee.run(delivered);
     clock.collect();
     delivered = 0;
     if (stop === stops.call) return 'call';
+    const spin = process.spins.find(({ address }) => address === tracee.instructionAddress);
     if (stop === expected?.number) {
       tracee.signalInfo = encodeSignal(expected);
       expected = undefined;
       delivered = enterHandler(process, stop);
     } else if (stop === signals.SIGSTOP) {
       // When this stop comes is a matter of chance, so it must leave no trace.
-      if (expected === undefined && parkIfSpinning(thread)) return 'busy';
+      if (expected === undefined && parkIfSpinning(thread)) return 'spinning';
       cpuMs += turnCpuMs;
       enforceLimits(kernel, process, cpuMs);
-    } else if (stop === signals.SIGTRAP && tracee.instructionAddress === process.spin?.address) {
-      if (isSpinningAgain(tracee, process.spin)) return 'busy';
+    } else if (stop === signals.SIGTRAP && spin !== undefined) {
+      if (isSpinningAgain(tracee, spin)) return 'spinning';
+      passes++;
     } else if (stop === signals.SIGSEGV && tracee.completeCounterRead(clock.nowNs)) {
       clock.nowNs += counterReadNs;
       if (++counterReads > counterReadsMax) return 'busy';
@@ -76,8 +84,10 @@ export function enforceLimits({ machine }: Kernel, process: Process, turnMs = 0)
 
 function parkIfSpinning({ tracee, process }: Thread): boolean {
   const spin = findSpin(tracee);
-  if (spin !== undefined) process.spin = spin;
-  return spin !== undefined;
+  if (spin === undefined) return false;
+  const others = process.spins.filter(({ address }) => address !== spin.address);
+  process.spins = [...others, spin].slice(-breakpointsMax);
+  return true;
 }
 
 /** Returns the signal to deliver, or 0. */

@@ -61,7 +61,7 @@ export class UdpSocket extends Socket implements Receiver {
   }
 
   events(): number {
-    if (this.hasReadEnded) return readable | writable | POLL.RDHUP;
+    if (this.hasReadEnded) return readable | writable | POLL.RDHUP | (this.hasWriteEnded ? POLL.HUP : 0);
     return writable | (this.datagrams.length > 0 ? readable : 0);
   }
 

@@ -120,7 +120,8 @@ export class UnixSocket extends Socket {
 
   protected override close(): void {
     this.isClosed = true;
-    if (this.peer !== undefined && this.received.length > 0) this.peer.error = errno.ECONNRESET;
+    if (this.peer !== undefined && this.type !== SOCK.DGRAM && this.unreadBytes() > 0)
+      this.peer.error = errno.ECONNRESET;
     this.shutdown(true, true);
   }
 

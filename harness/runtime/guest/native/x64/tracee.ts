@@ -29,6 +29,7 @@ const register = { rax: 10, rcx: 11, rdx: 12, call: 15, rip: 16, cs: 17, rsp: 19
 const argumentRegisters = [14, 13, 12, 7, 9, 8] as const;
 /** Offsets in `struct user`. */
 const debugRegister = { address: 848, control: 904 } as const;
+export const breakpointsMax = 4;
 const codeSegment64 = 0x33;
 
 export const syscallInstruction = Buffer.from([0x0f, 0x05]);
@@ -52,7 +53,9 @@ export class Tracee {
   private readonly registers = Buffer.from(this.words.buffer);
   private areChanged = false;
   private stop = 0;
-  private breakpoint = 0;
+  /** What the debug registers hold, and how many of them are enabled. */
+  private breakpoints: number[] = [];
+  private enabledBreakpoints = 0;
   private knownMask: bigint | undefined;
 
   /** Waits for the first stop of a new thread. */
@@ -141,7 +144,8 @@ export class Tracee {
     }
     if (this.runToBoundary() === stops.exec) {
       this.runToBoundary();
-      this.breakpoint = 0;
+      this.breakpoints = [];
+      this.enabledBreakpoints = 0;
       return 0;
     }
     const result = this.get(register.rax);
@@ -182,24 +186,32 @@ export class Tracee {
   /** Runs one instruction, unless it is a system call or faults. A fault happens again when the thread goes on. */
   step(): boolean {
     if (this.isAt(syscallInstruction)) return false;
+    this.setBreakpoints([]);
     while (this.resume(PTRACE.SINGLESTEP) === SIGSTOP);
     return this.stop === SIGTRAP;
   }
 
-  /** A hardware breakpoint, which raises SIGTRAP. 0 removes it. */
-  setBreakpoint(address: number): void {
-    if (this.breakpoint === address) return;
-    this.breakpoint = address;
-    if (address !== 0) this.ptrace(PTRACE.POKEUSER, debugRegister.address, address);
-    this.ptrace(PTRACE.POKEUSER, debugRegister.control, Number(address !== 0));
+  /** Hardware breakpoints, which raise SIGTRAP. */
+  setBreakpoints(places: readonly { readonly address: number }[]): void {
+    let control = 0;
+    for (const [at, { address }] of places.entries()) {
+      if (this.breakpoints[at] !== address)
+        this.ptrace(PTRACE.POKEUSER, debugRegister.address + 8 * at, address);
+      this.breakpoints[at] = address;
+      control |= 1 << (2 * at);
+    }
+    if (places.length !== this.enabledBreakpoints)
+      this.ptrace(PTRACE.POKEUSER, debugRegister.control, control);
+    this.enabledBreakpoints = places.length;
   }
 
-  /** The instruction's address, the general and vector registers, and the top of the stack. */
+  /** The registers and the top of the stack. States sort by the depth of the stack, and then by instruction. */
   state(): string {
     const general = this.registers.subarray(0, 8 * register.call);
     const vectors = this.fetch(PTRACE.GETFPREGS, 512).subarray(160, 416);
     const rest = Buffer.concat([general, vectors, this.memory.readUpTo(this.stackAddress, 64)]);
-    return this.instructionAddress.toString(16).padStart(12, '0') + rest.toString('latin1');
+    const place = [2 ** 47 - this.stackAddress, this.instructionAddress];
+    return place.map((value) => value.toString(16).padStart(12, '0')).join('') + rest.toString('latin1');
   }
 
   private isAt(instruction: Buffer): boolean {

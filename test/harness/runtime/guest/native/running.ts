@@ -11,10 +11,11 @@ import { printedForReal, simulated, withFiles, type Program } from '../python/ru
 
 export const programsFolder = fileURLToPath(new URL('programs', import.meta.url));
 
-/** By extension: the command that turns a source file into `main`. Other files are run as they are. */
-const compilers: Readonly<Record<string, readonly ['cc' | 'go' | 'rustc', ...string[]]>> = {
+/** By extension: the command that turns a source file into `main` or `Main.class`. Other files are run as they are. */
+const compilers: Readonly<Record<string, readonly ['cc' | 'go' | 'rustc' | 'javac', ...string[]]>> = {
   '.c': ['cc', '-pthread', '-I', programsFolder, '-o', 'main'],
   '.go': ['go', 'build', '-o', 'main'],
+  '.java': ['javac', '-J-XX:TieredStopAtLevel=1'],
   '.rs': ['rustc', '--edition', '2021', '-o', 'main'],
 };
 
@@ -36,7 +37,7 @@ export function withBuilt<T>(
     const [compiler, ...flags] = compilers[extname(name)] ?? [];
     if (compiler === undefined) return use({ folder, command: [`./${name}`] });
     await promisify(execFile)(compiler, [...flags, name], { cwd: folder });
-    return use({ folder, command: ['./main'] });
+    return use({ folder, command: compiler === 'javac' ? ['java', 'Main'] : ['./main'] });
   });
 }
 

@@ -1,16 +1,5 @@
 /* The life of a TCP connection, datagrams, Unix sockets and edge-triggered epoll. */
-#include "show.h"
-
-static struct sockaddr_in address;
-static char buffer[100];
-
-static int bound(int type) {
-  int fd = socket(AF_INET, type, 0);
-  address = (struct sockaddr_in){AF_INET, 0, {htonl(INADDR_LOOPBACK)}};
-  SHOW(bind(fd, &address, sizeof address));
-  getsockname(fd, &address, &(socklen_t){sizeof address});
-  return fd;
-}
+#include "network.h"
 
 static void streams(void) {
   int listener = bound(SOCK_STREAM), client = socket(AF_INET, SOCK_STREAM, 0), epoll = epoll_create1(0);
