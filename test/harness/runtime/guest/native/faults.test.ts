@@ -1,11 +1,13 @@
 /** The faults that act on a Linux program itself, rather than on its network. */
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../../harness/base/ids.ts';
+import type { RunConfig } from '../../../../../harness/contract/config.ts';
+import { nodeId, type NodeId } from '../../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../../harness/base/prng.ts';
 import { launchOf } from '../../../../../harness/runtime/guest/languages.ts';
-import type { GuestTransport } from '../../../../../harness/runtime/guest/transport.ts';
+import { SocketTransport } from '../../../../../harness/runtime/guest/sockets/socketTransport.ts';
 import { Turns } from '../../../../../harness/runtime/guest/turns.ts';
 import { VirtualProcess } from '../../../../../harness/runtime/guest/virtualProcess.ts';
+import { quietPersonality } from '../../../../../harness/runtime/sim/personality.ts';
 import { Scheduler } from '../../../../../harness/runtime/sim/scheduler.ts';
 import type { Simulation } from '../../../../../harness/runtime/sim/simulation.ts';
 import { TraceHash } from '../../../../../harness/runtime/sim/traceHash.ts';
@@ -22,11 +24,25 @@ function printedWith(body: string, fault: (node: VirtualProcess) => void): Promi
     const scheduler = new Scheduler();
     const turns = new Turns();
     const printed = ['', ''];
-    const nodes = printed.map((_, at) => {
-      const stdout = (_node: unknown, text: string): void => void (printed[at] += text);
+    const ids = [nodeId(1), nodeId(2)];
+    const simulation = { scheduler, hash: new TraceHash(), steps: 0, fail: ignore } as unknown as Simulation;
+    const sockets = new SocketTransport(
+      {
+        config: {} as RunConfig,
+        simulation,
+        personality: quietPersonality,
+        prng: createPrng(1),
+        trace: undefined,
+      },
+      new Map(ids.map((id) => [id, { host: id, address: '127.0.0.1', port: 0 }])),
+    );
+    const stdout = ({ node }: { readonly node: NodeId }, text: string): void =>
+      void (printed[ids.indexOf(node)] += text);
+    const transport = Object.assign(sockets, { stdout });
+    const nodes = ids.map((node, at) => {
       return new VirtualProcess({
         ...launch,
-        node: nodeId(at + 1),
+        node,
         env: {},
         workingDirectory: folder,
         stdin: undefined,
@@ -34,8 +50,8 @@ function printedWith(body: string, fault: (node: VirtualProcess) => void): Promi
         preempts: false,
         losesPower: true,
         prng: createPrng(at),
-        simulation: { scheduler, hash: new TraceHash(), steps: 0, fail: ignore } as unknown as Simulation,
-        transport: { started: ignore, ended: ignore, stdout } as unknown as GuestTransport,
+        simulation,
+        transport,
         turns,
         trace: undefined,
         excusesExit: () => false,
@@ -70,6 +86,28 @@ describe('a Linux program under faults', () => {
   it('handles SIGTERM', async () => {
     const body = 'signal(SIGTERM, exit); printf("flushed"); pause();';
     assert.deepEqual(await printedWith(body, (node) => node.stop()), ['flushed', '']);
+  });
+
+  it('waits while another node does not read, until that is killed', async () => {
+    const body = `
+      static char bytes[6 << 20];
+      struct sockaddr_in address = {AF_INET, htons(80), {htonl(INADDR_LOOPBACK)}};
+      int fd = socket(AF_INET, SOCK_STREAM, 0);
+      gethostname(bytes, 9);
+      if (strcmp(bytes, "n1") == 0) {
+        bind(fd, &address, sizeof address);
+        listen(fd, 1);
+        show("read", recv(accept(fd, 0, 0), bytes, sizeof bytes, MSG_WAITALL) >> 20);
+        pause();
+      }
+      long start = time(0);
+      while (connect(fd, &address, sizeof address));
+      for (int left = 5; left > 0 && send(fd, bytes, sizeof bytes, MSG_NOSIGNAL) > 0; left--);
+      printf("%m after %ld s", time(0) - start);`;
+    assert.deepEqual(await printedWith(body, (node) => node.kill('cut')), [
+      'read = 6\n',
+      'Broken pipe after 1 s',
+    ]);
   });
 
   const mapped = 'ftruncate(fd, 1); char *page = mmap(0, 1, PROT_WRITE, MAP_SHARED, fd, 0); *page = 1;';
