@@ -91,8 +91,7 @@ function linkedNode(
 
 /** No fault can excuse an exception in a local call, so it is left to crash the replica. A promise may have waited for peers. */
 function answer(name: string, perform: () => unknown, reply: (reply: Reply) => void): void {
-  const succeed = (result: unknown): void =>
-    reply({ result: copyAsJson(result, `what the test's ${name} returns`) });
+  const succeed = (result: unknown): void => reply(replyWith(result, name));
   const fail = (error: unknown): void => reply({ error: fieldsOfError(error) });
   try {
     const result = perform();
@@ -101,6 +100,15 @@ function answer(name: string, perform: () => unknown, reply: (reply: Reply) => v
   } catch (error) {
     if (fieldsOfError(error).applied !== false) throw error;
     fail(error);
+  }
+}
+
+/** A result that is not JSON is the test's mistake and not the library's, so it only leaves the outcome unknown. */
+function replyWith(result: unknown, name: string): Reply {
+  try {
+    return { result: copyAsJson(result, `what the test's ${name} returns`) };
+  } catch (error) {
+    return { error: fieldsOfError(error) };
   }
 }
 

@@ -78,7 +78,7 @@ describe('defineReplicas', function () {
       '(logs) => new (class { #logs = logs })()',
       /No verdict[^]*every view returned {}/,
     ],
-    'is a Map': ['() => new Map()', /the test's view returns must be JSON, but contains a Map/],
+    'is a Map': ['() => new Map()', /No verdict[^]*the test's view returns must be JSON, but contains a Map/],
     'fails at one replica': [
       `async (name) => (name === 'n2' ? Promise.reject(new Error('corrupt')) : 1)`,
       /No verdict[^]*n2/,
