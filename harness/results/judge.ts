@@ -4,7 +4,7 @@
  * 1. A program that could not be tested is unknown, whatever its history shows.
  * 2. A failure inside the cluster is a violation. It is named first, since it is nearer to the mistake than its effects.
  *    Only a stall yields to a violation in the history.
- * 3. A violation in the history stands, even if the run was cut short.
+ * 3. A violation in the history stands, even if the run was cut short, unless it rests on the final reads of an abandoned run.
  * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
  */
 import { outcomesOf } from '../checkers/stats.ts';

@@ -22,6 +22,7 @@ import { restartGap } from './restarts.ts';
 import { silenceGap } from './silentNodes.ts';
 import { situationGap } from './situation.ts';
 import { blankGap, kindGap, roleGap, stats } from './successes.ts';
+import { withoutFinalReads } from './unsettled.ts';
 import { writeGap } from './writes.ts';
 
 /** What is known about a history that Ordeal recorded. */
@@ -45,7 +46,7 @@ export function requiringEvidence(
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps };
   const weakened = gaps.reduce(
     (rest, gap) => inconclusive(rest, phraseOf(gap, gap.text), (level) => undermines(gap, level)),
-    plan,
+    run?.abandoned === undefined ? plan : withoutFinalReads(plan, run.abandoned),
   );
   return { ...weakened, gaps };
 }

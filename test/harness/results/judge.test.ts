@@ -6,7 +6,7 @@ import { claimsToSurvive } from '../../../harness/faults/survival.ts';
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
-import { fault, heal, read, write } from './evidence/runs.ts';
+import { fault, heal, read, times, write } from './evidence/runs.ts';
 import {
   crash,
   judged,
@@ -89,6 +89,21 @@ describe('the judge', () => {
       [valid, reasons, guarantee.violated, operations.ok, faults, warnings],
       ['unknown', ['it has no such route'], [], 25, {}, []],
     );
+  });
+
+  for (const guarantee of ['no-lost-writes', 'convergence'])
+    it(`does not take the last reads of an abandoned run for final ones: ${guarantee}`, () => {
+      const plan = seedPlan({ model: 'eventual', guarantee });
+      const last = read(guarantee === 'convergence' ? 2 : 1, { node: 'n3' });
+      const rounds = times(30, [read(1), read(1, { node: 'n2' }), last].flat());
+      const steps = [...working, partition, write(2), heal, rounds];
+      assert.equal(standingOf(judged(recorded(steps), plan)), 'violated');
+      assert.equal(standingOf(judged(recorded(steps, { abandoned: 'a message loop' }), plan)), 'abandoned');
+    });
+
+  it('still finds an invented value in an abandoned run', () => {
+    const run = recorded([...working, partition, heal, read(7)], { abandoned: 'a message loop' });
+    assert.equal(judged(run, seedPlan({ model: 'eventual', guarantee: 'no-lost-writes' })).valid, false);
   });
 
   it("passes on the runtime's warnings, and adds its own", () => {
