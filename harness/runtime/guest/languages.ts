@@ -6,10 +6,8 @@ import { Unsupported, type Language, type Launch } from './machine.ts';
 import { native } from './native/language.ts';
 import { python } from './python/language.ts';
 
-/** Those that may run an untrusted program. */
-export const isolatedLanguages: readonly Language[] = [javascript, python];
 /** The last one takes any command. */
-const allLanguages: readonly Language[] = [...isolatedLanguages, native];
+const allLanguages: readonly Language[] = [javascript, python, native];
 
 /** Runs none of the program's code. Throws Unsupported. */
 export function launchOf(

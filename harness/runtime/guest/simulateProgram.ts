@@ -7,7 +7,7 @@ import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts'
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { Hosts } from './isolated/hosts.ts';
-import { isolatedLanguages, launchOf } from './languages.ts';
+import { launchOf } from './languages.ts';
 import { Unsupported, type Language, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
@@ -131,12 +131,11 @@ export class ProgramSimulator {
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
-    const { folder, isFolderGuessed, isolation } = this.program;
-    const languages = isolation && isolatedLanguages;
+    const { folder, isFolderGuessed } = this.program;
     const launches = nodes.map((node) => {
       const { command, env = {}, stdin } = this.program.programOf(node, config);
       const origin = unwrapped({ command, folder, isFolderGuessed, env });
-      const [language, launch] = launchOf(origin.command, folder, origin.subfolder, languages);
+      const [language, launch] = launchOf(origin.command, folder, origin.subfolder);
       return { ...launch, node, env: origin.env, stdin, language, origin };
     });
     const creators = await (this.hosts?.load(launches, config.submission?.folder ?? folder) ??

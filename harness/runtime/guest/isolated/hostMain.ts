@@ -5,7 +5,7 @@
 import { messageOf, ProgramError } from '../../../contract/exit.ts';
 import { keepHeapSmall } from '../javascript/heap.ts';
 import { javascript } from '../javascript/language.ts';
-import { isolatedLanguages, launchOf } from '../languages.ts';
+import { launchOf } from '../languages.ts';
 import { Unsupported, type Guest, type Machine } from '../machine.ts';
 import { PipePair } from '../pipePair.ts';
 import { Turns } from '../turns.ts';
@@ -21,12 +21,7 @@ let watchdog: Watchdog | undefined;
 
 async function load(programs: Programs): Promise<void> {
   for (const origin of programs) {
-    const [language, { script }] = launchOf(
-      origin.command,
-      origin.folder,
-      origin.subfolder,
-      isolatedLanguages,
-    );
+    const [language, { script }] = launchOf(origin.command, origin.folder, origin.subfolder);
     // Python's processes have watchdogs of their own.
     if (language === javascript) watchdog ??= new Watchdog(descriptors.output);
     creators.set(script, await language.load(script, origin));

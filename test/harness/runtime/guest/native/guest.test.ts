@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
-import { isolatedLanguages, launchOf } from '../../../../../harness/runtime/guest/languages.ts';
+import { launchOf } from '../../../../../harness/runtime/guest/languages.ts';
 import { families } from '../../../../../harness/runtime/guest/native/calls/index.ts';
 import { needs } from '../../../../programs.ts';
 import { simulated, type Outcome } from '../python/running.ts';
@@ -94,10 +94,6 @@ describe('a Linux program in the simulator', () => {
   ] as const;
   for (const [body, message] of refusals)
     it(`is refused for ${body}`, () => assert.rejects(outcomeOf(body), { name: 'Unsupported', message }));
-
-  it('is refused in isolation', () => {
-    assert.throws(() => launchOf(['./main'], '.', '.', isolatedLanguages), /main \(it runs only/);
-  });
 
   it('cannot change its original folder, even through a link', () =>
     withMain('symlink(argv[1], "link"); creat("link/new", 0600);', async ({ folder }) => {
