@@ -4,7 +4,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
-import { launchOf } from '../../../../../harness/runtime/guest/languages.ts';
 import { families } from '../../../../../harness/runtime/guest/native/calls/index.ts';
 import { needs } from '../../../../programs.ts';
 import { simulated, type Outcome } from '../python/running.ts';
