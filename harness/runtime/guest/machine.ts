@@ -102,6 +102,8 @@ export interface Machine extends Launch {
   write(stream: OutputStream, text: string): void;
   /** Also works during `Guest.ended`. */
   note(note: SourceNote): void;
+  /** For a guest whose cost is that of its system calls: adds those of one step. */
+  countCalls(count: number): void;
   /** Ends the campaign as unsupported if the transport has no network. */
   sockets(): Sockets;
   /** From now on, a step lasts until no real immediate is pending. Node's `http2` continues its work in them. */

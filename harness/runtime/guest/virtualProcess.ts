@@ -235,6 +235,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
       }),
       note: (note) => this.setup.executed?.note(node, note),
+      countCalls: (count) => void (simulation.systemCalls += count),
       sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why) => {

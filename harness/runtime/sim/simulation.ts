@@ -73,6 +73,8 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   readonly hash = new TraceHash();
   readonly probes = new Map<string, number>();
   steps = 0;
+  /** Of the nodes that are simulated at their system calls. */
+  systemCalls = 0;
   failure: InternalFailure | null = null;
   readonly cluster: Cluster;
   readonly feed: WatcherFeed | undefined;

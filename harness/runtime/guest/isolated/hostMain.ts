@@ -2,15 +2,15 @@
  * A host: the process that loads and runs an isolated program, with the code that the worker would otherwise use. The program may
  * take it over, so the worker trusts nothing that it sends. See README.md.
  */
-import { messageOf, ProgramError } from '../../../contract/exit.ts';
+import { ProgramError } from '../../../contract/exit.ts';
 import { keepHeapSmall } from '../javascript/heap.ts';
 import { javascript } from '../javascript/language.ts';
 import { launchOf } from '../languages.ts';
-import { Unsupported, type Guest, type Machine } from '../machine.ts';
+import type { Guest, Machine } from '../machine.ts';
 import { PipePair } from '../pipePair.ts';
 import { Turns } from '../turns.ts';
 import { Watchdog } from '../watchdog.ts';
-import { HostedNode } from './hostedNode.ts';
+import { HostedNode, refusedFeature } from './hostedNode.ts';
 import { descriptors, type Call, type Loaded, type Programs } from './protocol.ts';
 import { WorkerLine } from './workerLine.ts';
 
@@ -31,8 +31,7 @@ async function load(programs: Programs): Promise<void> {
 function refusalOf(error: unknown): Loaded {
   if (error instanceof ProgramError)
     return { problem: [error.problem.kind === 'build' ? 'build' : 'start', error.message] };
-  const feature = messageOf(error);
-  return { unsupported: error instanceof Unsupported ? feature : `this program in isolation (${feature})` };
+  return { unsupported: refusedFeature(error) };
 }
 
 /** A call ends in the turn after the one in which it began, when its promises have settled. */

@@ -138,6 +138,7 @@ export class HostedNode {
         if (incarnation.isAlive && facts.isRead[stream]) line.emit('output', stream, text);
       },
       note: (note) => line.emit('note', note),
+      countCalls: (count) => line.emit('calls', count),
       sockets: () => (incarnation.sockets ??= openSockets()),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: (why) => endWith('exit', why),
@@ -147,10 +148,14 @@ export class HostedNode {
     };
   }
 
-  /** The program could forge an error of Ordeal's own, so there is no effect for those. */
   private abort(error: unknown): void {
-    this.parts.line.emit('unsupported', `this program in isolation (${messageOf(error)})`);
+    this.parts.line.emit('unsupported', refusedFeature(error));
   }
+}
+
+/** The program could forge an error of Ordeal's own, so the worker gets those as refusals too. */
+export function refusedFeature(error: unknown): string {
+  return error instanceof Unsupported ? error.message : `this program in isolation (${messageOf(error)})`;
 }
 
 function end(incarnation: Incarnation): void {

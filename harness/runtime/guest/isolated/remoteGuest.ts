@@ -35,6 +35,7 @@ export class RemoteGuest implements Guest {
       schedule: (id: number, delayUs: number) => machine.schedule(delayUs, () => this.call(['timer', id])),
       output: (stream: OutputStream, text: string) => machine.write(stream, text),
       note: (note: SourceNote) => machine.note(note),
+      calls: (count: number) => machine.countCalls(count),
       exit: (why: string) => {
         this.hasEnded = true;
         machine.exit(why.slice(0, explanationMax));

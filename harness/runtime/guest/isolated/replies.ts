@@ -9,6 +9,7 @@ const isText: Check = (value) => typeof value === 'string';
 const isName: Check = (value) => typeof value === 'string' && value.length <= 4096;
 const isPort: Check = (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) < 65_536;
 const isId: Check = Number.isSafeInteger;
+const isCount: Check = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
 const isOneOf =
   (...allowed: readonly unknown[]): Check =>
   (value) =>
@@ -24,6 +25,7 @@ const effectDetails: Readonly<Record<string, readonly Check[]>> = {
   output: [isOneOf('stdout', 'stderr'), isText],
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],
+  calls: [isCount],
   exit: [isText],
   exceeded: [isOneOf('endless-loop', 'out-of-memory'), isText],
   unsupported: [isText],

@@ -112,7 +112,12 @@ export class NativeGuest implements Guest {
     this.machine.abort(error);
   }
 
-  private readonly step = (): void => this.alarm.set(this.scheduler.step());
+  private readonly step = (): void => {
+    const { scheduler } = this;
+    const costBefore = scheduler.cost;
+    this.alarm.set(scheduler.step());
+    this.machine.countCalls(scheduler.cost - costBefore);
+  };
 
   private exited(status: number): void {
     const { machine, kernel, lastWords } = this;

@@ -15,6 +15,8 @@ const leadNs = 100_000;
 const sliceCalls = 64;
 /** A thread that makes this many calls without progress is taken to be polling. */
 const idleCallsMax = 20_000;
+/** Checking a busy loop takes single steps, which cost about as much as this many calls. */
+const callsPerSpin = 50;
 const callsPerMemoryCheck = 4096;
 /** Without stalls, a request would be handled in almost no time, and never overlap with another. Lengths are log-uniform. */
 const stall = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_000 } as const;
@@ -22,6 +24,8 @@ const stall = { share: 0.02, shortestNs: 10_000, longestNs: 3_000_000 } as const
 export class ThreadScheduler {
   /** While the node's state is being sampled, no thread is stalled. */
   isObserved = false;
+  /** The cost of the turns so far, in system calls. It is the same in every run of a seed. */
+  cost = 0;
   private readonly kernel: Kernel;
   private readonly dispatch: (kernel: Kernel, thread: Thread) => Outcome;
   private calls = 0;
@@ -88,6 +92,7 @@ export class ThreadScheduler {
     else if (outcome === 'repeat') thread.tracee.rewind();
     const end = runTurn(kernel, thread, signal);
     this.turns++;
+    this.cost += end === 'spinning' ? callsPerSpin : 1;
     if (end === 'spinning') return this.spin(thread, this.turns);
     return end === 'call' ? this.enterCall(thread) : kernel.backOff(thread, 'proceed');
   }
