@@ -83,6 +83,14 @@ static int set_limit(int resource, rlim_t value) {
   return getrlimit(resource, &limit) || setrlimit(resource, &(struct rlimit){value, limit.rlim_max});
 }
 
+/*
+ * If the parent has died before this, no signal comes, and the tracer is the process that adopted the child. That one
+ * would leave it stopped for ever. Returns 0 on success.
+ */
+static int tie_to(pid_t parent) {
+  return prctl(PR_SET_PDEATHSIG, SIGKILL) || getppid() != parent || ptrace(PTRACE_TRACEME, 0, 0, 0);
+}
+
 /* Leaves a new child with nothing of this process's state. Returns 0 on success. */
 static int prepare_child(int page, int page_target) {
   const long none[4] = {0};
@@ -98,8 +106,7 @@ static int prepare_child(int page, int page_target) {
 #endif
     for (int fd = 3; fd < page_target; fd++) close(fd);
   return set_limit(RLIMIT_NOFILE, page_target) || set_limit(RLIMIT_STACK, stack_bytes) || set_limit(RLIMIT_CORE, 0) ||
-         personality(ADDR_NO_RANDOMIZE) < 0 || prctl(PR_SET_PDEATHSIG, SIGKILL) ||
-         prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) || ptrace(PTRACE_TRACEME, 0, 0, 0);
+         personality(ADDR_NO_RANDOMIZE) < 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
 }
 
 static long spawn(const int64_t *args) {
@@ -113,9 +120,11 @@ static long spawn(const int64_t *args) {
   sigaction(SIGCHLD, &on_child, NULL);
 
   volatile int failure = 0;
+  pid_t parent = getpid();
   pid_t pid = vfork();
   if (pid == 0) {
-    if (chdir(paths[0]) == 0 && prepare_child(args[3], args[4]) == 0) execve(paths[1], argv, env);
+    if (chdir(paths[0]) == 0 && prepare_child(args[3], args[4]) == 0 && tie_to(parent) == 0)
+      execve(paths[1], argv, env);
     failure = errno;
     _exit(127);
   }
