@@ -3,40 +3,57 @@
  * renaming and deleting are durable at once.
  */
 import {
+  closeSync,
+  fstatSync,
   linkSync,
   lstatSync,
   mkdirSync,
+  openSync,
   readdirSync,
-  readFileSync,
+  readSync,
   realpathSync,
   rmSync,
+  truncateSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+
+/** Finds an offset from which an open file holds only zeros. A database reserves far more for its log than it writes in a run. */
+export type EndOfData = (descriptor: number, size: number) => number;
+
+/** `head`, followed by zeros up to `size`. */
+interface Content {
+  readonly head: Buffer;
+  readonly size: number;
+}
+
+const empty: Content = { head: Buffer.alloc(0), size: 0 };
 
 export class DurableFiles {
   private readonly root: string;
   /** Holds a hard link to each synced file, so that no new file gets its inode. */
   private readonly pins: string;
+  private readonly endOfData: EndOfData;
   /** By inode. */
-  private readonly synced = new Map<string, Buffer>();
+  private readonly synced = new Map<string, Content>();
   private readonly alwaysSynced = new Set<string>();
 
   /** The files under `root` start out durable. */
-  constructor(root: string, pins: string) {
+  constructor(root: string, pins: string, endOfData: EndOfData = (_, size) => size) {
     this.root = realpathSync(root);
     this.pins = pins;
+    this.endOfData = endOfData;
     rmSync(pins, { recursive: true, force: true });
     mkdirSync(pins);
     this.sync(null);
   }
 
-  /** Null stands for all files. O(files + size of those synced). */
+  /** Null stands for all files. O(files + data of those synced). */
   sync(wanted: string | null): void {
     for (const [inode, path] of filesUnder(this.root)) {
       if (wanted !== null && inode !== wanted) continue;
       if (!this.synced.has(inode)) linkSync(path, join(this.pins, inode));
-      this.synced.set(inode, readFileSync(path));
+      this.synced.set(inode, this.contentOf(path));
     }
   }
 
@@ -54,13 +71,31 @@ export class DurableFiles {
   losePower(): number {
     let lost = 0;
     for (const [inode, path] of filesUnder(this.root)) {
-      const [content, durable] = [readFileSync(path), this.synced.get(inode) ?? Buffer.alloc(0)];
-      if (this.alwaysSynced.has(path) || content.equals(durable)) continue;
-      writeFileSync(path, durable);
+      const durable = this.synced.get(inode) ?? empty;
+      if (this.alwaysSynced.has(path) || areEqual(this.contentOf(path), durable)) continue;
+      writeFileSync(path, durable.head);
+      truncateSync(path, durable.size);
       lost++;
     }
     return lost;
   }
+
+  private contentOf(path: string): Content {
+    const descriptor = openSync(path, 'r');
+    try {
+      const { size } = fstatSync(descriptor);
+      const head = Buffer.allocUnsafe(this.endOfData(descriptor, size));
+      return { head: head.subarray(0, readSync(descriptor, head, { position: 0 })), size };
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+}
+
+function areEqual(one: Content, other: Content): boolean {
+  if (one.size !== other.size) return false;
+  const length = Math.max(one.head.length, other.head.length);
+  return Buffer.concat([one.head], length).equals(Buffer.concat([other.head], length));
 }
 
 function* filesUnder(folder: string): Iterable<readonly [inode: string, path: string]> {

@@ -7,7 +7,7 @@ import type { EffectHandlers } from './effects.ts';
 import type { Machine } from './machine.ts';
 import { peekOnDisk, type Peek } from './nodeFolders.ts';
 import { dataDirectory } from './virtualProcess.ts';
-import { DurableFiles } from './durableFiles.ts';
+import { DurableFiles, type EndOfData } from './durableFiles.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
@@ -34,7 +34,11 @@ export class NodeFiles {
   readonly durable: DurableFiles | undefined;
   private readonly data: string;
 
-  constructor(machine: Machine, { scratch, folder }: { readonly scratch: string; readonly folder: string }) {
+  constructor(
+    machine: Machine,
+    { scratch, folder }: { readonly scratch: string; readonly folder: string },
+    endOfData?: EndOfData,
+  ) {
     const root = join(scratch, machine.hostname);
     const { sharedFolder, losesPower } = machine;
     const existing = sharedFolder && sharedCopies.get(sharedFolder);
@@ -46,7 +50,7 @@ export class NodeFiles {
       if (existing === undefined) restore(this.folder, folder);
       if (sharedFolder !== undefined) sharedCopies.set(sharedFolder, this.folder);
       for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name, { recursive: true });
-      disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`) : undefined);
+      disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
     }
     this.durable = disks.get(root);
   }

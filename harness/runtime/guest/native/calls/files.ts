@@ -6,11 +6,12 @@ import { message } from '../../../../contract/messages/index.ts';
 import { Unsupported } from '../../machine.ts';
 import { has, timespec } from '../bytes.ts';
 import { RandomDevice } from '../descriptors/devices.ts';
-import { DiskFile, statsAt, statsOfDescriptor } from '../disk/disk.ts';
+import { DiskFile, SEEK, statsAt, statsOfDescriptor } from '../disk/disk.ts';
 import { descriptorAt, type Location } from '../disk/paths.ts';
 import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
 import { restartable, type Outcome } from '../kernel/tasks.ts';
 import { O } from '../x64/layouts.ts';
+import type { Arguments } from '../x64/tracee.ts';
 import {
   absent,
   anyFile,
@@ -35,7 +36,6 @@ import {
   unlessFull,
 } from './locations.ts';
 
-export const SEEK = { SET: 0, CUR: 1 } as const;
 const RWF = { DSYNC: 2, SYNC: 4, APPEND: 16 } as const;
 const MS_SYNC = 4;
 const LOCK_NB = 4;
@@ -110,12 +110,19 @@ function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
 }
 
 /** Has Linux perform the current call, which changes the file. */
-export function changeFile(caller: Caller, file: DiskFile, syncs = false): Outcome {
-  const result = unlessFull(caller, caller.tracee.perform());
+export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
+  const result = unlessFull(caller, caller.tracee.perform(args));
   if (result < 0 || file.location.origin !== 'own') return result;
   caller.thread.progressed();
   file.inode.modified = caller.kernel.clock.wallTime(timespec);
   return syncs || file.isSynchronous ? sync(caller, file, result) : result;
+}
+
+/** Reserving only the last byte gives the same size, content and errors, and saves the memory of the rest. */
+function allocate(caller: Caller, file: DiskFile, mode: number, offset: number, length: number): Outcome {
+  if (has(mode, ~FALLOC_FL_KEEP_SIZE)) return changeFile(caller, file, true);
+  const isValid = offset >= 0 && length > 0 && Number.isSafeInteger(offset + length);
+  return changeFile(caller, file, false, isValid ? [undefined, mode, offset + length - 1, 1] : []);
 }
 
 /** Has Linux perform the current call, which reads a file. */
@@ -162,9 +169,7 @@ export const fileCalls: Calls = {
     },
   ),
   ftruncate: call([diskFile], changeFile),
-  fallocate: call([diskFile, int], (caller, file, mode) =>
-    changeFile(caller, file, has(mode, ~FALLOC_FL_KEEP_SIZE)),
-  ),
+  fallocate: call([diskFile, int, long, long], allocate),
   truncate: call([text, long], (caller, path, length) => {
     const location = locate(caller, AT.FDCWD, path);
     requireOwn(location);

@@ -2,12 +2,12 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { has, longAt, longs } from '../bytes.ts';
 import { broken, POLL, type OpenFile } from '../descriptors/openFile.ts';
-import { DiskFile, statsOfDescriptor } from '../disk/disk.ts';
+import { DiskFile, SEEK, statsOfDescriptor } from '../disk/disk.ts';
 import { errno, fail } from '../errors.ts';
 import { SI, signals } from '../kernel/signals.ts';
 import { restartable, type Outcome } from '../kernel/tasks.ts';
 import { absent, anyFile, call, declined, int, long, pointer, type Caller, type Calls } from './call.ts';
-import { changeFile, readFile, SEEK } from './files.ts';
+import { changeFile, readFile } from './files.ts';
 
 export const MSG = {
   PEEK: 0x2,

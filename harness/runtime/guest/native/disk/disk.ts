@@ -7,6 +7,7 @@ import { dataDirectory } from '../../virtualProcess.ts';
 import { longs } from '../bytes.ts';
 import { OpenFile, readable, writable } from '../descriptors/openFile.ts';
 import { errno, fail } from '../errors.ts';
+import { hostCall } from '../tracer.ts';
 import { pageBytes, type FileStatus } from '../x64/layouts.ts';
 import { Paths, type Location } from './paths.ts';
 import { systemPaths } from './systemFiles.ts';
@@ -35,6 +36,8 @@ export const programDirectory = '/program';
 /** The time of the files that a node starts with: shortly before the start of every run. */
 export const installedAt = longs(1_749_000_000, 0);
 
+export const SEEK = { SET: 0, CUR: 1, DATA: 3, HOLE: 4 } as const;
+
 const temporaryFolders = { '/tmp': 'tmp', '/var/tmp': 'var-tmp', '/dev/shm': 'shm' };
 
 class Inodes {
@@ -52,7 +55,7 @@ export class Disk {
   private readonly inodes: Inodes;
 
   constructor(machine: Machine, settings: DiskSettings) {
-    this.files = new NodeFiles(machine, settings);
+    this.files = new NodeFiles(machine, settings, endOfData);
     const { root } = this.files.settings;
     for (const name of Object.values(temporaryFolders)) mkdirSync(join(root, name), { recursive: true });
     this.paths = new Paths(mountsOf(this.files, settings));
@@ -127,6 +130,17 @@ export function statsAt(real: string): BigIntStats | undefined {
 
 export function statsOfDescriptor(pid: number, fd: number): BigIntStats {
   return statSync(`/proc/${pid}/fd/${fd}`, { bigint: true });
+}
+
+/** Where the last hole of a sparse file starts. */
+function endOfData(descriptor: number, size: number): number {
+  let end = 0;
+  while (end >= 0 && end < size) {
+    const start = hostCall('lseek', descriptor, end, SEEK.DATA);
+    if (start === -errno.ENXIO) return end;
+    end = hostCall('lseek', descriptor, start, SEEK.HOLE);
+  }
+  return size;
 }
 
 function mountsOf(

@@ -110,6 +110,25 @@ describe('a Linux program under faults', () => {
     ]);
   });
 
+  it('keeps the size and the synced parts of a sparse file in a power loss', async () => {
+    const body = `
+      int fd = open("/data/log", O_RDWR | O_CREAT, 0600), mib = 1 << 20;
+      char *log = mmap(0, 64 * mib, PROT_WRITE, MAP_SHARED, fd, 0);
+      long size = lseek(fd, 0, SEEK_END);
+      if (size > 0) return printf("%ld MiB: %d %d %d", size / mib, log[0], log[4 * mib], log[8 * mib]);
+      fallocate(fd, 0, 0, 64 * mib);
+      log[0] = 1;
+      log[4 * mib] = 2;
+      fsync(fd);
+      log[8 * mib] = 3;
+      pause();`;
+    const [printed] = await printedWith(body, (node) => {
+      node.kill('cut');
+      node.start(ignore);
+    });
+    assert.equal(printed, '64 MiB: 1 2 0');
+  });
+
   const mapped = 'ftruncate(fd, 1); char *page = mmap(0, 1, PROT_WRITE, MAP_SHARED, fd, 0); *page = 1;';
   const ways = [
     ['lost', '0', 'write(fd, "x", 1);'],

@@ -14,6 +14,12 @@ int main(void) {
   SHOW(truncate("none", 4));
   SHOW(ftruncate(file, -1));
   SHOW(posix_fallocate(file, 0, 4096));
+  SHOW(fallocate(file, 0, 100, 1 << 20));
+  SHOW(fallocate(file, 0, 0, 2));
+  SHOW(fallocate(file, FALLOC_FL_KEEP_SIZE, 0, 2 << 20));
+  SHOW(fallocate(file, 0, -1, 9));
+  SHOW(fallocate(file, 0, 9, 0));
+  SHOW(lseek(file, 0, SEEK_END));
   SHOW(fdatasync(file));
   SHOW(fsync(open(".", O_RDONLY)));
   SHOW(fsync(open("/dev/null", O_WRONLY)));
