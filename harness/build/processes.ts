@@ -69,6 +69,11 @@ export function gradeJobProgram(): Promise<string> {
   return jobProgram('harness/grading/simulation/gradeSimMain');
 }
 
+/** The path of the built-in databases' definitions and drivers, for a simulated client. */
+export function simulatedDatabasesModule(): Promise<string> {
+  return jobProgram('harness/targets/database/simulatedDatabases');
+}
+
 async function jobProgram(entry: string): Promise<string> {
   const entries = [`${entry}.ts`];
   const compile = (): Promise<string> => compiled({ entries, folders: sourceFolders, format: 'cjs' });

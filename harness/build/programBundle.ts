@@ -41,6 +41,7 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'cli/checkMain',
       'workerMain',
       'targets/custom/replicas/replicaMain',
+      'targets/database/simulatedDatabases',
       'engine/sim/simMain',
       'engine/sim/programMain',
       'runtime/guest/isolated/hostMain',

@@ -7,7 +7,6 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import { Unsupported } from '../runtime/guest/machine.ts';
 import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
@@ -115,7 +114,8 @@ async function openSystem(given: string, settings: RunSettings, time: Time): Pro
       ? (await import('./custom/virtual/target.ts')).virtualTarget(given, settings)
       : (await import('./custom/target.ts')).customTarget(given, settings);
   const builtIn = database ?? choose('system', databases, given);
-  if (time === 'virtual') throw new Unsupported(message('own.database', { name: builtIn.name }));
+  if (time === 'virtual')
+    return (await import('./database/virtual.ts')).virtualDatabaseTarget(builtIn, settings);
   return (await import('./database/target.ts')).databaseTarget(builtIn, builtIn.name, settings);
 }
 

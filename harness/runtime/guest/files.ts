@@ -11,6 +11,8 @@ import { basename, dirname, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 
 export class VirtualFile {
+  /** Its permissions, unless they are the default ones. */
+  mode: number | undefined;
   private size: number;
   private bytes: Buffer;
   /**
@@ -77,7 +79,8 @@ export class VirtualFiles {
   constructor(folder: string, directories: readonly string[]) {
     this.folder = folder;
     this.directories = directories;
-    for (const directory of [folder, ...directories]) this.makeDirectories(directory);
+    for (const directory of [folder, ...directories])
+      for (let at = directory; !this.entries.has(at); at = dirname(at)) this.entries.set(at, 'directory');
   }
 
   /** Makes the real folders of the program's packages visible too. */

@@ -3,6 +3,7 @@ import type { Prng } from '../../base/prng.ts';
 import { CodedError } from '../../contract/exit.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
 import type { VirtualFiles } from './files.ts';
+import type { FolderChanges } from './folderDraft.ts';
 import type { Peek } from './nodeFolders.ts';
 import type { Sockets } from './sockets/sockets.ts';
 import type { WatchdogReport } from './watchdog.ts';
@@ -25,6 +26,8 @@ export interface Origin {
   readonly folder: string;
   /** The program is only a command, without a manifest. */
   readonly isFolderGuessed?: boolean | undefined;
+  /** As in `VirtualProgram`. `subfolder` may then be an absolute path. */
+  readonly runsInPlace?: boolean | undefined;
   /** Where in `folder` the command runs, if not at the top. */
   readonly subfolder?: string | undefined;
   readonly env: Readonly<Record<string, string>>;
@@ -85,6 +88,8 @@ export interface Machine extends Launch {
   readonly incarnation: number;
   /** Whether no earlier incarnation has left files. */
   readonly hasNewDisk: boolean;
+  /** What a hook has done to the data folder before this start. It is durable, and `files` already has it. */
+  readonly prepared?: FolderChanges | undefined;
   /** Whether stdin carries messages. Otherwise it ends after the manifest's text. */
   readonly hasEndlessInput: boolean;
   readonly workingDirectory: string;

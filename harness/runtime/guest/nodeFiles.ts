@@ -1,9 +1,19 @@
 /** The files of a node in a process of its own. They are real, in a copy of the program's folder that lasts for one run. */
-import { cpSync, lstatSync, mkdirSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { EffectHandlers } from './effects.ts';
+import type { Entry } from './files.ts';
 import type { Machine } from './machine.ts';
 import { peekOnDisk, type Peek } from './nodeFolders.ts';
 import { dataDirectory } from './virtualProcess.ts';
@@ -53,6 +63,20 @@ export class NodeFiles {
       disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
     }
     this.durable = disks.get(root);
+    for (const [path, entry] of machine.prepared ?? []) this.put(this.data + path, entry);
+  }
+
+  /** What is written is durable at once. */
+  private put(path: string, entry: Entry | null): void {
+    // A file that is written again keeps its permissions. A link is replaced, since it could lead out of the node's folder.
+    const isRewritten =
+      entry !== null && entry !== 'directory' && orElse(() => lstatSync(path).isFile(), false);
+    if (!isRewritten) rmSync(path, { recursive: true, force: true });
+    if (entry === null) return;
+    if (entry === 'directory') return mkdirSync(path);
+    writeFileSync(path, entry.content);
+    if (entry.mode !== undefined) chmodSync(path, entry.mode);
+    this.durable?.sync(String(lstatSync(path, { bigint: true }).ino));
   }
 
   readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import type { NodeId } from '../../base/ids.ts';
 import { orElse } from '../../base/orElse.ts';
 import { VirtualFile, VirtualFiles, type Entry } from './files.ts';
+import type { FolderDraft } from './folderDraft.ts';
 
 /** A node's working directory, and its `{dataDir}`. */
 export type FolderName = 'program' | 'data';
@@ -11,6 +12,7 @@ export type FolderName = 'program' | 'data';
 export type Peek = (folder: FolderName, rest: string) => Buffer | string[] | null;
 
 const mounted = /^\/nodes\/(n\d+)\/(program|data)(\/.*)?$/s;
+const inDataFolder = /^\/data(?=\/|$)(.*)/s;
 
 export function mountOf(node: NodeId, folder: FolderName): string {
   return `/nodes/${node}/${folder}`;
@@ -27,7 +29,12 @@ export function peekInto(files: VirtualFiles, path: string): ReturnType<Peek> {
 
 export interface MountedNodes {
   peekOf(node: string): Peek | undefined;
-  /** Called instead of any change to a node's files. */
+  /**
+   * Set while a hook prepares a node. The draft is at the path that the node itself uses, because the hook may write that
+   * path into a file. Nothing else can be changed meanwhile, since the node would not see it.
+   */
+  draft(): FolderDraft | undefined;
+  /** Called instead of a change that is not simulated. */
   refuse(): never;
 }
 
@@ -40,20 +47,36 @@ export class NodeFolders extends VirtualFiles {
   }
 
   override get(path: string): Entry | null {
-    if (!mounted.test(path)) return super.get(path);
+    if (!mounted.test(path)) return this.getUnmounted(path);
     const found = this.peek(path);
     if (found === null) return null;
     return Array.isArray(found) ? 'directory' : new LiveFile(() => this.peek(path), this.nodes);
   }
 
   override set(path: string, entry: Entry | null): void {
-    if (mounted.test(path)) this.nodes.refuse();
+    const [draft, rest] = this.draftAt(path);
+    if (draft !== undefined && rest !== undefined) return draft.set(rest, entry);
+    if (draft !== undefined || mounted.test(path)) this.nodes.refuse();
     super.set(path, entry);
   }
 
   override list(directory: string): string[] {
+    const [draft, rest] = this.draftAt(directory);
+    if (draft !== undefined && rest !== undefined) return draft.list(rest);
     const found = this.peek(directory);
     return Array.isArray(found) ? found : super.list(directory);
+  }
+
+  private getUnmounted(path: string): Entry | null {
+    const [draft, rest] = this.draftAt(path);
+    if (draft !== undefined && rest !== undefined) return draft.get(rest);
+    const entry = super.get(path);
+    const isReadOnly = draft !== undefined && entry instanceof VirtualFile;
+    return isReadOnly ? new LiveFile(() => entry.content, this.nodes) : entry;
+  }
+
+  private draftAt(path: string): readonly [draft: FolderDraft | undefined, rest: string | undefined] {
+    return [this.nodes.draft(), inDataFolder.exec(path)?.[1]];
   }
 
   private peek(path: string): ReturnType<Peek> {

@@ -7,14 +7,14 @@ import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts'
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { Hosts } from './isolated/hosts.ts';
-import { launchOf } from './languages.ts';
+import { HookedNode } from './hookedNode.ts';
 import { Unsupported, type Language, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
-import { unwrapped } from './wrappers.ts';
+import { nodeLaunchOf } from './nodeLaunch.ts';
 import { MessageLoop } from './messageLoop.ts';
 import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../../contract/state.ts';
@@ -39,6 +39,8 @@ interface StartPlan {
   readonly readyMs: number;
   readonly wait: FirstWriteWait;
   readonly client: ClientProcess | undefined;
+  /** The client, if it takes part in starting nodes. */
+  readonly hooks: ClientProcess | undefined;
   readonly sampler: StateSampler | undefined;
   readonly waves: readonly (readonly NodeId[])[];
 }
@@ -83,7 +85,8 @@ export class ProgramSimulator {
     let sampler: StateSampler | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
-    const limitMs = setup.limitMs + 6 * readyMs;
+    const usesHooks = this.program.usesHooks?.(config) === true;
+    const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
@@ -102,7 +105,8 @@ export class ProgramSimulator {
           processes,
         );
       sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
-      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client, sampler });
+      const hooks = usesHooks ? client : undefined;
+      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client, hooks, sampler });
     });
     const { scheduler } = simulation;
     const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
@@ -131,13 +135,8 @@ export class ProgramSimulator {
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
-    const { folder, isFolderGuessed } = this.program;
-    const launches = nodes.map((node) => {
-      const { command, env = {}, stdin } = this.program.programOf(node, config);
-      const origin = unwrapped({ command, folder, isFolderGuessed, env });
-      const [language, launch] = launchOf(origin.command, folder, origin.subfolder);
-      return { ...launch, node, env: origin.env, stdin, language, origin };
-    });
+    const { folder } = this.program;
+    const launches = nodes.map((node) => nodeLaunchOf(this.program, node, config));
     const creators = await (this.hosts?.load(launches, config.submission?.folder ?? folder) ??
       Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin))));
     return launches.map((launch, at) => ({ ...launch, create: creators[at] as LoadedNode['create'] }));
@@ -188,12 +187,13 @@ function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { run, personality, prng, readyMs, waves, wait, client, sampler }: RunSetup & StartPlan,
+  { run, personality, prng, readyMs, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
+  const byName = new Map(processes.map((one) => [one.node, hooks ? new HookedNode(one, hooks) : one]));
   const nodeOf = (id: NodeId): VirtualNode => {
-    const found = processes.find(({ node }) => node === id);
+    const found = byName.get(id);
     if (found === undefined) throw new RangeError(`there is no node ${id}`);
     return found;
   };
@@ -211,12 +211,16 @@ function clusterOf(
     const starting = new Set(nodes);
     for (const node of nodes) {
       const onStarted = (problems: readonly string[]): void => {
-        if (problems.length === 0 && starting.delete(node) && starting.size === 0) startFrom(wave + 1, ready);
+        if (problems.length > 0 || !starting.delete(node) || starting.size > 0) return;
+        if (hooks === undefined) startFrom(wave + 1, ready);
+        else hooks.afterWave(wave, () => startFrom(wave + 1, ready));
       };
       actions.perform([{ kind: 'start', node }], onStarted, () => undefined);
     }
     if (nodes.length === 0) startFrom(wave + 1, ready);
-    scheduler.after(readyMs * 1000, () => {
+    // Each hook has the same limit, and reports by itself that it is overdue.
+    const hooksMs = hooks === undefined ? 0 : (nodes.length + 1) * readyMs;
+    scheduler.after((readyMs + hooksMs) * 1000, () => {
       for (const node of starting)
         simulation.fail(
           'crash',

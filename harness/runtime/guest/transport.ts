@@ -26,6 +26,8 @@ export interface VirtualProgram {
   readonly folder: string;
   /** The program is only a command, without a manifest. */
   readonly isFolderGuessed?: boolean;
+  /** Its executables get no copy of `folder`, which may be a whole repository. They can read it, but not change it. */
+  readonly runsInPlace?: boolean;
   /** The program learns the cluster size at start-up, so seeds and shrinking may vary it. */
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */
@@ -38,7 +40,12 @@ export interface VirtualProgram {
   build?(scratch: string, signal: AbortSignal): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
-  programOf(node: NodeId, config: RunConfig): Pick<NodeProgram, 'command' | 'env' | 'stdin'>;
+  programOf(
+    node: NodeId,
+    config: RunConfig,
+  ): Pick<NodeProgram, 'command' | 'env' | 'stdin' | 'workingDirectory'>;
+  /** Whether the client's `hooks` are called. It then starts before the nodes, and otherwise after them. */
+  usesHooks?(config: RunConfig): boolean;
   /** Throws Unsupported for what can be told from the plan. */
   requireSupported?(config: RunConfig): void;
   /** For nodes whose server is Ordeal's own. It takes the place of their command. Throws Unsupported. */
@@ -50,11 +57,21 @@ export interface VirtualProgram {
 
 /** A user's client. Its methods are called in steps of its process, and their promises never reject. */
 export interface ClientGuest extends Guest {
+  readonly hooks?: StartHooks;
   /** Sets up the cluster once all nodes listen. Resolves to the problem, or to null. */
   prepare(): Promise<string | null>;
   /** If false after `prepare`, the transport sends the requests. */
   readonly hasOperations: boolean;
   ask(node: NodeId, request: WireRequest, timeoutMs: number): Promise<WireOutcome>;
+}
+
+/** A client's part in starting nodes. Each method resolves to the problem, or to null. */
+export interface StartHooks {
+  /** The client's data folder is that of the node meanwhile. */
+  beforeStart(node: NodeId): Promise<string | null>;
+  afterStart(node: NodeId): Promise<string | null>;
+  /** `wave` is an index into `startWaves`. The next wave waits for this. */
+  afterWave(wave: number): Promise<string | null>;
 }
 
 export interface TransportParts extends Pick<RunSetup, 'personality' | 'prng' | 'trace'> {

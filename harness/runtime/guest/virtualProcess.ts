@@ -7,7 +7,8 @@ import type { Damage } from '../../contract/runtime.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Trace } from '../sim/trace.ts';
 import type { VirtualNode } from '../sim/virtualCluster.ts';
-import { VirtualFiles } from './files.ts';
+import { VirtualFile, VirtualFiles } from './files.ts';
+import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
 import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
@@ -83,13 +84,18 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   readonly peek: Peek = (folder, rest) => {
-    if (this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
+    if (!this.hasNewDisk && this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
     return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
   };
 
   /** The number of its incarnation; undefined while it is down or paused. */
   get life(): number | undefined {
     return this.instance?.backlog === null ? this.incarnations : undefined;
+  }
+
+  /** Whether it has started and has not been told to end. It may be paused. */
+  get isUp(): boolean {
+    return this.instance?.isTerminating === false;
   }
 
   get isMidUpdate(): boolean {
@@ -102,13 +108,17 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.instance?.guest?.observe?.(path !== null);
   }
 
-  start(ready: (problem: string | null) => void): void {
-    if (this.instance?.isTerminating === false) return ready(null);
+  start(ready: (problem: string | null) => void, prepared?: FolderChanges): void {
+    if (this.isUp) return ready(null);
     this.end();
+    for (const [path, entry] of prepared ?? []) {
+      if (entry instanceof VirtualFile) entry.sync();
+      this.files.set(dataDirectory + path, entry);
+    }
     const { create, transport, stdin } = this.setup;
     const instance: Instance = { backlog: null, unread: '', isTerminating: false };
     this.instance = instance;
-    instance.guest = this.lastGuest = create(this.machineOf(instance));
+    instance.guest = this.lastGuest = create({ ...this.machineOf(instance), prepared });
     this.hasNewDisk = false;
     this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);

@@ -40,7 +40,7 @@ function targetOf(loaded: Loaded, given: string, settings: RunSettings): SystemU
   return loaded.test.hosts === undefined ? target : withHostFaults(target, loaded.test.hosts);
 }
 
-function guardedSystem(system: Database): Database {
+export function guardedSystem(system: Database): Database {
   const planning = guarded(system, ['claim', 'judged', 'refuses', 'nodesWith'], asUsageError);
   return {
     ...guardedClient(system),

@@ -9,7 +9,8 @@ import { stateCall } from '../../contract/state.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import { NotStarted } from '../../runtime/process/readiness.ts';
-import { readyMsOf, type RoleClient, type RoleNode } from './deployment.ts';
+import { readyMsOf, type Deployment, type RoleClient, type RoleNode } from './deployment.ts';
+import type { RoleNodes } from './roleNodes.ts';
 import { realTimers, type Timers } from '../../client/timers.ts';
 
 interface Backend {
@@ -38,6 +39,21 @@ export class ClusterClient implements NodeClient {
     this.backends.unshift(backends);
     await awaitReady(backends, signal, this.timers);
     backends.client.onClose = definition.operate?.(nodes);
+  }
+
+  /** Adds the client of each role whose last nodes are in this group of the start order. */
+  async addRoles(
+    { roles, startOrder }: Deployment,
+    group: number,
+    nodes: RoleNodes,
+    signal: AbortSignal,
+  ): Promise<void> {
+    for (const { members, client } of roles) {
+      const last = startOrder.findLastIndex((names) => members.some(({ node }) => names.includes(node)));
+      if (client === undefined || last !== group) continue;
+      const own = members.map(({ node }) => nodes.at(node).own);
+      await this.add(client, own, signal);
+    }
   }
 
   async send(endpoint: Endpoint, request: WireRequest, timeoutMs: number): Promise<WireOutcome> {

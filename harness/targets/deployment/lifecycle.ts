@@ -49,25 +49,13 @@ export class Lifecycle {
   }
 
   async start(): Promise<void> {
-    const { roles, startOrder, client, clientRole } = this.deployment;
+    const { startOrder, client, clientRole } = this.deployment;
     const { signal } = this.context;
     await this.processes.addAll();
-    const started = new Set<NodeId>();
-    for (const group of startOrder) {
+    for (const [at, group] of startOrder.entries()) {
       await this.processes.startGroup(group);
       await Promise.all(group.map((node) => this.hook('started', node)));
-      for (const node of group) started.add(node);
-      for (const role of roles) {
-        const names = role.members.map(({ node }) => node);
-        const isComplete =
-          names.some((node) => group.includes(node)) && names.every((node) => started.has(node));
-        if (!isComplete || role.client === undefined) continue;
-        await this.client.add(
-          role.client,
-          names.map((node) => this.nodes.at(node).own),
-          signal,
-        );
-      }
+      await this.client.addRoles(this.deployment, at, this.nodes, signal);
     }
     if (client !== undefined) await this.client.add(client, this.nodes.inRole(clientRole), signal);
     this.hasFormed = true;

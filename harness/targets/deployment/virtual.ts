@@ -3,6 +3,7 @@ import { nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { Timers } from '../../client/timers.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
+import { losesPower } from '../../faults/disk.ts';
 import type { Machine } from '../../runtime/guest/machine.ts';
 import type { NodeAddress } from '../../runtime/guest/sockets/addresses.ts';
 import { SocketTransport, type Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
@@ -10,29 +11,38 @@ import { fixedAddressesOf } from './addresses.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { dataDirectory } from '../../runtime/guest/virtualProcess.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
-import { membersOf, type Deployment } from './deployment.ts';
+import { membersOf, type Deployment, type Role } from './deployment.ts';
 import { RoleNodes } from './roleNodes.ts';
 
 const firstPort = 8001;
 
-/** The deployment's hooks and clients are not simulated. */
+/** The deployment's hooks and clients are left to virtualClient.ts. */
 export function virtualDeployment(
   deploymentOf: (config: RunConfig) => Deployment,
   dialect?: Dialect,
 ): Pick<VirtualProgram, 'startWaves' | 'programOf' | 'connect'> {
   return {
     startWaves: (config) => deploymentOf(config).startOrder,
-    programOf(node, config) {
-      const deployment = deploymentOf(config);
-      const places = placesOf(deployment);
-      const placeOf = (name: NodeId): NodePlace => places.get(name) as NodePlace;
-      const run = (): Promise<string> =>
-        Promise.reject(new HarnessError('the simulator cannot run commands'));
-      const { role, own } = new RoleNodes(deployment, { clients: config.concurrency, placeOf, run }).at(node);
-      return role.program(placeOf(node), own);
-    },
+    programOf: (node, config) => programIn(deploymentOf(config), node, config),
     connect: (parts) => new SocketTransport(parts, placesOf(deploymentOf(parts.config)), dialect),
   };
+}
+
+export function programIn(
+  deployment: Deployment,
+  node: NodeId,
+  config: RunConfig,
+): ReturnType<Role['program']> {
+  const places = placesOf(deployment);
+  const placeOf = (name: NodeId): NodePlace => places.get(name) as NodePlace;
+  const nodes = new RoleNodes(deployment, {
+    clients: config.concurrency,
+    losesPower: losesPower(config.faults),
+    placeOf,
+    run: () => Promise.reject(new HarnessError('the simulator cannot run commands')),
+  });
+  const { role, own } = nodes.at(node);
+  return role.program(placeOf(node), own);
 }
 
 export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace & NodeAddress> {

@@ -15,13 +15,33 @@ const unsupported = {
     en: ({ role, what }) => `the role ${role}, which needs ${what}`,
     es: ({ role, what }) => `el rol ${role}, que necesita ${what}`,
   }),
-  'own.hook': entry<Texts<'role' | 'hook'>>({
-    en: ({ role, hook }) => `the hook ${hook} of the role ${role}`,
-    es: ({ role, hook }) => `la función ${hook} del rol ${role}`,
+  'own.changes-files': entry({
+    en: () => 'this change to a file (only prepare may write to node.folder, and it may write nowhere else)',
+    es: () =>
+      'este cambio en un archivo (solo prepare puede escribir en node.folder, y no puede escribir en otro sitio)',
+  }),
+  'own.prepared-path': entry<Texts<'file'>>({
+    en: ({ file }) => `node.folder inside ${file}, for a Python program (pass the path as an argument)`,
+    es: ({ file }) =>
+      `node.folder dentro de ${file}, para un programa en Python (pasa la ruta como argumento)`,
+  }),
+  'own.changing-command': entry<Texts<'role'>>({
+    en: ({ role }) =>
+      `the command of the role ${role}, which depends on files, variables that change, or chance`,
+    es: ({ role }) =>
+      `el comando del rol ${role}, que depende de archivos, de variables que cambian o del azar`,
+  }),
+  'own.waiting-prepare': entry<Texts<'node' | 'time'>>({
+    en: ({ node, time }) =>
+      `a prepare that waits, as that of ${node} did for ${time} (nodes are prepared one at a time)`,
+    es: ({ node, time }) =>
+      `un prepare que espera, como el de ${node} durante ${time} (los nodos se preparan de uno en uno)`,
   }),
   'own.fault': entry<Texts<'fault'>>({
-    en: ({ fault }) => `the fault ${fault}, which runs the test's own code (--faults can leave it out)`,
-    es: ({ fault }) => `el fallo ${fault}, que ejecuta código de la prueba (--faults permite omitirlo)`,
+    en: ({ fault }) =>
+      `the fault ${fault}, which runs functions of the test or the system (--faults can leave it out)`,
+    es: ({ fault }) =>
+      `el fallo ${fault}, que ejecuta funciones de la prueba o del sistema (--faults permite omitirlo)`,
   }),
   'own.import': entry<Texts<'why'>>({
     en: ({ why }) => `something that the test file loads (${why})`,

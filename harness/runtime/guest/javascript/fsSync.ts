@@ -24,8 +24,6 @@ const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_SYNC, 
 /** The user and the group of every process and file. */
 export const userId = 1000;
 const umask = 0o022;
-/** The permissions of the files that do not have the default ones. */
-const permissions = new WeakMap<VirtualFile, number>();
 
 const errorTexts = {
   ENOENT: 'no such file or directory',
@@ -72,7 +70,7 @@ export class SyncFs {
     if (entry !== null && flags & O_EXCL) fail('EEXIST', 'open', path);
     if (entry === null && flags & O_CREAT) {
       this.#create(path, (entry = new VirtualFile()), 'open');
-      if (permitted) permissions.set(entry, bitsOf(permitted) & ~umask);
+      if (permitted) entry.mode = bitsOf(permitted) & ~umask;
     }
     if (entry === null && this.#machine.files().hides(path))
       this.#machine.unsupported(message('read-outside', { path }).text);
@@ -178,7 +176,7 @@ export class SyncFs {
     // Permissions are not enforced, so they must leave the owner full access.
     if (entry === 'directory' || (bitsOf(mode) & 0o600) !== 0o600)
       this.#machine.unsupported(message('chmod').text);
-    permissions.set(entry, bitsOf(mode));
+    entry.mode = bitsOf(mode);
   }
 
   chown(path: Path, ...ids: number[]): void {
@@ -313,7 +311,7 @@ function statsOf(entry: Entry, machine: Machine): object {
   const isFile = entry !== 'directory';
   const stats = {
     size: isFile ? entry.content.length : 0,
-    mode: isFile ? constants.S_IFREG | (permissions.get(entry) ?? 0o644) : constants.S_IFDIR | 0o755,
+    mode: isFile ? constants.S_IFREG | (entry.mode ?? 0o644) : constants.S_IFDIR | 0o755,
     uid: userId,
     gid: userId,
     isFile: () => isFile,

@@ -1,7 +1,7 @@
 /** A JavaScript module that the harness calls into, such as a client adapter. Like a program, it sees only the virtual machine. */
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
 import type { Guest, Machine } from '../machine.ts';
-import { bundle, exportsModule } from './bundle.ts';
+import { bundle, exportsModule, type Bundle } from './bundle.ts';
 import { Environment } from './environment.ts';
 import { guestOf } from './language.ts';
 import { withPackages } from './packageFiles.ts';
@@ -22,16 +22,7 @@ export async function loadLibrary(
     const environment = new Environment(withPackages(machine, packages), probed);
     let run = (): void => undefined;
     const exported = new Promise((resolve, reject) => {
-      const provided: Readonly<Record<string, unknown>> = {
-        ordeal,
-        [exportsModule]: resolve,
-      };
-      run = () => {
-        const main = script.runInContext(environment.realm.global) as (
-          require: (name: string) => unknown,
-        ) => Promise<void>;
-        main((name) => provided[name] ?? environment.require(name)).catch(reject);
-      };
+      run = () => evaluate(script, environment, { ordeal, [exportsModule]: resolve }, reject);
     });
     return {
       exported,
@@ -45,6 +36,26 @@ export async function loadLibrary(
       uncaught: () => undefined,
     };
   };
+}
+
+/** A second module for the process of a library. The function evaluates it, and resolves to its default export. */
+export async function loadCompanion(file: string): Promise<(environment: Environment) => Promise<unknown>> {
+  const { script } = await bundle(file, { isLibrary: true });
+  return (environment) =>
+    new Promise((resolve, reject) => evaluate(script, environment, { [exportsModule]: resolve }, reject));
+}
+
+/** The `provided` modules add to Node's. */
+function evaluate(
+  script: Bundle['script'],
+  environment: Environment,
+  provided: Readonly<Record<string, unknown>>,
+  onError: (error: unknown) => void,
+): void {
+  const main = script.runInContext(environment.realm.global) as (
+    require: (name: string) => unknown,
+  ) => Promise<void>;
+  main((name) => provided[name] ?? environment.require(name)).catch(onError);
 }
 
 /** Like `loadLibrary`, for a node: `serve` is given the default export, and an uncaught error is a crash. */

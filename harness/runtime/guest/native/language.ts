@@ -21,23 +21,25 @@ export const native: Language = {
     const onPath = program.includes('/') ? null : findProgram(program);
     return { script: resolve(folder, onPath ?? program), args };
   },
-  async load(script, { command, folder, isFolderGuessed = false }) {
+  async load(script, { command, folder, isFolderGuessed = false, runsInPlace = false }) {
     if (!isFolderGuessed && isSharedFolder(realpathSync(folder)))
       throw new Unsupported(message('native-in-shared-folder', { folder }));
     const installed = await installation();
     const scratch = mkdtempSync(join(installed.scratch, 'program-'));
     // A bare command runs where it is, in an empty working directory.
-    const copied = isFolderGuessed ? join(scratch, 'empty') : folder;
+    const copied = isFolderGuessed || runsInPlace ? join(scratch, 'empty') : folder;
     mkdirSync(copied, { recursive: true });
     const variables = commonVariables();
     const uncovered = coveredFoldersOf([
       script,
-      ...(isFolderGuessed ? command : [folder]),
+      ...(copied === folder ? [] : command),
+      ...(isFolderGuessed ? [] : [folder]),
       ...searchedFolders(),
       ...Object.values(variables).flatMap((value) => value.split(':')),
     ]);
     const files = { scratch, folder: realpathSync(copied), packages: packageFoldersIn(copied), uncovered };
-    return (machine) => new NativeGuest(machine, { ...installed, ...files, variables, isFolderGuessed });
+    return (machine) =>
+      new NativeGuest(machine, { ...installed, ...files, variables, isFolderGuessed, runsInPlace });
   },
 };
 

@@ -1,5 +1,5 @@
 /** One incarnation of a node that runs a Linux program. Each event is a step: its threads run until all of them wait. */
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { message } from '../../../contract/messages/index.ts';
 import { Alarm } from '../alarm.ts';
@@ -22,6 +22,8 @@ export interface NativeSettings extends DiskSettings {
   readonly variables: Readonly<Record<string, string>>;
   /** The program is only a command, so nothing of it is copied. */
   readonly isFolderGuessed: boolean;
+  /** Nothing is copied either, and the working directory is the one of a real run. */
+  readonly runsInPlace: boolean;
 }
 
 export class NativeGuest implements Guest {
@@ -135,12 +137,16 @@ export class NativeGuest implements Guest {
     const { script, args, env, workingDirectory, subfolder = '.' } = this.machine;
     const isCopied = (path: string): boolean =>
       !this.settings.isFolderGuessed &&
+      !this.settings.runsInPlace &&
       isWithin(path, workingDirectory) &&
       !this.settings.packages.some((name) => isWithin(path, join(workingDirectory, name)));
     const moved = (word: string): string =>
       isCopied(word) ? programDirectory + word.slice(workingDirectory.length) : word;
+    const { files, paths } = this.kernel.disk;
     return {
-      folder: join(this.kernel.disk.files.folder, subfolder),
+      folder: this.settings.runsInPlace
+        ? paths.locate(resolve(workingDirectory, subfolder)).real
+        : join(files.folder, subfolder),
       program: isCopied(script) ? `./${relative(join(workingDirectory, subfolder), script)}` : script,
       args: args.map(moved),
       env: {

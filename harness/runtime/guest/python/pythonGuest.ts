@@ -41,6 +41,7 @@ export class PythonGuest implements Guest {
 
   run(): void {
     const { machine, server, files } = this;
+    this.requireNoPreparedPath();
     // Python knows which of its ports are taken, but not which one is picked for port 0.
     const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
     this.effects = {
@@ -68,6 +69,15 @@ export class PythonGuest implements Guest {
     this.life = server.fork();
     this.life.pipes.receive();
     this.step(['start', settings, files.settings]);
+  }
+
+  /** Python is told the real path of its data folder, and cannot use the one that a hook knows. */
+  private requireNoPreparedPath(): void {
+    for (const [path, entry] of this.machine.prepared ?? []) {
+      const text = entry === null || entry === 'directory' ? '' : entry.content.toString();
+      if (this.files.translate(text) !== text)
+        this.machine.unsupported(message('own.prepared-path', { file: path.slice(1) }).text);
+    }
   }
 
   input(bytes: Buffer): void {

@@ -1,35 +1,35 @@
 /** A test file as a guest, whose sockets and timers are simulated: once for the clients, and once for each replica. */
 import { libraryFile } from '../../../build/library.ts';
-import { causeOf } from '../../../client/userResults.ts';
+import { simulatedDatabasesModule } from '../../../build/processes.ts';
 import type { RunConfig } from '../../../contract/config.ts';
-import { messageOf, ProgramError } from '../../../contract/exit.ts';
+import { ProgramError } from '../../../contract/exit.ts';
 import { message } from '../../../contract/messages/index.ts';
 import type { Environment } from '../../../runtime/guest/javascript/environment.ts';
 import {
+  loadCompanion,
   loadLibrary,
   loadServed,
   type LibraryGuest,
 } from '../../../runtime/guest/javascript/libraryGuest.ts';
 import { Unsupported, type Guest, type Machine } from '../../../runtime/guest/machine.ts';
-import { mountOf } from '../../../runtime/guest/nodeFolders.ts';
 import type { ClientGuest } from '../../../runtime/guest/transport.ts';
 import { importUserModule } from '../../../runtime/userModule.ts';
-import { ClusterClient } from '../../deployment/clusterClient.ts';
-import type { Deployment } from '../../deployment/deployment.ts';
-import { RoleNodes } from '../../deployment/roleNodes.ts';
-import { placesOf, timersOf } from '../../deployment/virtual.ts';
+import type { Server } from '../../database/deployment.ts';
+import { builtInCopy } from '../../database/virtual.ts';
+import { virtualClient } from '../../deployment/virtualClient.ts';
 import type { TestDefinition } from '../defineTest.ts';
 import { isReplicas, replicasAsTest } from '../replicas/asTest.ts';
 import type { ReplicasTest } from '../replicas/defineReplicas.ts';
 import type { Platform } from '../replicas/platform.ts';
 import { serveReplica } from '../replicas/serve.ts';
-import { roleClientOf } from '../testTarget.ts';
+import type { DeclaredRole } from '../roles.ts';
+import { roleClientOf, testDeployment } from '../testTarget.ts';
 import type { CurrentCopy } from './currentCopy.ts';
 
 interface ClientSetup {
   readonly file: string;
   readonly name: string;
-  readonly deploymentOf: (config: RunConfig) => Deployment;
+  readonly roles: readonly DeclaredRole[];
   readonly copy: CurrentCopy;
 }
 
@@ -37,13 +37,36 @@ interface ClientSetup {
 const withheld = new Set(['runTest', 'verify', 'simulate']);
 
 /** Throws Unsupported. */
+export async function loadUserFile(file: string): Promise<(machine: Machine) => LibraryGuest> {
+  const create = await loadLibrary(file, await ordealModule()).catch(rejectImport);
+  // The file may choose what it exports by a variable.
+  const env = { ...process.env } as Machine['env'];
+  return (machine) => create({ ...machine, env });
+}
+
+/** Throws Unsupported. */
 export async function loadClient(
   setup: ClientSetup,
 ): Promise<(machine: Machine, config: RunConfig) => ClientGuest> {
-  const create = await loadLibrary(setup.file, await ordealModule()).catch(rejectImport);
-  // The file may choose what it exports by a variable.
-  const env = { ...process.env } as Machine['env'];
-  return (machine, config) => clientOf(create({ ...machine, env }), config, setup);
+  const { file, name, roles, copy } = setup;
+  const create = await loadUserFile(file);
+  const hasDatabase = roles.some(({ database }) => database !== undefined);
+  const builtInsIn = hasDatabase ? await loadCompanion(await simulatedDatabasesModule()) : undefined;
+  return (machine, config) => {
+    const { nodes, options } = config;
+    const library = create(machine);
+    const { environment } = library;
+    return virtualClient(library, config, testDeployment(roles, nodes, options), async (exported) => {
+      const test = isReplicas(exported)
+        ? replicasAsTest(exported, file, platformOf(environment))
+        : (exported as TestDefinition);
+      const clone = environment.realm.global.structuredClone;
+      copy.set(test, clone);
+      const builtIns = await builtInsIn?.(environment);
+      const guestRoles = roles.map((role) => withGuestFunctions(role, test, builtIns));
+      return testDeployment(guestRoles, nodes, options, roleClientOf(test, name, clone));
+    });
+  };
 }
 
 /** Throws Unsupported. */
@@ -53,37 +76,21 @@ export async function loadReplica(file: string): Promise<(machine: Machine) => G
   return loadServed(file, await ordealModule(), serve).catch(rejectImport);
 }
 
-function clientOf(library: LibraryGuest, config: RunConfig, setup: ClientSetup): ClientGuest {
-  const { file, name, copy } = setup;
-  const { machine, realm } = library.environment;
-  const deployment = setup.deploymentOf(config);
-  const places = placesOf(deployment);
-  const nodes = new RoleNodes(deployment, {
-    clients: config.concurrency,
-    placeOf: (node) => ({ ...places.get(node)!, dataDirectory: mountOf(node, 'data') }),
-    run: () => machine.unsupported('node.run'),
-  });
-  const client = new ClusterClient(timersOf(machine));
-
-  async function prepare(): Promise<void> {
-    const exported = await library.exported.catch((error: unknown) =>
-      machine.unsupported(message('own.import', { why: causeOf(error) }).text),
-    );
-    const test = isReplicas(exported)
-      ? replicasAsTest(exported, file, platformOf(library.environment))
-      : (exported as TestDefinition);
-    const clone = realm.global.structuredClone;
-    copy.set(test, clone);
-    const entrances = nodes.inRole(deployment.clientRole);
-    await client.add(roleClientOf(test, name, clone), entrances, new AbortController().signal);
+/** `test` and `builtIns` are the guest's copies. */
+function withGuestFunctions(role: DeclaredRole, test: TestDefinition, builtIns: unknown): DeclaredRole {
+  if (role.database !== undefined) {
+    const database = builtInCopy(builtIns, role.database);
+    return { ...role, server: database, client: database };
   }
-
-  return {
-    ...library,
-    hasOperations: true,
-    prepare: () => prepare().then(() => null, messageOf),
-    ask: (node, request, timeoutMs) => client.send(places.get(node)!, request, timeoutMs),
+  const own = (test.nodes as Readonly<Record<string, unknown>>)[role.name] as Server;
+  const server: Server = {
+    ...role.server,
+    command: (node) => own.command(node),
+    env: (node) => own.env?.(node) ?? {},
+    prepare: (node) => own.prepare?.(node),
+    started: (node) => own.started?.(node),
   };
+  return { ...role, server };
 }
 
 function platformOf({ realm, require }: Environment): Platform {

@@ -83,8 +83,7 @@ describe('an own test in virtual time', function () {
 
   const unsupported: Readonly<Record<string, string>> = {
     "nodes: ['http://127.0.0.1:8080']": 'a cluster that is already running',
-    "nodes: { db: 'redis', app }": 'the role db, which needs the database redis',
-    'nodes: { app: { ...app, prepare() {} } }': 'the hook prepare of the role app',
+    "nodes: { db: 'postgresql', app }": 'the role db, which needs the database postgresql',
     "nodes: { app: { ...app, command: () => ['node', '--env-file=.env', 'server.mjs'] } }":
       'the role app, which needs --env-file',
     "faults: [{ name: 'wipe', start() {} }]": 'the fault wipe',

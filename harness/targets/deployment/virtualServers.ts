@@ -1,0 +1,57 @@
+/** The servers of a database or of a user's test, as a program for the simulator. */
+import type { RunConfig } from '../../contract/config.ts';
+import { message, phraseOfError } from '../../contract/messages/index.ts';
+import { faultNamed } from '../../faults/index.ts';
+import { messageFault } from '../../faults/triggered.ts';
+import { Unsupported } from '../../runtime/guest/machine.ts';
+import { native } from '../../runtime/guest/native/language.ts';
+import { nodeLaunchOf } from '../../runtime/guest/nodeLaunch.ts';
+import type { VirtualProgram } from '../../runtime/guest/transport.ts';
+import type { Deployment, Role } from './deployment.ts';
+import { virtualDeployment } from './virtual.ts';
+
+/** The caller adds `loadClient`, with virtualClient.ts. */
+export function virtualServers(
+  deploymentOf: (config: RunConfig) => Deployment,
+  folder: string,
+  readyMs: number,
+): VirtualProgram {
+  const program: VirtualProgram = {
+    ...virtualDeployment(deploymentOf),
+    folder,
+    readyMs,
+    runsInPlace: true,
+    // A command may have the size of its role built in.
+    isResizable: false,
+    usesHooks: (config) => deploymentOf(config).roles.some((role) => usesHooks(role, program, config)),
+    requireSupported(config) {
+      requireSimulatedFaults(config);
+      for (const role of deploymentOf(config).roles) requireSimulatedCommands(role, program, config);
+    },
+  };
+  return program;
+}
+
+/** Hooks add steps to a run. Scripts that have none go without, so that their stored scenarios replay exactly. */
+function usesHooks({ hooks, client, members }: Role, program: VirtualProgram, config: RunConfig): boolean {
+  if (client !== undefined || hooks?.prepare !== undefined || hooks?.started !== undefined) return true;
+  return members.some(({ node }) => nodeLaunchOf(program, node, config).language === native);
+}
+
+/** A test's own faults call its functions, and so do changes of members. */
+function requireSimulatedFaults({ faults }: RunConfig): void {
+  for (const fault of faults.filter((name) => name !== messageFault)) {
+    const builtIn = faultNamed(fault);
+    if (builtIn === undefined || builtIn.kind === 'members')
+      throw new Unsupported(message('own.fault', { fault }));
+  }
+}
+
+function requireSimulatedCommands({ name, members }: Role, program: VirtualProgram, config: RunConfig): void {
+  try {
+    for (const { node } of members) nodeLaunchOf(program, node, config);
+  } catch (error) {
+    if (!(error instanceof Unsupported)) throw error;
+    throw new Unsupported(message('own.role', { role: name, what: phraseOfError(error) }));
+  }
+}
