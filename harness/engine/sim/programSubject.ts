@@ -8,7 +8,7 @@ import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
 import { quietPersonality } from '../../runtime/sim/personality.ts';
-import type { RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
+import type { CallLimit, RunSetup, Simulated } from '../../runtime/sim/simulation.ts';
 import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
 import { timedProfiles } from './trials/profiles.ts';
 import { runSetupOf } from './trials/trial.ts';
@@ -26,10 +26,14 @@ const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 let shared: ProgramSimulator | undefined;
 let hasRun = false;
 
-/** `folder` holds the built program, if it has a build. Throws UsageError or ProgramError. */
+/**
+ * `folder` holds the built program, if it has a build. `callLimit` is for the run that checks whether it works. Throws UsageError or
+ * ProgramError.
+ */
 export async function programSubject(
   options: CampaignOptions,
   folder: string | undefined,
+  callLimit?: CallLimit,
 ): Promise<SimSubject> {
   const { campaign, program } = await openProgram(options);
   const simulator = (shared ??= new ProgramSimulator(
@@ -42,7 +46,7 @@ export async function programSubject(
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
       .catch((error: unknown) => rethrowUnsupported(error, options));
 
-  if (!hasRun) await requireWorking(campaign, simulate);
+  if (!hasRun) await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
   hasRun = true;
   return {
     campaign,
@@ -68,7 +72,9 @@ async function requireWorking(
     history,
     failure,
     warnings = [],
+    isOverCallLimit,
   } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  if (isOverCallLimit) return;
   if (failure !== null && history.length === 0)
     throw new ProgramError(
       withCoded({

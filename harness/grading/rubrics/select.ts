@@ -11,7 +11,7 @@ import type { Rubric } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';
 import { faults } from '../../faults/index.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
-import { simulatedLanguage } from '../simulation/language.ts';
+import { interpretedLanguage } from '../simulation/language.ts';
 import { adaptRubric, declaredProgram, standardAssignment, type AdaptedRubric } from './adapt.ts';
 import { rubrics } from './builtin/index.ts';
 import { readRubric } from './readRubric.ts';
@@ -44,7 +44,7 @@ export function defaultRubric(folder: string, network: NetworkKind): AdaptedRubr
   const { manifest } = readSubmission(folder, models);
   const rubric = rubrics[manifest.model];
   if (rubric === undefined) throw new UsageError(message('no-rubric', { model: manifest.model }));
-  // The simulator can partition hard-coded ports, as namespaces can.
-  const isSimulated = simulatedLanguage(manifest.run) !== undefined;
+  // The simulator can partition hard-coded ports, as namespaces can. A compiled program may turn out to need real processes.
+  const isSimulated = interpretedLanguage(manifest.run) !== undefined;
   return adaptRubric(rubric, declaredProgram(manifest, isSimulated ? 'netns' : network));
 }

@@ -32,7 +32,7 @@ const noShrinking = { attempts: 0, steps: 0 };
 serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   const { options } = subject;
   const plan = planTrial(subject.campaign, task.seed);
-  const simulated = await subject.simulate(plan);
+  const simulated = await subject.simulate({ ...plan, callLimit: task.callLimit });
   const finding = { ...findingOf(plan, simulated), options };
   if (task.storeIn === undefined) return finding;
   // Without a sandbox, a simulated Python program writes to the real disk.
@@ -49,8 +49,9 @@ serveSubjects(open, async (subject, task): Promise<SimFinding> => {
   return { ...finding, ...explanations(folder, run.history, results, run), folder };
 });
 
-async function open({ options, folder, hidesState }: SimTask): Promise<SimSubject> {
-  if (selectsProgram(options)) return programSubject((await openCampaign(options)).options, folder);
+async function open({ options, folder, hidesState, callLimit }: SimTask): Promise<SimSubject> {
+  if (selectsProgram(options))
+    return programSubject((await openCampaign(options)).options, folder, callLimit);
   // A reference model stands for a student's program, so it gets the short seeds of Python.
   const subject = await referenceSubject(withDefaults({ ...options, isSlow: true }));
   const simulate: typeof subject.simulate = (plan, trace) =>

@@ -1,7 +1,7 @@
 /** Runs the trials of one program in virtual time, and says so when a trial has to be left to real processes. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { gradeJobProgram } from '../../build/processes.ts';
 import { CodedError, ProgramError, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
@@ -28,13 +28,16 @@ import type { PlannedTrial } from '../trials/plan.ts';
 import { secondsSince, type TrialContext } from '../trials/runTrial.ts';
 import { studentCommand } from '../trials/studentCommand.ts';
 import { combineOptions, type TrialOptions } from '../trials/trialOptions.ts';
-import type { SimulatedLanguage } from './language.ts';
+import { callLimit, whyTooSlow } from './cost.ts';
+import { whyNoLanguage, type SimulatedLanguage } from './language.ts';
 import { earlyVerdictOf, verdictOfRuns } from '../scoring/seedList.ts';
 import type { SimFinding, SimRun, SimTask } from './tasks.ts';
 
 /** A trial that the simulator could not decide. */
 export interface NotSimulated extends Pick<GradedTrial, 'problem' | 'repeat'> {
   readonly whyNot: Phrase;
+  /** It could be simulated, but real processes are much faster. */
+  readonly isTooSlow?: boolean;
 }
 
 export interface SimContext extends Pick<
@@ -62,6 +65,9 @@ class Unrepeatable extends CodedError {
   }
 }
 
+/** Applies to all later trials of the program that can run on real processes. */
+class TooSlow extends CodedError {}
+
 export class Simulator {
   private readonly options: SimulatorOptions;
   private readonly workers: WorkerPool<SimTask, SimFinding>;
@@ -77,6 +83,7 @@ export class Simulator {
   private hasRepeated = false;
   /** Why nothing more can be simulated. */
   private failure: Error | undefined;
+  private tooSlow: TooSlow | undefined;
 
   constructor(options: SimulatorOptions) {
     this.options = options;
@@ -129,36 +136,32 @@ export class Simulator {
     const startedMs = performance.now();
     try {
       if (this.failure !== undefined) throw this.failure;
-      await (this.opened ??= this.build(runs[0]?.options ?? {}, context));
+      if (this.tooSlow !== undefined && canFallBack(trial)) throw this.tooSlow;
+      await (this.opened ??= this.build(runs[0]?.options ?? {}, trial, context));
       const graded = await this.decide(runs, trial, context);
       return 'whyNot' in graded ? graded : { ...graded, runtime: 'sim', seconds: secondsSince(startedMs) };
     } catch (error) {
       if (error instanceof WorkerLost || error instanceof Unrepeatable || error instanceof ProgramError)
         this.failure = error;
+      if (error instanceof TooSlow) this.tooSlow = error;
       const [first] = runs;
       const repeat = first === undefined ? '' : repeatLine(first.options, first, context);
       const problem = error instanceof ProgramError && { problem: error.problem };
       const report = error instanceof WorkerLost ? watchdogReportIn(error.stderr) : undefined;
       const why = report === undefined ? phraseOfError(error) : phraseOf(report, report.explanation);
-      return { whyNot: firstSentence(why, context), repeat, ...problem };
+      return { whyNot: firstSentence(why, context), repeat, ...problem, isTooSlow: error instanceof TooSlow };
     } finally {
       this.forget(trial, context);
     }
   }
 
-  /** Takes the runs in order, so that the result does not depend on the number of workers. */
   private async decide(
     runs: readonly SimRun[],
     trial: PlannedTrial,
     context: SimContext,
   ): Promise<Omit<GradedTrial, 'seconds'> | NotSimulated> {
     const isBatch = trial.seeds !== undefined;
-    const findings: SimFinding[] = [];
-    for (const run of [...runs, ...this.expected]) this.enqueue(run);
-    for (const run of runs) {
-      findings.push(await this.findingOf(run));
-      if (earlyVerdictOf(findings) !== undefined) break;
-    }
+    const findings = await this.findingsOf(runs, trial);
     this.forget(trial, context);
     const verdict = verdictOfRuns(findings, isBatch);
     const { isSetAside, isUnavailable, pace } = findings[0]!;
@@ -189,6 +192,19 @@ export class Simulator {
     };
   }
 
+  /** Takes the runs in order, so that the result does not depend on the number of workers. */
+  private async findingsOf(runs: readonly SimRun[], trial: PlannedTrial): Promise<readonly SimFinding[]> {
+    const findings: SimFinding[] = [];
+    for (const run of [...runs, ...this.expected]) this.enqueue(run);
+    for (const run of runs) {
+      findings.push(await this.findingOf(run));
+      if (earlyVerdictOf(findings) !== undefined && !findings.at(-1)!.isOverCallLimit) break;
+      const why = canFallBack(trial) ? whyTooSlow(findings, runs.length) : undefined;
+      if (why !== undefined) throw new TooSlow(why);
+    }
+    return findings;
+  }
+
   /** The program's first run is made twice, in two workers if there are two. */
   private async findingOf(run: SimRun): Promise<SimFinding> {
     const again = this.hasRepeated ? undefined : this.workers.add({ ...run, folder: this.built });
@@ -206,7 +222,7 @@ export class Simulator {
   ): Promise<Omit<GradedTrial, 'name' | 'seconds'>> {
     const { runs: storeIn, reportLanguage = 'en' } = context;
     const stored = await this.workers.add({ ...run, folder: this.built, storeIn, reportLanguage }).result();
-    const { folder = '', options, trial: again, ...finding } = stored;
+    const { folder = '', options, trial: again, systemCalls: _, isOverCallLimit: __, ...finding } = stored;
     if (again.hash !== trial.hash) {
       rmSync(folder, { recursive: true, force: true });
       throw new Unrepeatable();
@@ -224,23 +240,33 @@ export class Simulator {
     return queued;
   }
 
-  private async build(options: SimRun['options'], { language, buildCache }: SimContext): Promise<void> {
+  private async build(
+    options: SimRun['options'],
+    { runtimes }: PlannedTrial,
+    { language, buildCache }: SimContext,
+  ): Promise<void> {
     const build = await buildOf(options);
     if (build === undefined) return;
-    // The build of an earlier real run could download packages, which one for the simulator cannot.
     this.built = buildCache !== undefined && existsSync(buildCache) ? buildCache : undefined;
     if (this.built !== undefined) return;
     // A compiler may take minutes, only for its output to be refused.
-    if (language === undefined) throw new UsageError(message('language-not-simulated'));
-    this.scratch = mkdtempSync(join(tmpdir(), 'ordeal-build-'));
-    this.built = await build(this.scratch, this.options.signal);
+    if (language === undefined) throw new UsageError(whyNoLanguage());
+    // Next to the cache, it is removed when a grading that was killed is resumed.
+    this.scratch = mkdtempSync(
+      join(buildCache === undefined ? tmpdir() : dirname(buildCache), 'ordeal-build-'),
+    );
+    // Like the build of a real run, or the runtime would depend on which of the two came first.
+    const mayDownload = runtimes.includes('process');
+    this.built = await build(this.scratch, this.options.signal, { mayDownload });
   }
 
-  private runsOf({ simulated, seeds }: PlannedTrial, { program }: SimContext): readonly SimRun[] {
+  private runsOf(trial: PlannedTrial, { program }: SimContext): readonly SimRun[] {
+    const { simulated, seeds } = trial;
     const combined = combineOptions(program, simulated);
     const { first, count } = seeds ?? { first: combined.seed ?? 1, count: 1 };
     const shared = {
       options: campaignOptions(combined),
+      ...(canFallBack(trial) && { callLimit }),
       ...(this.options.hidesState && { hidesState: true as const }),
     };
     return Array.from({ length: count }, (_, at) => ({ ...shared, seed: first + at }));
@@ -251,6 +277,10 @@ async function buildOf(options: SimRun['options']): Promise<VirtualProgram['buil
   if (!selectsProgram(options)) return undefined;
   const { program } = await openProgram(withDefaults(options));
   return program.build?.bind(program);
+}
+
+function canFallBack({ runtimes }: PlannedTrial): boolean {
+  return runtimes.at(-1) === 'process';
 }
 
 function keyOf(run: SimRun): string {

@@ -4,7 +4,7 @@ import type { Language } from '../../contract/language.ts';
 import type { CampaignOptions } from '../../engine/sim/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
 import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
-import type { Simulated } from '../../runtime/sim/simulation.ts';
+import type { CallLimit, Simulated } from '../../runtime/sim/simulation.ts';
 import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
@@ -13,6 +13,8 @@ export interface SimRun {
   readonly seed: number;
   /** A reference model is to be judged by its history alone, like a program that hides its state. */
   readonly hidesState?: true;
+  /** Present if real processes can take over. */
+  readonly callLimit?: CallLimit | undefined;
 }
 
 /** `folder` holds the built program, if it has a build. With `storeIn`, the run is shrunk and stored under that folder. */
@@ -25,6 +27,8 @@ export interface SimTask extends SimRun {
 export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
+  readonly systemCalls: number;
+  readonly isOverCallLimit: boolean;
   /** With their defaults, which a command needs to replay the run. */
   readonly options: CampaignOptions;
   /** The run folder, if the task asked for one. */
@@ -38,6 +42,8 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     ...stateEvidence(results),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),
+    systemCalls: simulated.systemCalls ?? 0,
+    isOverCallLimit: simulated.isOverCallLimit === true,
     ...(results.coded && { coded: results.coded }),
   };
 }

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { Command, Manifest } from '../../contract/submission.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
-import { simulatedLanguage } from '../simulation/language.ts';
+import { interpretedLanguage } from '../simulation/language.ts';
 import {
   declaredForNode,
   declaredForPython,
@@ -32,7 +32,7 @@ export function missingPackages(folder: string, manifest: Commands): readonly Mi
     name,
   }));
   if (manifest.build !== undefined || tools.length > 0) return tools;
-  const language = simulatedLanguage(manifest.run);
+  const language = interpretedLanguage(manifest.run);
   if (language === undefined) return [];
   const missing = language === 'Python' ? missingForPython(folder, manifest) : missingForNode(folder);
   // Distributions spell with hyphens and capitals what their modules spell with underscores.

@@ -1,7 +1,7 @@
 /** Estimates the wall time of trials. The figures were measured on the example submissions, on an idle laptop-class core. */
 import type { Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import type { SimulatedLanguage } from '../simulation/language.ts';
+import { hasOwnGuest, type SimulatedLanguage } from '../simulation/language.ts';
 import { trialsOf, type PlannedTrial } from './plan.ts';
 
 /** How a program's trials are simulated. Without a language, they all run on real processes. */
@@ -14,6 +14,8 @@ export interface SimulationSpeed {
 const simulatedSeconds: Readonly<Record<SimulatedLanguage, Record<'test' | 'sweep' | 'seed', number>>> = {
   Python: { test: 0.7, sweep: 3, seed: 0.8 },
   JavaScript: { test: 0.3, sweep: 1, seed: 0.5 },
+  Java: { test: 3, sweep: 12, seed: 3 },
+  Linux: { test: 0.5, sweep: 3, seed: 0.6 },
 };
 
 /** A longer directed test costs more in proportion. */
@@ -32,7 +34,8 @@ export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Simula
   const isSweep = steps.some((step) => 'sweep' in step);
   const testSeconds = isSweep ? costs.sweep : costs.test * Math.max(1, steps.length / stepsPerTest);
   const cpuSeconds = seeds === undefined ? testSeconds : seeds.count * costs.seed;
-  return cpuSeconds / workers + (needsBoth ? seconds * realShare : 0);
+  const realSeconds = hasOwnGuest(language) ? seconds * realShare : seconds;
+  return cpuSeconds / workers + (needsBoth ? realSeconds : 0);
 }
 
 export function estimatedSeconds(rubric: Rubric, speed?: SimulationSpeed): number {

@@ -6,6 +6,7 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
+import { hasOwnGuest } from '../simulation/language.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
 import { trialKey, type Journal } from './journal.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -59,6 +60,9 @@ export async function runPlanned(
       return [...passed, withReason(result, notSimulated)];
     else return secondOpinion(withReason(result, notSimulated), passed, trial, context);
   }
+  // A slow simulation is better than no mark.
+  if (notSimulated?.isTooSlow === true && notRun !== undefined)
+    return runPlanned(onlySimulated(trial), context);
   // A real run after seeds has no partitions if this machine cannot inject them, so it is not enough without the seeds.
   if (passed.length > 0 && (notSimulated === undefined || notRun === undefined)) return passed;
   return [
@@ -66,6 +70,10 @@ export async function runPlanned(
       ? undecided(trial, notSimulated as NotSimulated, context)
       : withReason(notRun, notSimulated),
   ];
+}
+
+function onlySimulated({ needsBoth: _, ...trial }: PlannedTrial): PlannedTrial {
+  return { ...trial, runtimes: ['sim'] };
 }
 
 /** Whether the program started, but served nothing. */
@@ -98,11 +106,13 @@ function* attemptsOf(
   trial: PlannedTrial,
   { language }: ItemContext,
   wasSimulated: () => boolean,
-): Generator<readonly [Runtime, PlannedTrial]> {
+): Generator<readonly [Runtime, PlannedTrial], void, void> {
   if (trial.needsBoth !== true) return yield* trial.runtimes.map((runtime) => [runtime, trial] as const);
   yield ['sim', trial];
+  // The seeds cannot show a race between two system calls, so the real run has to search at the full rate.
+  if (!hasOwnGuest(language)) return yield ['process', trial];
   // Even without the seeds, a violation in the run that `startEarly` made must count.
-  if (wasSimulated() || language !== undefined) yield ['process', afterSeeds(trial)];
+  yield ['process', afterSeeds(trial)];
   if (!wasSimulated()) yield ['process', trial];
 }
 
@@ -114,7 +124,7 @@ export function awaitsSimulation(trial: PlannedTrial, context: ItemContext): boo
 
 /** A real run mostly waits. So the one that follows a list of seeds can share the time of the simulated trials. */
 export function startEarly(trial: PlannedTrial, context: ItemContext): void {
-  if (trial.needsBoth !== true || context.language === undefined) return;
+  if (trial.needsBoth !== true || !hasOwnGuest(context.language)) return;
   // An error surfaces when the trial's turn comes.
   runOnce(afterSeeds(trial), 'process', context).catch(() => undefined);
 }

@@ -120,6 +120,7 @@ export class ProgramSimulator {
     const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
     const step = (): boolean => {
       if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
+      if (exceedsCallLimit(simulation, setup)) return false;
       simulation.step();
       return true;
     };
@@ -128,10 +129,11 @@ export class ProgramSimulator {
       .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
-    const result = { ...ended, statements: executed.finish(), ...(isNative && { isNative }) };
+    const { systemCalls } = simulation;
+    const result = { ...ended, statements: executed.finish(), ...(isNative && { isNative, systemCalls }) };
     if (simulation.isOver) return withSamples(result, setup);
     const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
-    return { ...result, abandoned };
+    return { ...result, abandoned, ...(exceedsCallLimit(simulation, setup) && { isOverCallLimit: true }) };
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
@@ -177,6 +179,11 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   // It may be what caused a stall.
   const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
   return { ...result, failure: first, sampled };
+}
+
+function exceedsCallLimit({ systemCalls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {
+  if (callLimit === undefined) return false;
+  return systemCalls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

@@ -36,8 +36,11 @@ export interface VirtualProgram {
   readonly timeLimitDefault?: number;
   /** All nodes have the same working directory. */
   readonly sharesFolder?: boolean;
-  /** Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. Throws ProgramError. */
-  build?(scratch: string, signal: AbortSignal): Promise<string>;
+  /**
+   * Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. In a sandbox, it has a network
+   * only if it `mayDownload`. Throws ProgramError.
+   */
+  build?(scratch: string, signal: AbortSignal, options?: { readonly mayDownload: boolean }): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
   programOf(

@@ -34,6 +34,13 @@ export interface RunSetup {
   readonly trace?: Trace | undefined;
   /** Skips invariants and the hash, which latency measurements do not need. */
   readonly isUnmonitored?: true;
+  readonly callLimit?: CallLimit | undefined;
+}
+
+/** The system calls that all nodes may make before the run is abandoned. The allowance grows with each virtual second. */
+export interface CallLimit {
+  readonly atStart: number;
+  readonly perSecond: number;
 }
 
 export interface SimulationSetup extends RunSetup {
@@ -55,6 +62,10 @@ export interface Simulated extends Recorded {
   readonly statements?: readonly FileStatements[];
   /** Whether some node was simulated only at its system calls. */
   readonly isNative?: true;
+  /** Those of such nodes. */
+  readonly systemCalls?: number;
+  /** It was abandoned for its `callLimit`. */
+  readonly isOverCallLimit?: true;
   /** How much virtual time it took. */
   readonly timeNs: number;
 }

@@ -20,7 +20,8 @@ import { tailOf } from '../../runtime/process/tailOf.ts';
 import { buildLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { userPackages } from '../../runtime/sandbox/userPackages.ts';
 import { keepPackageScope } from './packageScope.ts';
-import { copyFolder, makeRunnable } from './workingCopies.ts';
+import { makeRunnable } from '../../runtime/process/makeRunnable.ts';
+import { copyFolder } from './workingCopies.ts';
 
 export interface BuildOptions {
   readonly submission: {

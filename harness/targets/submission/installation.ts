@@ -8,7 +8,8 @@ import type { Installation } from '../deployment/start.ts';
 import type { StartContext } from '../systemUnderTest.ts';
 import { build, packagesFor, runsOf } from './build.ts';
 import { SharedPackages } from './sharedPackages.ts';
-import { copyFolder, makeRunnable, copyOf } from './workingCopies.ts';
+import { makeRunnable } from '../../runtime/process/makeRunnable.ts';
+import { copyFolder, copyOf } from './workingCopies.ts';
 
 interface Installable {
   readonly folder: string;

@@ -11,7 +11,13 @@ export function virtualBuild(
   if (submission.manifest.build === undefined) return {};
   const isSandboxed = isolation === 'sandbox';
   return {
-    build: (scratch, signal) =>
-      build({ submission, folder: join(scratch, 'run'), signal, isSandboxed, isOffline: isSandboxed }),
+    build: (scratch, signal, options) =>
+      build({
+        submission,
+        folder: join(scratch, 'run'),
+        signal,
+        isSandboxed,
+        isOffline: isSandboxed && options?.mayDownload !== true,
+      }),
   };
 }

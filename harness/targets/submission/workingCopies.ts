@@ -3,7 +3,6 @@
  * original stays unchanged.
  */
 import {
-  chmodSync,
   constants,
   copyFileSync,
   existsSync,
@@ -60,18 +59,6 @@ export function copyFolder(
     if (error instanceof HarnessError) throw error;
     throw new HarnessError(message('copy-failed', { error: (error as Error).message }));
   }
-}
-
-/** Makes the command's program executable, since archives made on Windows lose that bit. */
-export function makeRunnable(copy: string, [program = '']: readonly string[]): void {
-  const given = resolve(copy, program);
-  // A bare name is looked up on the PATH.
-  if (!program.includes('/') || !existsSync(given)) return;
-  // A folder on the way may be a link to anywhere.
-  const file = realpathSync(given);
-  const isInCopy = relative(realpathSync(copy), file).split(sep, 1)[0] !== '..';
-  const found = isInCopy ? lstatSync(file, { throwIfNoEntry: false }) : undefined;
-  if (found?.isFile() === true && (found.mode & 0o100) === 0) chmodSync(file, found.mode | 0o111);
 }
 
 function copyInto(from: string, to: string, state: CopyState): void {

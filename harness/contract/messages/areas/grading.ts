@@ -14,6 +14,27 @@ export const gradingMessages = {
     en: () => 'two runs of one seed differed: the program depends on something that is not simulated',
     es: () => 'dos ejecuciones de una misma semilla difirieron: el programa depende de algo que no se simula',
   }),
+  'run-too-costly': entry<Texts<'limit'>>({
+    en: ({ limit }) => `real processes are much faster: a run made over ${limit} system calls a second`,
+    es: ({ limit }) =>
+      `los procesos reales son mucho más rápidos: una ejecución hizo más de ${limit} llamadas al sistema por segundo`,
+  }),
+  'seeds-too-costly': entry<Texts<'calls' | 'limit'>>({
+    en: ({ calls, limit }) =>
+      `real processes are much faster: a seed averaged ${calls} system calls (limit: ${limit})`,
+    es: ({ calls, limit }) =>
+      `los procesos reales son mucho más rápidos: cada semilla hizo ${calls} llamadas al sistema de media (límite: ${limit})`,
+  }),
+  'starts-with-build-tool': entry({
+    en: () => '"run" starts a build tool (compile the program in "build", and run the result)',
+    es: () =>
+      '"run" inicia una herramienta de compilación (compila el programa en "build" y ejecuta el resultado)',
+  }),
+  'machine-cannot-simulate': entry<Texts<'feature'>>({
+    en: ({ feature }) => `the grading machine cannot simulate ${feature}`,
+    es: ({ feature }) => `la máquina de evaluación no puede simular ${feature}`,
+  }),
+  // Only in gradebooks of earlier versions.
   'language-not-simulated': entry({
     en: () => 'only Python, JavaScript and TypeScript can be simulated',
     es: () => 'solo se pueden simular Python, JavaScript y TypeScript',

@@ -97,6 +97,7 @@ export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetu
     personality: plan.personality,
     prng: plan.prng,
     limitMs: deadlineMsOf(plan) + run.followUpsMs,
+    callLimit: plan.callLimit,
   };
 }
 

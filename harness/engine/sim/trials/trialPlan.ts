@@ -10,6 +10,7 @@ import { networkNamed } from '../../../latency/networks.ts';
 import { simRuntime } from '../../../runtime/sim/abilities.ts';
 import type { HostFlaw } from '../../../runtime/sim/flaws.ts';
 import { quietPersonality, type Personality } from '../../../runtime/sim/personality.ts';
+import type { CallLimit } from '../../../runtime/sim/simulation.ts';
 import { optionName } from '../../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../plan.ts';
@@ -45,6 +46,7 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
   /** The source of the latencies and timeouts. */
   readonly prng: Prng;
   readonly flaw?: HostFlaw;
+  readonly callLimit?: CallLimit | undefined;
   /** Set if a person's moves drive the run, instead of the workload and the schedule. */
   readonly session?: Session;
 }

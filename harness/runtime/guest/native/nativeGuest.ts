@@ -2,6 +2,7 @@
 import { join, relative, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { message } from '../../../contract/messages/index.ts';
+import { makeRunnable } from '../../process/makeRunnable.ts';
 import { Alarm } from '../alarm.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
@@ -53,6 +54,7 @@ export class NativeGuest implements Guest {
   run(): void {
     const { kernel } = this;
     const start = this.start();
+    makeRunnable(start.folder, [start.program]);
     const pid = spawnStopped(start, kernel.page);
     if (pid === 'EAGAIN' || pid === 'ENOMEM')
       throw new Unsupported(message('machine-exhausted', { call: 'execve' }));

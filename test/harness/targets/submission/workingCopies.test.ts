@@ -10,7 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { copyFolder, makeRunnable } from '../../../../harness/targets/submission/workingCopies.ts';
+import { makeRunnable } from '../../../../harness/runtime/process/makeRunnable.ts';
+import { copyFolder } from '../../../../harness/targets/submission/workingCopies.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('working copies', () => {
