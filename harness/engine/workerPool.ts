@@ -5,6 +5,7 @@ import { jobFlags } from '../build/processes.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { dieWithParent } from '../runtime/watch/processWatch.ts';
+import { Refusal } from './refusal.ts';
 import { deserializeError, serializeError, type SerializedError } from './workerProtocol.ts';
 
 export interface PoolOptions {
@@ -138,7 +139,10 @@ export class WorkerPool<Task, Result> {
   }
 }
 
-/** Runs the tasks in a pool of their own. Rejects as soon as one throws or a worker dies unexpectedly. */
+/**
+ * Runs the tasks in a pool of their own. Rejects as soon as one throws or a worker dies unexpectedly. A Refusal first waits for
+ * the earlier tasks, so that the outcome is the same as with one worker.
+ */
 export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Promise<void> {
   const { tasks, onResult, resultOnCrash, signal } = work;
   if (signal.aborted) return;
@@ -152,11 +156,24 @@ export async function runInPool<Task, Result>(work: PoolWork<Task, Result>): Pro
       return result;
     }
   };
+  /** A task that has thrown stays. */
+  const unfinished = new Set<Promise<void>>();
+  const perform = async (task: Task, earlier: readonly Promise<void>[]): Promise<void> => {
+    try {
+      const result = await resultOf(task);
+      if (!signal.aborted) onResult(result, task);
+    } catch (error) {
+      if (error instanceof Refusal) await Promise.all(earlier);
+      throw error;
+    }
+  };
   const feed = async (): Promise<void> => {
     for (const task of tasks) {
-      const result = await resultOf(task);
+      const performing = perform(task, [...unfinished]);
+      unfinished.add(performing);
+      await performing;
+      unfinished.delete(performing);
       if (signal.aborted) return;
-      onResult(result, task);
     }
   };
   const close = (): void => pool.close();

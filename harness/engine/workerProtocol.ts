@@ -5,6 +5,7 @@ import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 import type { SimulateSettings, SimulationResult } from '../contract/simulation.ts';
+import { Refusal, type Refused } from './refusal.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
@@ -33,6 +34,7 @@ export type FromWorker =
 export interface SerializedError
   extends Coded, Pick<NodeJS.ErrnoException, 'name' | 'message' | 'stack' | 'code' | 'syscall'> {
   readonly problem?: Problem | undefined;
+  readonly refused?: Refused;
 }
 
 export function serializeError(thrown: unknown): SerializedError {
@@ -49,11 +51,13 @@ export function serializeError(thrown: unknown): SerializedError {
     code,
     syscall,
     problem: (error as Partial<ProgramError>).problem,
+    ...(error instanceof Refusal && { refused: error.refused }),
   });
 }
 
-export function deserializeError({ name, message, problem, ...details }: SerializedError): Error {
+export function deserializeError({ name, message, problem, refused, ...details }: SerializedError): Error {
   if (problem !== undefined) return new ProgramError(problem);
+  if (refused !== undefined) return new Refusal(phraseOf(details, message), refused);
   const type = publicErrors[name];
   return type === undefined
     ? Object.assign(new Error(message), details)

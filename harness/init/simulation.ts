@@ -2,7 +2,8 @@
 import { resolve } from 'node:path';
 import type { Manifest } from '../contract/submission.ts';
 import { launchOf } from '../runtime/guest/languages.ts';
-import { Unsupported } from '../runtime/guest/machine.ts';
+import { Unsupported, UnsupportedInLanguage } from '../runtime/guest/machine.ts';
+import { missingForNative } from '../runtime/guest/native/installation.ts';
 import { unwrapped } from '../runtime/guest/wrappers.ts';
 
 export function simulationNotes(folder: string, manifest: Manifest): readonly string[] {
@@ -10,13 +11,14 @@ export function simulationNotes(folder: string, manifest: Manifest): readonly st
   try {
     for (const own of processes) {
       const env = { ...manifest.env, ...own.env };
-      const { command, subfolder } = unwrapped({ command: own.run ?? run, folder: resolve(folder), env });
-      if (command.includes('gunicorn')) throw new Unsupported('gunicorn, which forks');
-      launchOf(command, resolve(folder), subfolder);
+      const origin = unwrapped({ command: own.run ?? run, folder: resolve(folder), env });
+      if (origin.command.includes('gunicorn')) throw new UnsupportedInLanguage('gunicorn, which forks');
+      launchOf(origin);
     }
     return [];
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
+    if (error instanceof UnsupportedInLanguage && missingForNative() === undefined) return [];
     return [`test it with jepsen or grade: sim does not support ${error.message}`];
   }
 }

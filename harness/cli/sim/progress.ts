@@ -24,11 +24,18 @@ export function progressPrinter(
 function seedsPrinter({ profile, bug }: SimOptions, language: Language): (progress: SimProgress) => void {
   const { progress: words, seed, speed } = simWords[language];
   let printedMs = 0;
-  return ({ model, workload, seeds: { first, count }, done, failures, elapsedMs }) => {
+  return ({ model, workload, seeds: { first, count }, isNative, done, failures, elapsedMs }) => {
     if (done === 0) {
       const range = count === 1 ? seed(first) : words.range(first, first + count - 1);
       const profiles = profile === undefined ? words.allProfiles : `${words.profile} ${profile}`;
-      printNote(legible(`${model}, ${workload}: ${range}, ${profiles}${bug ? `, ${words.bug} ${bug}` : ''}`));
+      const details = [
+        range,
+        profiles,
+        ...(bug ? [`${words.bug} ${bug}`] : []),
+        ...(isNative ? ['--native'] : []),
+      ];
+      printNote(legible(`${model}, ${workload}: ${details.join(', ')}`));
+      printedMs = 0;
     } else if (elapsedMs - printedMs >= (canRepaint() ? 100 : 10_000)) {
       printedMs = elapsedMs;
       const perMinute = Math.round((done / elapsedMs) * 60_000);

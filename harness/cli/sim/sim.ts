@@ -62,6 +62,10 @@ function addSimFlags(command: Command): Command {
       flag('manifest'),
       flag('rules'),
       flag('sandbox'),
+      new Option(
+        '--native',
+        'simulate Python and JavaScript at their system calls (default: only if needed)',
+      ),
       flag('nodes', { byDefault: 'random' }),
     ],
     'Workload:': [

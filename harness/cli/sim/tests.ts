@@ -1,8 +1,9 @@
 /** `ordeal sim --test`: prints one line for a test that passes, and the findings of one that does not. */
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
+import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
-import { localized, message, phraseIn } from '../../contract/messages/index.ts';
+import { localized, phraseIn } from '../../contract/messages/index.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../engine/sim/simulate.ts';
@@ -18,6 +19,8 @@ import { campaignJson, diagnosisLines, reportCases, secondsOf, whyUnknown } from
 import { sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
 
+const generalCaveats: ReadonlySet<string> = new Set(['fell-back', 'native-blind-spots']);
+
 /** Also sets the exit code. */
 export async function printTests(
   options: SimOptions,
@@ -25,23 +28,24 @@ export async function printTests(
 ): Promise<void> {
   const verdicts = new Map<string, Validity>();
   const cases: Case[] = [];
-  // It is about the program and not about a test, so it is printed once, at the end.
-  const blindSpots = warningLine(phraseIn(message('native-blind-spots'), language), language);
-  let hasBlindSpots = false;
+  // These are about the program and not about a test, so they are printed once, at the end.
+  const general = new Set<string>();
   const count = await simulateTests(options, (result, total) => {
     verdicts.set(result.test, result.valid);
     clearStatus();
     const title = total === 1 ? result.test : `${result.test} (${verdicts.size}/${total})`;
     const details = testLines(localized(result, language), language);
-    hasBlindSpots ||= details.includes(blindSpots);
-    const own = details.filter((line) => line !== blindSpots);
+    for (const caveat of result.coded ?? [])
+      if (generalCaveats.has(caveat.code))
+        general.add(warningLine(legible(phraseIn(caveat, language)), language));
+    const own = details.filter((line) => !general.has(line));
     if (json) process.stdout.write(`${campaignJson(result)}\n`);
     else print(paragraph(result.valid, title, own));
     cases.push(caseOfText(result.test, result.valid, secondsOf(result), details.join('\n')));
   });
   const { valid, text, exitCode } = testsVerdict(verdicts, count, language);
   if (!json && count > 1) print(`\n${marked(valid, text)}`);
-  if (!json && hasBlindSpots) print(`  ${blindSpots}`);
+  if (!json) for (const line of general) print(`  ${line}`);
   reportCases(reporter, cases);
   process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCode;
 }

@@ -12,6 +12,7 @@ import { simRuntime } from '../../runtime/sim/abilities.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { Isolation } from '../../runtime/guest/transport.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
@@ -23,6 +24,8 @@ export interface CampaignOptions {
   readonly rules?: string;
   /** `sandbox` is the flag `--sandbox`. It changes no result, so commands that reproduce a seed omit it. */
   readonly isolation?: Isolation;
+  /** Run Python and JavaScript in the native guest too. A fallback sets it. */
+  readonly native?: boolean;
   readonly maelstrom?: string;
   /** The arguments of a Maelstrom program. */
   readonly args?: readonly string[];
@@ -63,6 +66,7 @@ const optionNames = [
     'manifest',
     'rules',
     'isolation',
+    'native',
     'maelstrom',
     'args',
     'challenge',
@@ -108,6 +112,7 @@ export function selectsProgram({
 export function campaignOf(flags: CampaignOptions): Campaign {
   if (flags.rules !== undefined || flags.isolation !== undefined)
     throw new UsageError('--rules and --sandbox apply only to a submission: add --submission DIR');
+  if (flags.native === true) throw new UsageError(message('native-needs-program'));
   return campaignFor(referenceTarget(flags), flags);
 }
 
@@ -154,7 +159,7 @@ export function simReproLine(
   const timeLimit = isDefault ? undefined : flags.timeLimit;
   const { args = [] } = flags;
   const words = flagArgs({ ...flags, ...(flags.test === undefined && { seeds, profile }), seed, timeLimit }, [
-    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge'] as const),
+    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
     ...(['test', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
     ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),

@@ -10,9 +10,10 @@ import { openTarget } from '../../targets/index.ts';
 import { storedRefusal } from '../../contract/messages/stored.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import { Unsupported } from '../../runtime/guest/machine.ts';
+import { Unsupported, UnsupportedInLanguage } from '../../runtime/guest/machine.ts';
 import { simRuntime } from '../../runtime/sim/abilities.ts';
 import { planRun } from '../plan.ts';
+import { Refusal } from '../refusal.ts';
 import { campaignFor, type CampaignOptions } from './campaign.ts';
 import { planTrial, type Campaign } from './trials/trialPlan.ts';
 
@@ -33,9 +34,12 @@ async function open(options: CampaignOptions): Promise<ProgramCampaign> {
   if (options.system !== undefined && options.isolation !== undefined)
     throw new UsageError(sandboxOnlyForServers);
   const target = await openTarget(options, 'virtual');
-  const program = await target.virtual?.(options.isolation);
-  if (program === undefined) throw new UsageError(message('not-simulatable', { name: target.model.name }));
+  const virtual = await target.virtual?.(options.isolation);
+  if (virtual === undefined) throw new UsageError(message('not-simulatable', { name: target.model.name }));
+  const program = { ...virtual, isNative: options.native === true };
   if (program.isolation !== options.isolation) throw new UsageError(sandboxOnlyForServers);
+  if (program.isNative && program.loadNode !== undefined)
+    throw new UsageError(message('native-needs-program'));
   program.requireSupported?.(planRun(target, { ...target.settings, seed: 0 }, simRuntime).config);
   return { campaign: campaignFor(target, options, program.isResizable), program };
 }
@@ -47,17 +51,20 @@ async function open(options: CampaignOptions): Promise<ProgramCampaign> {
 export function isSlow({ campaign, program }: ProgramCampaign): boolean {
   const { model, config } = planTrial(campaign, 0);
   if ((config.submission ?? config.system) === undefined) return false;
+  if (program.isNative === true) return true;
   const commands = rosterOf(model, config.options, config.nodes).all.map(
     (node) => program.programOf(node, config).command,
   );
   return commands.some((command) => orElse(() => parseCommand(command, program.folder), null) === null);
 }
 
-/** Turns Unsupported into a UsageError with the command that tests the program on real processes. */
+/** Turns Unsupported into a Refusal with the command that tests the program on real processes. */
 export function rethrowUnsupported(error: unknown, options: CampaignOptions): never {
   if (!(error instanceof Unsupported)) throw error;
   const feature = storedRefusal(phraseOfError(error));
-  throw new UsageError(message('not-simulated', { feature, command: realRunCommand(options) }));
+  const command = realRunCommand(options);
+  const hasFallback = error instanceof UnsupportedInLanguage;
+  throw new Refusal(message('not-simulated', { feature, command }), { feature, command, hasFallback });
 }
 
 function realRunCommand(options: CampaignOptions): string {

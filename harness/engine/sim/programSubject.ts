@@ -22,9 +22,11 @@ keepHeapSmall();
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 
-/** A process runs a single program, whatever the options of its campaigns. */
-let shared: ProgramSimulator | undefined;
-let hasRun = false;
+/** A process runs a single program, whatever the options of its campaigns. The key is its `isNative`. */
+const simulators = new Map<boolean | undefined, ProgramSimulator>();
+/** Those in which the program has been seen to work. */
+const working = new Set<ProgramSimulator>();
+let watchdog: Watchdog | undefined;
 
 /**
  * `folder` holds the built program, if it has a build. `callLimit` is for the run that checks whether it works. Throws UsageError or
@@ -36,18 +38,20 @@ export async function programSubject(
   callLimit?: CallLimit,
 ): Promise<SimSubject> {
   const { campaign, program } = await openProgram(options);
-  const simulator = (shared ??= new ProgramSimulator(
-    { ...program, folder: folder ?? program.folder },
-    new Watchdog(),
-  ));
+  watchdog ??= new Watchdog();
+  const simulator =
+    simulators.get(program.isNative) ??
+    new ProgramSimulator({ ...program, folder: folder ?? program.folder }, watchdog);
+  simulators.set(program.isNative, simulator);
 
   const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
     simulator
       .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
       .catch((error: unknown) => rethrowUnsupported(error, options));
 
-  if (!hasRun) await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
-  hasRun = true;
+  if (!working.has(simulator))
+    await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
+  working.add(simulator);
   return {
     campaign,
     options,

@@ -1,13 +1,15 @@
 /** Splits a campaign across machines, and merges the parts into the result that one machine would have produced. */
 import { readFileSync } from 'node:fs';
 import { messageOf, UsageError } from '../../contract/exit.ts';
+import { message, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { schemaProblems } from '../../contract/schemas/validate.ts';
 import { StatementTally } from '../../runtime/sim/statements.ts';
 import type { Trial } from './trials/trial.ts';
 import { Tally } from './trials/tally.ts';
+import { refusalCaveatOf, withCaveat } from './fallback.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
 
-type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>>;
+type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>> & Coded;
 
 /** Consecutive seeds stay together, so that every shard runs all profiles. */
 export function seedsOfShard(
@@ -49,6 +51,7 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const [first] = shards;
   if (first === undefined) throw new UsageError('no shards to merge');
   const { flags, of } = first;
+  const fallback = commonFallback(results);
   if (new Set(shards.map(campaignKey)).size > 1)
     throw new UsageError(
       'cannot merge these shards: all must be run with the same flags, --seed, --seeds and Ordeal version',
@@ -65,7 +68,17 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
       `${first.seeds.count - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
     );
   const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
-  return simResultOf(tally.summary(), seedsPerMinute, flags);
+  return withCaveat(simResultOf(tally.summary(), seedsPerMinute, flags), fallback);
+}
+
+/** A refusal in one shard moves the whole campaign to the native guest. Throws UsageError if a shard did not run there. */
+function commonFallback(results: readonly ShardResult[]): Phrase | undefined {
+  const ordered = results.toSorted((one, other) => one.shard.number - other.shard.number);
+  const [why] = ordered.flatMap((result) => refusalCaveatOf(result) ?? []);
+  const behind = ordered.filter(({ shard }) => shard.flags.native !== true);
+  if (why === undefined || behind.length === 0) return why;
+  const shards = behind.map(({ shard }) => `--shard ${shard.number}/${shard.of}`).join(', ');
+  throw new UsageError(message('shards-need-native', { shards, why }));
 }
 
 function campaignKey({ flags, seeds, of, release }: SimShard): string {

@@ -3,12 +3,13 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { codeIdentity } from '../../build/identity.ts';
 import { UsageError } from '../../contract/exit.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
-import { simDefaults, type CampaignOptions } from './campaign.ts';
+import { selectsProgram, simDefaults, type CampaignOptions } from './campaign.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
+import { hasFallback, withCaveat } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
 import { replayScenario, type ReplayOptions } from './replay/replay.ts';
 import { Workers } from './workers.ts';
@@ -36,6 +37,8 @@ export interface SimProgress {
   readonly model: string;
   readonly workload: string;
   readonly seeds: SeedRange;
+  /** The option `native` is set. After a fallback, the seeds start again with it. */
+  readonly isNative?: boolean;
   readonly done: number;
   readonly failures: number;
   readonly elapsedMs: number;
@@ -66,14 +69,19 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
     throw new UsageError(
       '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
     );
-  return Workers.use(options, signal, (workers) => runCampaign(workers, options));
+  const all = { first: seed ?? randomInt(1_000_000), count: seeds };
+  let hasWarned = false;
+  return Workers.use(options, signal, async (workers) => {
+    const { assumptions = [] } = workers.campaign.target;
+    if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
+    hasWarned = true;
+    return withCaveat(await runCampaign(workers, all, options), workers.fallback);
+  });
 }
 
-async function runCampaign(workers: Workers, options: SimOptions): Promise<SimResult> {
-  const { seeds = simDefaults.seeds, seed, jobs, shard, onProgress } = options;
-  for (const assumption of workers.campaign.target.assumptions ?? []) options.onWarning?.(assumption);
+async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions): Promise<SimResult> {
+  const { jobs = availableParallelism(), shard, onProgress } = options;
   const flags = workers.options;
-  const all = { first: seed ?? randomInt(1_000_000), count: seeds };
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
   const trials: Trial[] = [];
@@ -84,6 +92,7 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
       model: name,
       workload: workers.campaign.settings.workload,
       seeds: range,
+      ...(flags.native === true && { isNative: true }),
       done: tally.seeds,
       failures: tally.failureCount,
       elapsedMs: performance.now() - startedMs,
@@ -98,12 +107,21 @@ async function runCampaign(workers: Workers, options: SimOptions): Promise<SimRe
     report();
     if (tally.failureCount === failuresMax && tally.seeds < range.count) enough.abort();
   };
-  const onTrial = failuresMax < Infinity ? inSeedOrder(range.first, add) : add;
-  await workers.runSeeds(range, jobs ?? availableParallelism(), onTrial, enough.signal);
+  const onTrial = failuresMax < Infinity || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
+  const stops: Phrase[] = [];
+  try {
+    await workers.runSeeds(range, jobs, onTrial, enough.signal);
+  } catch (error) {
+    // The native guest might miss a failure that has already been found.
+    if (!hasFallback(error) || tally.failureCount === 0) throw error;
+    stops.push(
+      message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
+    );
+  }
+  if (enough.signal.aborted && !options.stopsAtFailure)
+    stops.push(message('enough-failures', { failures: enoughFailures, seeds: all.count }));
   const summary = tally.summary();
-  const stopped = message('enough-failures', { failures: enoughFailures, seeds });
-  const caveats =
-    enough.signal.aborted && !options.stopsAtFailure ? [...summary.caveats, stopped] : summary.caveats;
+  const caveats = [...summary.caveats, ...stops];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);

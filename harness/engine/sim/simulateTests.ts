@@ -2,6 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { UsageError } from '../../contract/exit.ts';
 import { flagArgs } from '../../text/flags.ts';
+import { withCaveat } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
 import { perMinute, simResultOf, type SimResult } from './result.ts';
 import { validate, type SimOptions } from './simulate.ts';
@@ -48,7 +49,8 @@ export async function simulateTests(
     for (const [test, tally] of tallies) {
       if (tally.seeds < seeds) continue;
       const result = simResultOf(tally.summary(), seedsPerMinute, { ...workers.options, test });
-      onResult({ test, ...(await storeFirstFinding(result, workers.forTest(test), options)) }, tests.length);
+      const stored = await storeFirstFinding(result, workers.forTest(test), options);
+      onResult({ test, ...withCaveat(stored, workers.fallback) }, tests.length);
     }
     return tests.length;
   });

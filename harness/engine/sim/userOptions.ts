@@ -20,6 +20,7 @@ const plainOptions = [
   'model',
   'bug',
   'rules',
+  'native',
   'challenge',
   'topology',
   'workload',

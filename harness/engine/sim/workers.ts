@@ -1,6 +1,9 @@
 /** Manages the worker processes of a campaign from the parent process. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { phraseOf } from '../../contract/messages/index.ts';
+import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import type { System } from '../../contract/system.ts';
 import { simJobProgram } from '../../build/processes.ts';
 import { describeTarget } from '../../contract/target.ts';
@@ -10,12 +13,12 @@ import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPla
 import type { Trial } from './trials/trial.ts';
 import { runInPool, WorkerLost } from '../workerPool.ts';
 import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
+import { withFallback } from './fallback.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
 import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
 import { simRuntime } from '../../runtime/sim/abilities.ts';
-import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { testsOf } from '../applicableTests.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
@@ -31,6 +34,8 @@ interface Subject {
   readonly tests: readonly string[];
   /** The built program. */
   readonly folder: string | undefined;
+  /** After a fallback, the caveat that says so. */
+  readonly fallback: Phrase | undefined;
   readonly perform: Perform;
 }
 
@@ -53,25 +58,41 @@ export class Workers {
     this.signal = signal;
   }
 
-  /** Fills in the defaults and builds the program. The build lasts until `run` has ended. Throws UsageError or ProgramError. */
+  /**
+   * Fills in the defaults and builds the program. The build lasts until `run` has ended. After a fallback, `run` is called
+   * again with other workers. Throws UsageError or ProgramError.
+   */
   static async use<T>(
     given: Partial<CampaignOptions>,
     signal: AbortSignal = new AbortController().signal,
     run: (workers: Workers) => Promise<T>,
   ): Promise<T> {
-    const { campaign, options, program } = await openCampaign(given);
-    const { test } = options;
-    const tests = test === 'all' ? testsOf(campaign.target, simRuntime) : test === undefined ? [] : [test];
-    // Rejects a test that does not apply before anything starts.
-    for (const name of tests) planTest(campaign.target, name, 0);
-    const subject = { campaign: { ...campaign, test: tests[0] }, options, tests };
-    const build = program?.build?.bind(program);
-    const runIn = (folder?: string): Promise<T> =>
-      withSoleWorker(workerProgram(campaign), signal, (perform) =>
-        run(new Workers({ ...subject, folder, perform }, signal)),
+    let scratch: string | undefined;
+    let folder: string | undefined;
+    const runWith = async (flags: Partial<CampaignOptions>, fallback?: Phrase): Promise<T> => {
+      const { campaign, options, program } = await openCampaign(flags);
+      const tests = selectedTests(campaign, options);
+      if (program?.build !== undefined && scratch === undefined) {
+        scratch = mkdtempSync(resolve(tmpdir(), 'ordeal-build-'));
+        folder = await program.build(scratch, signal);
+      }
+      const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
+      return withSoleWorker(workerProgram(campaign), signal, (perform) =>
+        run(new Workers({ ...subject, perform }, signal)),
       );
-    if (build === undefined) return runIn();
-    return withTemporaryFolder('ordeal-build-', async (scratch) => runIn(await build(scratch, signal)));
+    };
+    try {
+      return await withFallback(
+        () => runWith(given),
+        (feature) => runWith({ ...given, native: true }, message('fell-back', { feature })),
+      );
+    } finally {
+      if (scratch !== undefined) rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+    }
+  }
+
+  get fallback(): Phrase | undefined {
+    return this.subject.fallback;
   }
 
   get campaign(): Campaign<System> {
@@ -156,6 +177,14 @@ export class Workers {
     const profile = profileOf(this.campaign, seed).name;
     return report && { ...report, ...emptyTrial, seed, profile, hash: report.kind };
   }
+}
+
+/** Rejects a test that does not apply before anything starts. */
+function selectedTests({ target }: Campaign<System>, { test }: CampaignOptions): readonly string[] {
+  if (test === undefined) return [];
+  const tests = test === 'all' ? testsOf(target, simRuntime) : [test];
+  for (const name of tests) planTest(target, name, 0);
+  return tests;
 }
 
 function workerProgram({ target }: Campaign<System>): () => Promise<string> {

@@ -1,28 +1,28 @@
-/** The languages that can be simulated. */
-import { basename, resolve } from 'node:path';
-import { joined, message } from '../../contract/messages/index.ts';
+/** Chooses the guest for a command. */
+import { resolve } from 'node:path';
+import { phraseOfError } from '../../contract/messages/index.ts';
 import { javascript } from './javascript/language.ts';
-import { Unsupported, type Language, type Launch } from './machine.ts';
+import { Unsupported, UnsupportedInLanguage, type Language, type Launch, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
 import { python } from './python/language.ts';
 
-/** The last one takes any command. */
-const allLanguages: readonly Language[] = [javascript, python, native];
-
 /** Runs none of the program's code. Throws Unsupported. */
-export function launchOf(
-  command: readonly string[],
-  folder: string,
-  subfolder = '.',
-  languages = allLanguages,
-): readonly [Language, Launch] {
-  for (const language of languages) {
-    const launch = language.parse(command, resolve(folder, subfolder), subfolder);
-    if (launch !== null) return [language, { ...launch, subfolder }];
+export function launchOf(origin: Omit<Origin, 'env'>): readonly [Language, Launch] {
+  const { command, subfolder = '.', isNative = false } = origin;
+  const folder = resolve(origin.folder, subfolder);
+  try {
+    for (const language of isNative ? [] : [javascript, python]) {
+      const launch = language.parse(command, folder, subfolder);
+      if (launch !== null) return [language, { ...launch, subfolder }];
+    }
+  } catch (error) {
+    rethrowForFallback(error);
   }
-  const names = joined(
-    languages.map(({ name }) => name),
-    ', ',
-  );
-  throw new Unsupported(message('other-language', { program: basename(command[0] ?? ''), names }));
+  // It takes any command.
+  return [native, { ...native.parse(command, folder, subfolder)!, subfolder }];
+}
+
+/** For an error of the guest for Python or JavaScript. */
+export function rethrowForFallback(error: unknown): never {
+  throw error instanceof Unsupported ? new UnsupportedInLanguage(phraseOfError(error)) : error;
 }

@@ -10,7 +10,6 @@ import type { WatchdogReport } from './watchdog.ts';
 import type { SourceNote } from './source/notes.ts';
 
 export interface Language {
-  readonly name: Phrase;
   /**
    * The script that a command runs, and its arguments. Null if the command belongs to another language. `folder` is where the
    * command runs, which is this `subfolder` of the program's.
@@ -28,6 +27,8 @@ export interface Origin {
   readonly isFolderGuessed?: boolean | undefined;
   /** As in `VirtualProgram`. `subfolder` may then be an absolute path. */
   readonly runsInPlace?: boolean | undefined;
+  /** It runs in the native guest, whatever its language. */
+  readonly isNative?: boolean | undefined;
   /** Where in `folder` the command runs, if not at the top. */
   readonly subfolder?: string | undefined;
   readonly env: Readonly<Record<string, string>>;
@@ -127,3 +128,6 @@ export interface Machine extends Launch {
 export class Unsupported extends CodedError {
   override name = 'Unsupported';
 }
+
+/** The guest for the program's language lacks it, so the program can fall back to the native one. */
+export class UnsupportedInLanguage extends Unsupported {}

@@ -8,6 +8,7 @@ import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/vi
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { Hosts } from './isolated/hosts.ts';
 import { HookedNode } from './hookedNode.ts';
+import { rethrowForFallback } from './languages.ts';
 import { Unsupported, type Language, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
@@ -32,7 +33,7 @@ const eventsPerSecondMax = 50_000;
 
 type LoadedNode = Pick<
   ProcessSetup,
-  'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create'
+  'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create' | 'hasFallback'
 > & { readonly language: Language };
 
 interface StartPlan {
@@ -139,8 +140,11 @@ export class ProgramSimulator {
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
     const { folder } = this.program;
     const launches = nodes.map((node) => nodeLaunchOf(this.program, node, config));
-    const creators = await (this.hosts?.load(launches, config.submission?.folder ?? folder) ??
-      Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin))));
+    const loading =
+      this.hosts?.load(launches, config.submission?.folder ?? folder) ??
+      Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin)));
+    const hasFallback = launches.some((launch) => launch.hasFallback);
+    const creators = await (hasFallback ? loading.catch(rethrowForFallback) : loading);
     return launches.map((launch, at) => ({ ...launch, create: creators[at] as LoadedNode['create'] }));
   }
 

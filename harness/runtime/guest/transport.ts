@@ -22,6 +22,8 @@ export type Isolation = 'process' | 'sandbox';
 export interface VirtualProgram {
   /** Absent for a program that the user trusts. */
   readonly isolation?: Isolation | undefined;
+  /** Its commands run in the native guest, whatever their language. */
+  readonly isNative?: boolean;
   /** The working directory of its nodes. */
   readonly folder: string;
   /** The program is only a command, without a manifest. */

@@ -7,7 +7,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
-import { Unsupported, type Guest } from './machine.ts';
+import { Unsupported, UnsupportedInLanguage, type Guest } from './machine.ts';
 import type { Watchdog } from './watchdog.ts';
 
 /** Immediates that are queued together run in one iteration of the event loop, which saves a poll for each step. */
@@ -42,8 +42,8 @@ export class Turns {
     this.awaitsImmediates = true;
   }
 
-  unsupported(feature: Phrase): never {
-    this.fatal ??= new Unsupported(feature);
+  unsupported(feature: Phrase, hasFallback = false): never {
+    this.fatal ??= hasFallback ? new UnsupportedInLanguage(feature) : new Unsupported(feature);
     throw new Unsupported(feature);
   }
 

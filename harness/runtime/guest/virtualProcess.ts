@@ -19,6 +19,8 @@ export interface ProcessSetup
   extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
+  /** Whether the native guest could take over if its own refuses it. */
+  readonly hasFallback?: boolean;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
   readonly prng: Prng;
@@ -232,7 +234,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       prng: this.setup.prng.fork(`incarnation-${incarnation}`),
       files: () => {
         if (this.instance !== instance) throw new Error('the process has exited');
-        if (this.setup.sharedFolder !== undefined) turns.unsupported(message('shared-folder-in-javascript'));
+        if (this.setup.sharedFolder !== undefined)
+          turns.unsupported(message('shared-folder-in-javascript'), this.setup.hasFallback);
         return this.files;
       },
       monotonicUs: () => scheduler.nowUs,
@@ -265,7 +268,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         );
       }),
       abort: (error) => turns.abort(error),
-      unsupported: (feature) => turns.unsupported(feature),
+      unsupported: (feature) => turns.unsupported(feature, this.setup.hasFallback),
     };
   }
 }

@@ -2,10 +2,15 @@
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { parseCommand } from '../../text/commandText.ts';
-import { Unsupported, type Origin } from './machine.ts';
+import { UnsupportedInLanguage, type Origin } from './machine.ts';
 
 /** A wrapper that does anything else is left in place. Throws Unsupported. */
 export function unwrapped(origin: Origin): Origin {
+  // The native guest can run the wrapper itself.
+  return origin.isNative === true ? orElse(() => inside(origin), origin) : inside(origin);
+}
+
+function inside(origin: Origin): Origin {
   const [program = '', ...args] = origin.command;
   const name = basename(program);
   if (name === 'env') return unwrapped(afterEnv(args, origin));
@@ -20,7 +25,7 @@ function afterEnv(words: readonly string[], origin: Origin): Origin {
   if (word === '-C' || word === '--chdir') return afterEnv(rest.slice(1), movedTo(rest[0] ?? '', origin));
   const [, folder] = /^(?:-C|--chdir=)(.+)/.exec(word) ?? [];
   if (folder !== undefined) return afterEnv(rest, movedTo(folder, origin));
-  if (word.startsWith('-')) throw new Unsupported(`env ${word}`);
+  if (word.startsWith('-')) throw new UnsupportedInLanguage(`env ${word}`);
   const [, name, value = ''] = /^(\w+)=(.*)/s.exec(word) ?? [];
   if (name === undefined) return { ...origin, command: words };
   return afterEnv(rest, { ...origin, env: { ...origin.env, [name]: value } });
@@ -57,6 +62,6 @@ function expanded(step: string, env: Origin['env']): string {
 
 function movedTo(path: string, origin: Origin): Origin {
   const subfolder = isAbsolute(path) ? relative(origin.folder, path) : join(origin.subfolder ?? '.', path);
-  if (subfolder.split(sep, 1)[0] === '..') throw new Unsupported(`cd ${path}`);
+  if (subfolder.split(sep, 1)[0] === '..') throw new UnsupportedInLanguage(`cd ${path}`);
   return { ...origin, subfolder };
 }

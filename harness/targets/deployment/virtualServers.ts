@@ -3,7 +3,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { faultNamed } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
-import { Unsupported } from '../../runtime/guest/machine.ts';
+import { Unsupported, UnsupportedInLanguage } from '../../runtime/guest/machine.ts';
 import { native } from '../../runtime/guest/native/language.ts';
 import { nodeLaunchOf } from '../../runtime/guest/nodeLaunch.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
@@ -16,20 +16,21 @@ export function virtualServers(
   folder: string,
   readyMs: number,
 ): VirtualProgram {
-  const program: VirtualProgram = {
+  return {
     ...virtualDeployment(deploymentOf),
     folder,
     readyMs,
     runsInPlace: true,
     // A command may have the size of its role built in.
     isResizable: false,
-    usesHooks: (config) => deploymentOf(config).roles.some((role) => usesHooks(role, program, config)),
+    usesHooks(config) {
+      return deploymentOf(config).roles.some((role) => usesHooks(role, this, config));
+    },
     requireSupported(config) {
       requireSimulatedFaults(config);
-      for (const role of deploymentOf(config).roles) requireSimulatedCommands(role, program, config);
+      for (const role of deploymentOf(config).roles) requireSimulatedCommands(role, this, config);
     },
   };
-  return program;
 }
 
 /** Hooks add steps to a run. Scripts that have none go without, so that their stored scenarios replay exactly. */
@@ -52,6 +53,9 @@ function requireSimulatedCommands({ name, members }: Role, program: VirtualProgr
     for (const { node } of members) nodeLaunchOf(program, node, config);
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
-    throw new Unsupported(message('own.role', { role: name, what: phraseOfError(error) }));
+    const feature = message('own.role', { role: name, what: phraseOfError(error) });
+    throw error instanceof UnsupportedInLanguage
+      ? new UnsupportedInLanguage(feature)
+      : new Unsupported(feature);
   }
 }

@@ -191,26 +191,22 @@ export const refusalMessages = {
       `un programa compilado que está directamente en ${folder} (muévelo a una carpeta propia)`,
   }),
   'native-needs-linux': entry<Texts<'processor'>>({
-    en: ({ processor }) => `languages other than Python and JavaScript without Linux on ${processor}`,
-    es: ({ processor }) => `lenguajes distintos de Python y JavaScript sin Linux sobre ${processor}`,
+    en: ({ processor }) => `running executables without Linux on ${processor}`,
+    es: ({ processor }) => `simular ejecutables sin Linux sobre ${processor}`,
   }),
   'native-needs-compiler': entry({
-    en: () =>
-      'languages other than Python and JavaScript without a C compiler (apt-get install gcc libc6-dev)',
-    es: () =>
-      'lenguajes distintos de Python y JavaScript sin un compilador de C (apt-get install gcc libc6-dev)',
+    en: () => 'running executables without a C compiler (apt-get install gcc libc6-dev)',
+    es: () => 'simular ejecutables sin un compilador de C (apt-get install gcc libc6-dev)',
   }),
   'native-needs-headers': entry<Texts<'error'>>({
-    en: ({ error }) =>
-      `languages other than Python and JavaScript without the C headers of libc6-dev (${error})`,
-    es: ({ error }) =>
-      `lenguajes distintos de Python y JavaScript sin las cabeceras de C de libc6-dev (${error})`,
+    en: ({ error }) => `running executables without the C headers of libc6-dev (${error})`,
+    es: ({ error }) => `simular ejecutables sin las cabeceras de C de libc6-dev (${error})`,
   }),
   'native-needs-tracing': entry<Texts<'error'>>({
     en: ({ error }) =>
-      `languages other than Python and JavaScript without permission for ptrace, seccomp, personality and 4096 open files (${error})`,
+      `running executables without permission for ptrace, seccomp, personality and 4096 open files (${error})`,
     es: ({ error }) =>
-      `lenguajes distintos de Python y JavaScript sin permiso para ptrace, seccomp, personality y 4096 archivos abiertos (${error})`,
+      `simular ejecutables sin permiso para ptrace, seccomp, personality y 4096 archivos abiertos (${error})`,
   }),
   'blocks-in-c': entry<Texts<'where'>>({
     en: ({ where }) => `a call that blocks in C code${where}`,

@@ -114,6 +114,36 @@ export const simulatorMessages = {
     es: ({ feature, command }) =>
       `sim no admite ${feature}. Prueba el programa con procesos reales:\n  ${command}`,
   }),
+  'fell-back': entry<Texts<'feature'>>({
+    en: ({ feature }) =>
+      `fell back to simulating system calls (--native), which is slower and names no source lines, because of ${feature}`,
+    es: ({ feature }) =>
+      `se pasó a simular las llamadas al sistema (--native), que es más lento y no indica líneas del código, a causa de ${feature}`,
+  }),
+  'stopped-at-refusal': entry<Texts<'seed' | 'feature'>>({
+    en: ({ seed, feature }) => `stopped at seed ${seed}, which needs --native because of ${feature}`,
+    es: ({ seed, feature }) => `se detuvo en la semilla ${seed}, que necesita --native a causa de ${feature}`,
+  }),
+  'refused-twice': entry<Texts<'feature' | 'second' | 'command'>>({
+    en: ({ feature, second, command }) =>
+      `sim does not support ${feature}, and its fallback, --native, does not support ${second}. Test the program as real processes:\n  ${command}`,
+    es: ({ feature, second, command }) =>
+      `sim no admite ${feature}, y su alternativa, --native, no admite ${second}. Prueba el programa con procesos reales:\n  ${command}`,
+  }),
+  'fallback-failed': entry<Texts<'feature' | 'problem' | 'command'>>({
+    en: ({ feature, problem, command }) =>
+      `sim does not support ${feature}, and the program did not work in its fallback, --native:\n  ${problem}\nTest the program as real processes:\n  ${command}`,
+    es: ({ feature, problem, command }) =>
+      `sim no admite ${feature}, y el programa no funcionó en su alternativa, --native:\n  ${problem}\nPrueba el programa con procesos reales:\n  ${command}`,
+  }),
+  'shards-need-native': entry<Texts<'shards' | 'why'>>({
+    en: ({ shards, why }) => `run ${shards} again with --native: one shard ${why}`,
+    es: ({ shards, why }) => `vuelve a ejecutar ${shards} con --native: en una de las partes ${why}`,
+  }),
+  'native-needs-program': entry({
+    en: () => '--native applies only to a program that a command starts: omit it',
+    es: () => '--native solo se aplica a un programa que se arranca con un comando: omítelo',
+  }),
   'not-simulatable': entry<Texts<'name'>>({
     en: ({ name }) => `${name} cannot be simulated`,
     es: ({ name }) => `${name} no se puede simular`,

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { message, withCoded } from '../../../contract/messages/index.ts';
 import type { CampaignOptions } from '../campaign.ts';
 import { originalSchedulePath, readScenario, replayLine, type ScenarioFile } from '../failureFolder.ts';
+import { withCaveat } from '../fallback.ts';
 import { storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, summaryOf, type ReplayStage, type SimResult } from '../result.ts';
 import type { Scenario } from '../trials/scenario.ts';
@@ -27,9 +28,9 @@ export async function replayScenario(path: string, options: ReplayOptions): Prom
     ...originalOptions(path, stored),
     ...(options.isolation && { isolation: options.isolation }),
   };
-  return Workers.use(flags, options.signal, (workers) =>
+  return Workers.use(flags, options.signal, async (workers) =>
     scenario.moves === undefined
-      ? replayFailure(path, scenario, workers, options)
+      ? withCaveat(await replayFailure(path, scenario, workers, options), workers.fallback)
       : replayPlayground(path, scenario, workers, options),
   );
 }

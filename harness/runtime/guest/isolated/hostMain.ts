@@ -21,7 +21,7 @@ let watchdog: Watchdog | undefined;
 
 async function load(programs: Programs): Promise<void> {
   for (const origin of programs) {
-    const [language, { script }] = launchOf(origin.command, origin.folder, origin.subfolder);
+    const [language, { script }] = launchOf(origin);
     // Python's processes have watchdogs of their own.
     if (language === javascript) watchdog ??= new Watchdog(descriptors.output);
     creators.set(script, await language.load(script, origin));

@@ -1,6 +1,5 @@
 /** JavaScript and TypeScript on Node's API. Each incarnation of a node gets a fresh `node:vm` context. */
 import { inspect } from 'node:util';
-import { message } from '../../../contract/messages/index.ts';
 import type { Guest, Language, Machine } from '../machine.ts';
 import { bundle, type Bundle } from './bundle.ts';
 import { parseCommand } from './command.ts';
@@ -8,7 +7,6 @@ import { Environment } from './environment.ts';
 import { withPackages } from './packageFiles.ts';
 
 export const javascript: Language = {
-  name: message('javascript'),
   parse: parseCommand,
   async load(script) {
     const bundled = await bundle(script);

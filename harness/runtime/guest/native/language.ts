@@ -11,7 +11,6 @@ import { installation, missingForNative } from './installation.ts';
 import { NativeGuest } from './nativeGuest.ts';
 
 export const native: Language = {
-  name: 'Linux',
   parse(command, folder, subfolder) {
     const missing = missingForNative();
     if (missing !== undefined) throw new Unsupported(missing);

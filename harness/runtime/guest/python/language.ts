@@ -12,7 +12,6 @@ import { PythonGuest } from './pythonGuest.ts';
 const servers: ForkServer[] = [];
 
 export const python: Language = {
-  name: 'Python',
   parse: parseCommand,
   async load(script, { command, folder, subfolder = '.', env }) {
     const launch = parseCommand(command, join(folder, subfolder)) as PythonLaunch;

@@ -56,7 +56,7 @@ async function realFate(disks: Disks, disk: number, folder: string, script: stri
 
 async function simulatedFate(folder: string, script: string, env: Record<string, string>): Promise<Fate> {
   const command = commandOf(script);
-  const [language] = launchOf(command, folder);
+  const [language] = launchOf({ command, folder });
   const scheduler = new Scheduler();
   const turns = new Turns();
   const args = [dataDirectory, `${folder}-outside`, '10'];

@@ -19,7 +19,7 @@ const ignore = (): void => undefined;
 /** What two nodes print, if the first one gets the fault after a second. */
 function printedWith(body: string, fault: (node: VirtualProcess) => void): Promise<readonly string[]> {
   return withMain(body, async ({ folder, command }) => {
-    const [language, launch] = launchOf(command, folder);
+    const [language, launch] = launchOf({ command, folder });
     const create = await language.load(launch.script, { command, folder, env: {} });
     const scheduler = new Scheduler();
     const turns = new Turns();
