@@ -42,7 +42,7 @@ const programs = [
   {
     name: 'cc',
     package: 'gcc',
-    so: 'needed only for clock and disk faults on real programs, for compiled programs in sim, and for submissions in C',
+    so: 'needed only for clock and disk faults on real programs, for simulating compiled programs, and for submissions in C',
   },
 ] as const;
 

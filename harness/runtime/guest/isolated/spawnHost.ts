@@ -85,7 +85,7 @@ function sandboxed({ command }: Invocation, main: string, place: HostPlace): Inv
   const folder = realpathSync(place.folder);
   const machine = machineHiding([dirname(folder), dirname(place.submitted)]);
   const installations = place.interpreters
-    .filter((path) => basename(dirname(path)) === 'bin')
+    .filter((path) => !path.includes('/') || basename(dirname(path)) === 'bin')
     .flatMap((path) => programFolders(path, machine));
   const readable = [folder, place.folder, ...installations, ...ownFiles(main)];
   requireShowable(folder, [...readable, ...toolFolders(machine)]);

@@ -5,6 +5,8 @@ import { asLoaded, asReply } from '../../../../../harness/runtime/guest/isolated
 import { hostLimits } from '../../../../../harness/runtime/guest/isolated/warden.ts';
 import type { Isolation } from '../../../../../harness/runtime/guest/transport.ts';
 import { Garbled } from '../../../../../harness/runtime/guest/pipePair.ts';
+import { needs } from '../../../../programs.ts';
+import { missingFor } from '../native/running.ts';
 import { needsSandbox } from '../../sandbox/needsSandbox.ts';
 import { withFiles } from '../python/running.ts';
 import { simulated, withSimulator, type Run } from './running.ts';
@@ -93,11 +95,12 @@ describe("a host's replies", () => {
       assert.match(failure.explanation, /^n1 ran for 3 s without returning to the event loop/);
     }));
 
-  it('name what is not simulated, and a command that is a device is not read', async () => {
-    await thenRecovers('process', (run) =>
-      assert.rejects(run('process.chdir("/")'), refusal(/^process\.chdir$/)),
-    );
+  it('name what is not simulated', () =>
+    thenRecovers('process', (run) => assert.rejects(run('process.chdir("/")'), refusal(/^process\.chdir$/))));
+
+  it('do not read a command that is a device', async function () {
+    needs(this, await missingFor());
     const device = simulated({ folder: import.meta.dirname, command: ['/dev/zero'], isolation: 'process' });
-    await assert.rejects(device, refusal(/^zero \(it runs only/));
+    assert.match((await device).failure?.explanation ?? '', /\/dev\/zero.*EACCES/);
   });
 });

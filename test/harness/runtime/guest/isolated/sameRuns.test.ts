@@ -7,6 +7,7 @@ import { Workers } from '../../../../../harness/engine/sim/workers.ts';
 import { whyNoSandbox } from '../../../../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../../../../harness/runtime/temporaryFolder.ts';
 import { needs } from '../../../../programs.ts';
+import { missingFor } from '../native/running.ts';
 import { missingPython, withFiles } from '../python/running.ts';
 import { simulated } from './running.ts';
 
@@ -41,9 +42,14 @@ describe('an isolated program runs as it does without isolation', () => {
     assert.deepEqual(await crash(), await crash());
   });
 
-  for (const [name, ...tests] of [['quorum-node-forgets'], ['quorum-python-wrong', 'stale-read']])
+  for (const [name, ...tests] of [
+    ['quorum-node-forgets'],
+    ['quorum-python-wrong', 'stale-read'],
+    ['counter-c-wrong'],
+  ])
     it(`${name}, from another folder`, async function () {
       if (name?.includes('python')) needs(this, missingPython());
+      if (name === 'counter-c-wrong') needs(this, await missingFor());
       const submission = `test/submissions/${name}`;
       const plain = await trialsOf({ submission }, tests);
       await withTemporaryFolder('ordeal-elsewhere-', async (folder) => {

@@ -1,0 +1,123 @@
+/** Whole gradings of a program in C: in the simulator, and on each way from there to real processes. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { GradedTrial, RuntimeChoice } from '../../../../harness/contract/grading.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { grade } from '../../../../harness/grading/grade.ts';
+import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needs } from '../../../programs.ts';
+import { missingFor } from '../../runtime/guest/native/running.ts';
+
+const counter = readFileSync('test/submissions/counter-c/counter.c', 'utf8');
+const compilerArgs = ['-o', 'counter', 'counter.c', '-pthread'];
+const args = ['{index}', '{nodes}', '{port}', '{dataDir}', '{peerPorts}'];
+const durable = { tests: ['counter-forgotten'] };
+
+describe('grading a compiled program', () => {
+  const folder = temporaryFolder();
+
+  beforeEach(async function () {
+    needs(this, await missingFor());
+  });
+
+  /** Each node runs the statements of `atStart` before it listens. */
+  function submit(atStart = '', manifest: object = {}): string {
+    const path = mkdtempSync(join(folder(), 'counter-'));
+    const source = counter
+      .replace('    load();', `${atStart}\n$&`)
+      .replace('#include <unistd.h>', '$&\n#include <sys/inotify.h>');
+    const usual = {
+      name: 'counter',
+      model: 'crdt',
+      options: { syncInterval: '250ms' },
+      build: ['cc', ...compilerArgs],
+      run: ['./counter', ...args],
+    };
+    writeFileSync(join(path, 'counter.c'), source);
+    writeFileSync(join(path, 'submission.json'), JSON.stringify({ ...usual, ...manifest }));
+    return path;
+  }
+
+  /** `summary` has the status of the only item, then the runtime and outcome of each trial. */
+  async function graded(
+    path: string,
+    item: object,
+    runtime: RuntimeChoice = 'auto',
+  ): Promise<{ readonly summary: string; readonly trials: readonly GradedTrial[] }> {
+    const out = mkdtempSync(join(folder(), 'grades-'));
+    const rubric = `${out}.json`;
+    const items = [{ id: 'only', title: 'Only', points: 1, ...item }];
+    writeFileSync(rubric, JSON.stringify({ title: 'Lab', model: 'crdt', runtime, items }));
+    const book = await grade({
+      submissions: [path],
+      rubric,
+      out,
+      jobs: 1,
+      unsafeNoSandbox: whyNoSandbox() !== null,
+    });
+    assert.deepEqual(schemaProblems('gradebook', book), []);
+    const { status, trials } = book.submissions[0]!.items[0]!;
+    return { summary: [status, ...trials.map((one) => `${one.runtime} ${one.outcome}`)].join(', '), trials };
+  }
+
+  async function assertPassesForReal(path: string, why: RegExp): Promise<void> {
+    const { summary, trials } = await graded(path, { tests: ['counted-twice'] });
+    assert.equal(summary, 'passed, process held');
+    assert.match(trials[0]?.whyNotSimulated ?? '', why);
+  }
+
+  it('simulates it, and makes its real run at the full rate', async () => {
+    const { summary, trials } = await graded(submit(), {
+      ...durable,
+      random: { seconds: 3, simulatedSeeds: 2, faults: [] },
+    });
+    assert.equal(summary, 'passed, sim held, sim held, process held');
+    assert.doesNotMatch(trials[2]!.repeat, /--rate/);
+  });
+
+  it('finds its bug behind a script that has lost its permission to execute', async () => {
+    const path = submit('', { run: ['./run.sh', ...args] });
+    writeFileSync(join(path, 'run.sh'), '#!/bin/sh\n./counter "$@" forget\n');
+    assert.equal((await graded(path, durable)).summary, 'failed, sim violated');
+  });
+
+  it('uses real processes for a call that is not simulated, or withholds the item if it may not', async () => {
+    const path = submit('inotify_init();');
+    await assertPassesForReal(path, /^sim does not support the system call inotify_init/);
+    assert.equal((await graded(path, durable, 'sim')).summary, 'withheld, sim undecided');
+  });
+
+  it('uses real processes if it is compiled at each start', () => {
+    const run = ['sh', '-c', `cc ${compilerArgs.join(' ')} && exec ./counter "$@"`, 'sh', ...args];
+    return assertPassesForReal(submit('', { build: undefined, run }), /running cc in a node/);
+  });
+
+  it('uses real processes if it does not repeat', function () {
+    needs(this, /\brdrand\b/.test(readFileSync('/proc/cpuinfo', 'utf8')) ? [] : ['a processor with RDRAND']);
+    const path = submit('unsigned luck; __asm__ volatile("rdrand %0" : "=r"(luck)); usleep(luck % 100000);');
+    return assertPassesForReal(path, /^two runs of one seed differed/);
+  });
+
+  it('uses real processes if it makes too many system calls', () => {
+    const path = submit('for (int i = 0; i < 100000; i++) i % 1000 ? close(-1) : usleep(1000);');
+    return assertPassesForReal(path, /^real processes are much faster: a run made/);
+  });
+
+  it('uses real processes if this machine cannot simulate it', async () => {
+    const path = submit('', { build: undefined });
+    execFileSync('cc', compilerArgs, { cwd: path });
+    const tools = join(folder(), 'tools');
+    mkdirSync(tools);
+    writeFileSync(join(tools, 'cc'), '#!/bin/sh\necho "error: no headers" >&2\nexit 1\n', { mode: 0o755 });
+    const { PATH } = process.env;
+    process.env['PATH'] = `${tools}:${PATH}`;
+    try {
+      await assertPassesForReal(path, /without the C headers/);
+    } finally {
+      process.env['PATH'] = PATH;
+    }
+  });
+});

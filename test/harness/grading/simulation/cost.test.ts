@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../../harness/contract/messages/index.ts';
+import { whyTooSlow } from '../../../../harness/grading/simulation/cost.ts';
+
+/** Empty if the list goes on. */
+function whyGivenUp(thousandsOfCalls: readonly number[], planned = 20): string {
+  const runs = thousandsOfCalls.map((count) => ({ systemCalls: 1000 * count, isOverCallLimit: false }));
+  return inEnglish(whyTooSlow(runs, planned) ?? '');
+}
+
+describe('the cost of a list of seeds', () => {
+  it('is the mean of its first five', () => {
+    assert.match(whyGivenUp([40, 80, 60, 50, 70]), /a seed averaged 60000 system calls/);
+    assert.equal(whyGivenUp([150]), '');
+    assert.equal(whyGivenUp([150, 10, 10, 10, 10]), '');
+  });
+
+  it('is accepted once most of it has been paid', () => {
+    assert.equal(whyGivenUp([40, 80, 60, 50, 70], 6), '');
+    assert.equal(whyGivenUp([40, 40, 40, 40, 40, 190]), '');
+  });
+});
