@@ -77,13 +77,14 @@ async function requireWorking(
     failure,
     warnings = [],
     isOverCallLimit,
+    caveats = [],
   } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
   if (isOverCallLimit) return;
   if (failure !== null && history.length === 0)
     throw new ProgramError(
       withCoded({
         kind: 'start',
-        explanation: joined([phraseOf(failure, failure.explanation), ...warnings], '\n  '),
+        explanation: joined([phraseOf(failure, failure.explanation), ...warnings, ...caveats], '\n  '),
       }),
     );
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;

@@ -127,7 +127,11 @@ export class ProgramSimulator {
     };
     const ended = await turns
       .run(step)
-      .then(() => ({ ...simulation.result(), warnings: transport?.problems?.() ?? [] }))
+      .then(() => ({
+        ...simulation.result(),
+        warnings: transport?.problems?.() ?? [],
+        caveats: transport?.caveats?.() ?? [],
+      }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
     const { systemCalls } = simulation;

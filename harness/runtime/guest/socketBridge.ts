@@ -47,6 +47,8 @@ export function socketEffects(
       listeners.set(listener.port, listener);
       return listener.port;
     },
+    listenAt: (port: number, hosts: readonly string[]) => listeners.get(port)?.receiveAt(hosts),
+    isHeld: (port: number) => machine.sockets().isHeld(port),
     unlisten: (port: number) => removed(listeners, port)?.close(),
     connect: (number: number, host: string, port: number, from: number) =>
       void streams.set(number, machine.sockets().connect({ host, port }, eventsOf(number), from)),
@@ -67,6 +69,8 @@ export function socketEffects(
       receivers.set(socket.port, socket);
       return socket.port;
     },
+    bindAt: (port: number, hosts: readonly string[]) => receivers.get(port)?.receiveAt(hosts),
+    isUnreachable: (host: string, port: number) => machine.sockets().isUnreachable({ host, port }),
     // It is kept, because Node still sends a datagram whose address it was looking up.
     unbind: (port: number) => receivers.get(port)?.close(),
     send: (from: number, text: string, host: string, port: number) =>

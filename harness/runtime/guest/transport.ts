@@ -107,4 +107,6 @@ export interface GuestTransport extends Pick<VirtualCluster, 'network' | 'ask'> 
   readonly inspect?: VirtualCluster['ask'];
   /** Protocol errors of the program. */
   problems?(): readonly Phrase[];
+  /** What the user should know whatever the verdict. Equal ones of several seeds are shown once. */
+  caveats?(): readonly Phrase[];
 }

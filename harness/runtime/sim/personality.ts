@@ -16,6 +16,8 @@ export interface Personality {
   readonly wallSkewMs: number;
   /** Whether the threads of a user's program are switched between statements, and not only when they wait. */
   readonly preempts?: boolean;
+  /** For scenarios that were stored without the rules of guest/sockets/portRules.ts. */
+  readonly hasLenientSockets?: boolean;
 }
 
 /** A quiet local network and a typical disk. */

@@ -66,6 +66,8 @@ export interface Simulated extends Recorded {
   readonly systemCalls?: number;
   /** It was abandoned for its `callLimit`. */
   readonly isOverCallLimit?: true;
+  /** What the user should know whatever the verdict. */
+  readonly caveats?: readonly Phrase[];
   /** How much virtual time it took. */
   readonly timeNs: number;
 }

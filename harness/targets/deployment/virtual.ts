@@ -61,7 +61,8 @@ export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace 
       isShared || deployment.peering === 'direct'
         ? { host: `10.77.2.${at + 1}`, address: `10.77.2.${at + 1}` }
         : { host, address };
-    return { node, number: nodeNumber(node), port, ...own };
+    const isTranslated = isShared && deployment.peering !== 'direct';
+    return { node, number: nodeNumber(node), port, ...own, ...(isTranslated && { innerAddress: address }) };
   });
   const urls = all.map(({ node, number, host, port }) => ({ node, number, url: `http://${host}:${port}` }));
   return new Map(

@@ -33,6 +33,16 @@ export const simulatorMessages = {
     en: () => 'listen on its port',
     es: () => 'escuchar en su puerto',
   }),
+  'bound-elsewhere': entry<Texts<'host'>>({
+    en: ({ host }) => `a node could not be reached because it listens only on ${host}. Listen on 0.0.0.0`,
+    es: ({ host }) => `no se pudo llegar a un nodo porque solo escucha en ${host}. Escucha en 0.0.0.0`,
+  }),
+  'restart-without-reuse': entry({
+    en: () =>
+      'a restarted node bound its port without SO_REUSEADDR. On real processes, its old connections block that port for up to a minute',
+    es: () =>
+      'un nodo reiniciado abrió su puerto sin SO_REUSEADDR. Con procesos reales, sus conexiones anteriores lo bloquean hasta un minuto',
+  }),
   'respond-to-init': entry({
     en: () => 'respond to init',
     es: () => 'responder a init',

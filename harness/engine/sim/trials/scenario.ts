@@ -40,6 +40,8 @@ export interface Scenario {
   readonly sparesKeys?: boolean;
   /** Whether the model is told the regions of the network. Absent in scenarios from before it was. */
   readonly knowsRegions?: boolean;
+  /** Whether sockets follow Linux's rules for addresses and ports. Absent in scenarios from before they did. */
+  readonly hasStrictSockets?: boolean;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
@@ -82,6 +84,7 @@ export function recordSeed<Model extends System>(
       observesNodes: true,
       hasQuietNetwork: false,
       sparesKeys: true,
+      hasStrictSockets: true,
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.script && {
         rounds: plan.script.rounds,
@@ -96,6 +99,12 @@ export function planScenario<Model extends System>(
   campaign: Campaign<Model>,
   scenario: Scenario,
 ): TrialPlan<Model> {
+  const plan = planEvents(campaign, scenario);
+  if (scenario.hasStrictSockets === true) return plan;
+  return { ...plan, personality: { ...plan.personality, hasLenientSockets: true } };
+}
+
+function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
   const { target } = campaign;
   if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));

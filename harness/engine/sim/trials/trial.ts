@@ -122,6 +122,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
     ...(sampled?.warnings ?? []),
+    ...(simulated.caveats ?? []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
   return withCoded({

@@ -57,6 +57,14 @@ export class HostedSockets implements Sockets {
     };
   }
 
+  isHeld(port: number): boolean {
+    return this.line.ask('isHeld', port) === true;
+  }
+
+  isUnreachable({ host, port }: SocketAddress): boolean {
+    return this.line.ask('isUnreachable', host, port) === true;
+  }
+
   /** `key` is the number of a stream, or the port of a datagram. */
   deliver([kind, key, first, second]: Message): void {
     const number = key as number;
@@ -109,7 +117,7 @@ export class HostedSockets implements Sockets {
     const close = (): void => {
       if (table.get(port) === handler && table.delete(port)) this.line.emit(`un${effect}`, port);
     };
-    return { port, close };
+    return { port, close, receiveAt: (hosts) => this.line.emit(`${effect}At`, port, hosts) };
   }
 }
 

@@ -8,6 +8,7 @@ const isText: Check = (value) => typeof value === 'string';
 /** A name that the simulator may keep, or match against a pattern. */
 const isName: Check = (value) => typeof value === 'string' && value.length <= 4096;
 const isPort: Check = (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) < 65_536;
+const areHosts: Check = (value) => Array.isArray(value) && value.length <= 256 && value.every(isName);
 const isId: Check = Number.isSafeInteger;
 const isCount: Check = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
 const isOneOf =
@@ -32,6 +33,8 @@ const effectDetails: Readonly<Record<string, readonly Check[]>> = {
   address: [],
   lookUp: [isName],
   listen: [isPort],
+  listenAt: [isPort, areHosts],
+  isHeld: [isPort],
   unlisten: [isPort],
   connect: [isId, isName, isPort, isPort],
   localOf: [isId],
@@ -40,6 +43,8 @@ const effectDetails: Readonly<Record<string, readonly Check[]>> = {
   close: [isId],
   reset: [isId],
   bind: [isPort],
+  bindAt: [isPort, areHosts],
+  isUnreachable: [isName, isPort],
   unbind: [isPort],
   send: [isPort, isText, isName, isPort],
 };

@@ -9,6 +9,8 @@ export interface NodeAddress {
   readonly host: string;
   /** IPv4. Nodes with the same address are on the same machine. */
   readonly address: string;
+  /** Where `address` leads inside the node, if a real run translates it. */
+  readonly innerAddress?: string;
   readonly port: number;
 }
 
@@ -18,6 +20,15 @@ export const loopback = '127.0.0.1';
 
 export function isLoopback(host: string): boolean {
   return /^(127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|)$/.test(host);
+}
+
+export function isWildcard(host: string): boolean {
+  return host === '0.0.0.0' || host === '::';
+}
+
+/** The IPv4 address that traffic for `host` arrives at. */
+export function asDestination(host: string): string {
+  return isLoopback(host) && !host.startsWith('127.') ? loopback : host;
 }
 
 export class Addresses {
@@ -46,6 +57,13 @@ export class Addresses {
   bound(node: NodeId, transport: Transport, port: number): void {
     const key = `${transport}:${port}`;
     this.binders.set(key, [node, ...(this.binders.get(key) ?? []).filter((other) => other !== node)]);
+  }
+
+  /** Tells apart nodes that have one port on several loopback addresses. */
+  ownerOnLoopback(from: NodeId, transport: Transport, { host, port }: SocketAddress): NodeId | undefined {
+    if (!isLoopback(host) || !isLoopback(this.of(from))) return undefined;
+    const owners = this.binders.get(`${transport}:${port}`)?.filter((node) => this.of(node) === host) ?? [];
+    return owners.includes(from) ? from : owners[0];
   }
 
   /** The node that has the port, else any node of that machine, which will refuse. Undefined if there is no such machine. */

@@ -9,9 +9,17 @@ import type { LinkRule } from '../../../contract/runtime.ts';
 import { sampleUs } from '../../sim/latency.ts';
 import { Opaque, SimNetwork } from '../../sim/network.ts';
 import type { TransportParts } from '../transport.ts';
-import { isLoopback, loopback, type Addresses, type Transport } from './addresses.ts';
+import {
+  asDestination,
+  isLoopback,
+  isWildcard,
+  loopback,
+  type Addresses,
+  type Transport,
+} from './addresses.ts';
 import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
+import { PortRules } from './portRules.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 
@@ -28,9 +36,14 @@ export interface OwnedSockets extends Sockets {
   closeAll(): void;
 }
 
+interface Binding<Handler> {
+  readonly handler: Handler;
+  hosts: readonly string[];
+}
+
 interface Host extends SocketOwner {
-  readonly listeners: Map<number, (stream: Stream) => StreamEvents>;
-  readonly receivers: Map<number, (bytes: Buffer, from: SocketAddress) => void>;
+  readonly listeners: Map<number, Binding<(stream: Stream) => StreamEvents>>;
+  readonly receivers: Map<number, Binding<(bytes: Buffer, from: SocketAddress) => void>>;
   readonly streams: Set<StreamEnd>;
 }
 
@@ -64,6 +77,8 @@ export const observer = 'observer' as NodeId;
 
 export class SocketNetwork {
   readonly network: SimNetwork;
+  /** Absent if the personality has lenient sockets. */
+  readonly rules: PortRules | undefined;
   private readonly parts: TransportParts;
   private readonly addresses: Addresses;
   private readonly protocols: readonly Protocol[];
@@ -78,6 +93,7 @@ export class SocketNetwork {
     this.parts = parts;
     this.addresses = addresses;
     this.protocols = protocols;
+    this.rules = personality.hasLenientSockets ? undefined : new PortRules(simulation.scheduler, addresses);
     this.clientPrng = prng.fork('clients');
     this.network = new SimNetwork(
       simulation.scheduler,
@@ -97,20 +113,24 @@ export class SocketNetwork {
     const { node, listeners, receivers, streams } = host;
     this.hosts.set(node, host);
     const bind = <Handler>(
-      table: Map<number, Handler>,
+      table: Map<number, Binding<Handler>>,
       transport: Transport,
       given: number,
       handler: Handler,
     ) => {
       const port = given === 0 ? this.freePort() : given;
       if (table.has(port)) return 'EADDRINUSE';
-      table.set(port, handler);
+      const binding: Binding<Handler> = { handler, hosts: ['0.0.0.0'] };
+      table.set(port, binding);
       this.addresses.bound(node, transport, port);
       if (transport === 'tcp') owner.onListen?.(port);
       return {
         port,
+        receiveAt: (hosts: readonly string[]): void => {
+          binding.hosts = hosts;
+        },
         close: (): void => {
-          if (table.get(port) === handler) table.delete(port);
+          if (table.get(port) === binding) table.delete(port);
         },
       };
     };
@@ -124,6 +144,8 @@ export class SocketNetwork {
         if (typeof bound === 'string') return bound;
         return { ...bound, send: (bytes, to) => this.sendDatagram(host, bound.port, bytes, to) };
       },
+      isHeld: (port) => this.rules?.isHeld(host, port) === true,
+      isUnreachable: (to) => this.isUnreachable(host, to),
       closeAll: () => {
         if (this.hosts.get(node) === host) this.hosts.delete(node);
         for (const stream of streams) stream.close();
@@ -132,7 +154,7 @@ export class SocketNetwork {
   }
 
   private connect(from: Host, port: number, remote: SocketAddress, events: StreamEvents): Stream {
-    const to = this.isAlive(from) ? this.addresses.route(from.node, 'tcp', remote) : undefined;
+    const to = this.isAlive(from) ? this.route(from, 'tcp', remote) : undefined;
     const connection = this.createConnection(from, port, to ?? from.node, remote);
     const { client, server } = connection;
     client.events = events;
@@ -196,8 +218,34 @@ export class SocketNetwork {
     return connection;
   }
 
-  private listenerOf({ to, server }: Connection): ((stream: Stream) => StreamEvents) | undefined {
-    return this.hosts.get(to)?.listeners.get(server.local.port);
+  private listenerOf({ from, to, server }: Connection): ((stream: Stream) => StreamEvents) | undefined {
+    return this.handlerIn(this.hosts.get(to)?.listeners, from, to, server.local);
+  }
+
+  private handlerIn<Handler>(
+    table: ReadonlyMap<number, Binding<Handler>> | undefined,
+    from: Host,
+    to: NodeId,
+    destination: SocketAddress,
+  ): Handler | undefined {
+    const binding = table?.get(destination.port);
+    if (binding === undefined) return undefined;
+    return this.rules?.admits(from.node, to, binding.hosts, destination) === false
+      ? undefined
+      : binding.handler;
+  }
+
+  private route({ node }: Host, transport: Transport, remote: SocketAddress): NodeId | undefined {
+    const owner = this.rules && this.addresses.ownerOnLoopback(node, transport, remote);
+    return owner ?? this.addresses.route(node, transport, remote);
+  }
+
+  private isUnreachable(from: Host, remote: SocketAddress): boolean {
+    if (this.rules === undefined) return false;
+    // A peer's TCP port leads to its link for UDP too, even before the peer has bound that.
+    const isLocal =
+      this.route(from, 'udp', remote) === from.node && this.route(from, 'tcp', remote) === from.node;
+    return isLocal && this.handlerIn(from.receivers, from, from.node, remote) === undefined;
   }
 
   private accept(connection: Connection): void {
@@ -224,6 +272,8 @@ export class SocketNetwork {
     const { from, to, client, server, decode, reassembly } = connection;
     const [source, target, receiver] =
       sender === 'client' ? [from.node, to, server] : [to, from.node, client];
+    if (sender === 'server' && segment === 'end' && connection.acceptor !== undefined)
+      this.rules?.onServerEnd(connection.acceptor, server.local.port, client);
     const bytes = typeof segment === 'string' ? null : segment;
     const packet = (): Packet => {
       const decoded = (bytes && decode?.(bytes, sender)) ?? null;
@@ -239,14 +289,17 @@ export class SocketNetwork {
   }
 
   private sendDatagram(from: Host, port: number, bytes: Buffer, remote: SocketAddress): void {
-    const to = this.addresses.route(from.node, 'udp', remote);
+    const to = this.route(from, 'udp', remote);
     if (to === undefined || !this.isAlive(from)) return;
-    const source = { host: this.sourceAddress(from, remote), port };
+    // A reply from within the node has to come back to the address that the sender has bound.
+    const [bound = '0.0.0.0'] = from.receivers.get(port)?.hosts ?? [];
+    const showsBound = this.rules !== undefined && to === from.node && !isWildcard(bound);
+    const source = { host: showsBound ? asDestination(bound) : this.sourceAddress(from, remote), port };
     const packet = (): Packet => new Packet(bytes, this.decodes ? undecoded(bytes) : null);
     this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {
       const host = this.hosts.get(to);
-      const receive = host?.receivers.get(remote.port);
-      if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.(bytes, source));
+      const receive = this.handlerIn(host?.receivers, from, to, remote);
+      if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.handler(bytes, source));
     });
   }
 
@@ -296,7 +349,9 @@ export class SocketNetwork {
   }
 
   private sourceAddress({ node }: Host, remote: SocketAddress): string {
-    return isLoopback(remote.host) ? loopback : this.addresses.of(node);
+    const own = this.addresses.of(node);
+    if (this.rules !== undefined && own.startsWith('127.')) return own;
+    return isLoopback(remote.host) ? loopback : own;
   }
 
   private freePort(): number {

@@ -1,6 +1,6 @@
 /** The transport of programs that use sockets. A node is ready once it listens on its port. */
 import type { NodeId } from '../../../base/ids.ts';
-import { message } from '../../../contract/messages/index.ts';
+import { message, type Phrase } from '../../../contract/messages/index.ts';
 import type { SimNetwork } from '../../sim/network.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
@@ -63,6 +63,10 @@ export class SocketTransport implements GuestTransport {
   ended({ node }: GuestProcess): void {
     this.open.get(node)?.closeAll();
     this.report(node, message('ended-before-ready', { node }).text);
+  }
+
+  caveats(): readonly Phrase[] {
+    return this.socketNetwork.rules?.caveats ?? [];
   }
 
   private askWith(client: VirtualClient): GuestTransport['ask'] {

@@ -40,6 +40,8 @@ export interface Stream {
 
 export interface BoundSocket {
   readonly port: number;
+  /** Sets the addresses of this machine at which it receives. At first, those are all. */
+  receiveAt(hosts: readonly string[]): void;
   close(): void;
 }
 
@@ -53,9 +55,13 @@ export interface Sockets {
   readonly address: string;
   /** The address of a host name or of an address literal; null if there is no such host. */
   lookUp(name: string): string | null;
-  /** Port 0 picks a free port. Listeners accept connections to any address of the machine. */
+  /** Port 0 picks a free port. */
   listen(port: number, accept: (stream: Stream) => StreamEvents): BoundSocket | 'EADDRINUSE';
   /** The peer sees `localPort`, unless that is 0. The caller keeps it free. */
   connect(to: SocketAddress, events: StreamEvents, localPort?: number): Stream;
   bind(port: number, receive: (bytes: Buffer, from: SocketAddress) => void): DatagramSocket | 'EADDRINUSE';
+  /** Whether connections, open or in TIME_WAIT, keep this TCP port from a socket without SO_REUSEADDR. */
+  isHeld(port: number): boolean;
+  /** Whether a datagram would come back as "port unreachable". Links carry no such reports, as in a real run. */
+  isUnreachable(to: SocketAddress): boolean;
 }

@@ -36,6 +36,10 @@ export class StreamEnd implements Stream {
   isNew = true;
   /** The first that is known among the writes of the latest segment. */
   site: number | undefined;
+  /** It will write no more. */
+  hasEnded = false;
+  /** It has sent or received a reset. */
+  wasReset = false;
   private readonly context: StreamContext;
   private unsent: Buffer[] = [];
   private sent = 0;
@@ -44,7 +48,6 @@ export class StreamEnd implements Stream {
   private readonly early = new Map<number, Segment>();
   /** What the owner has yet to be told. One queue keeps the order across a pause. */
   private inbox: Delivery[] = [];
-  private hasEnded = false;
   private state: 'open' | 'reset' | 'closed' = 'open';
 
   constructor(local: SocketAddress, remote: SocketAddress, context: StreamContext) {
@@ -78,6 +81,7 @@ export class StreamEnd implements Stream {
   }
 
   send(segment: Segment): void {
+    this.wasReset ||= segment === 'reset';
     this.context.carry(segment, this.sent++);
   }
 
@@ -94,6 +98,7 @@ export class StreamEnd implements Stream {
   fail(code: StreamError): void {
     if (this.state !== 'open') return;
     this.state = 'reset';
+    this.wasReset = true;
     this.context.closed();
     this.tell(() => this.events?.error(code));
   }

@@ -65,6 +65,7 @@ class UdpSocket extends EventEmitter {
         return void this.emit('error', error ?? systemError('bind', 'EADDRINUSE', { address, port }));
       }
       [this.#state, this.#bound, this.#address] = ['bound', bound, address];
+      bound.receiveAt([unmapped(address)]);
       this.emit('listening');
       for (const proceed of waiting) proceed();
     });
@@ -107,6 +108,7 @@ class UdpSocket extends EventEmitter {
       this.#bound?.send(bytes, { host: unmapped(address), port });
       // In a later turn, so that a program that sends from the callback lets time pass.
       if (done !== undefined) this.#host.machine.schedule(1, () => done(null, bytes.length));
+      if (peer !== undefined) this.#reportIfUnreachable({ host: unmapped(address), port });
     });
   }
 
@@ -170,6 +172,14 @@ class UdpSocket extends EventEmitter {
     const from = { address, family: familyOf(address), port, size: bytes.length };
     // A copy, because a duplicate of this datagram has the same bytes.
     this.emit('message', Buffer.from(bytes), this.#host.realm.adopt(from));
+  }
+
+  #reportIfUnreachable(to: SocketAddress): void {
+    const { machine } = this.#host;
+    if (!machine.sockets().isUnreachable(to)) return;
+    machine.schedule(1, () => {
+      if (this.#state !== 'closed') this.emit('error', systemError('recvmsg', 'ECONNREFUSED'));
+    });
   }
 
   /** Binds the socket first, if need be. */

@@ -3,7 +3,7 @@ import net from 'node:net';
 import { message } from '../../../../contract/messages/index.ts';
 import type { Stream, StreamEvents } from '../../sockets/sockets.ts';
 import { construct, guestClass, type GuestClass } from '../guestClass.ts';
-import { codedError, familyOf, hostKey, portOf, systemError, type NetworkHost } from './host.ts';
+import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import {
   addressArguments,
   attach,
@@ -68,6 +68,7 @@ function bind(server: AnyServer, address: string, port: number): void {
     const error = systemError('listen', bound, { address, port }, ': address already in use');
     return process.nextTick(() => server.emit('error', error));
   }
+  bound.receiveAt([unmapped(address)]);
   server._handle = {
     close: () => bound.close(),
     getsockname: (out: object) => (

@@ -1,5 +1,5 @@
 /** Converts `sockaddr_in` and `sockaddr_in6`. Of IPv6, the network has only `::`, `::1` and the mapped IPv4 addresses. */
-import { loopback } from '../../sockets/addresses.ts';
+import { isWildcard, loopback } from '../../sockets/addresses.ts';
 import type { SocketAddress } from '../../sockets/sockets.ts';
 import { errno, fail } from '../errors.ts';
 import { AF } from './socket.ts';
@@ -10,10 +10,6 @@ const elsewhere = '2001:db8::';
 
 export function wildcardOf(family: number): string {
   return family === AF.INET ? '0.0.0.0' : '::';
-}
-
-export function isWildcard(host: string): boolean {
-  return host === '0.0.0.0' || host === '::';
 }
 
 export function octetsOf(host: string): Buffer {

@@ -3,7 +3,7 @@
  * for IPv4 and IPv6, for two addresses, or with SO_REUSEPORT.
  */
 import type { Machine } from '../../machine.ts';
-import { isLoopback } from '../../sockets/addresses.ts';
+import { isLoopback, isWildcard } from '../../sockets/addresses.ts';
 import type {
   BoundSocket,
   DatagramSocket,
@@ -13,7 +13,6 @@ import type {
   StreamEvents,
 } from '../../sockets/sockets.ts';
 import { errno, fail } from '../errors.ts';
-import { isWildcard } from './inetAddress.ts';
 import type { Window } from './window.ts';
 
 interface Member {
@@ -29,6 +28,8 @@ export interface Receiver extends Member {
   onDatagram(bytes: Buffer, from: SocketAddress): void;
 }
 
+const reuseOptions = ['SO_REUSEPORT', 'SO_REUSEADDR'];
+
 /** The ports of one protocol. */
 class Ports<User extends Member, Bound extends BoundSocket> {
   private readonly ports = new Map<number, { readonly bound: Bound; readonly users: User[] }>();
@@ -41,11 +42,9 @@ class Ports<User extends Member, Bound extends BoundSocket> {
     this.open = open;
   }
 
-  isTaken(user: Member, { host, port }: SocketAddress): boolean {
-    const isInTheWay = (other: Member): boolean =>
-      (covers(user, host, other.local.host) || covers(other, other.local.host, host)) &&
-      !this.sharing.some((option) => user.isOn(option) && other.isOn(option));
-    return this.ports.get(port)?.users.some(isInTheWay) === true;
+  isTaken(user: Member, address: SocketAddress): boolean {
+    const others = this.ports.get(address.port)?.users ?? [];
+    return others.some((other) => isInTheWay(other, user, address, this.sharing));
   }
 
   join(user: User, address: SocketAddress): Bound {
@@ -54,6 +53,7 @@ class Ports<User extends Member, Bound extends BoundSocket> {
     const users = existing?.users ?? [];
     const bound = existing?.bound ?? this.open(address.port, users);
     if (bound === 'EADDRINUSE') fail(errno.EADDRINUSE);
+    bound.receiveAt([...new Set([...hostsOf(users), address.host])]);
     users.push(user);
     this.ports.set(bound.port, { bound, users });
     return bound;
@@ -62,7 +62,7 @@ class Ports<User extends Member, Bound extends BoundSocket> {
   leave(user: User): void {
     const { bound, users } = this.ports.get(user.local.port)!;
     users.splice(users.indexOf(user), 1);
-    if (users.length > 0) return;
+    if (users.length > 0) return bound.receiveAt(hostsOf(users));
     this.ports.delete(bound.port);
     bound.close();
   }
@@ -76,11 +76,13 @@ export class Network {
       choose(listeners, stream.local.host, stream.remote).onConnection(stream),
     ),
   );
-  readonly udp = new Ports<Receiver, DatagramSocket>(['SO_REUSEPORT', 'SO_REUSEADDR'], (port, receivers) =>
+  readonly udp = new Ports<Receiver, DatagramSocket>(reuseOptions, (port, receivers) =>
     this.sockets.bind(port, (bytes, from) =>
       choose(receivers, this.hostFacing(from), from).onDatagram(bytes, from),
     ),
   );
+  /** The TCP sockets on which `bind` has succeeded, whether or not they listen. */
+  readonly boundStreams = new Set<Member>();
   /** Those from which this node reads. */
   readonly windows = new Set<Window>();
   private readonly machine: Machine;
@@ -99,6 +101,13 @@ export class Network {
     this.machine.schedule(0, event);
   }
 
+  /** Whether a TCP socket cannot have an address because of sockets that do not listen. */
+  isReserved(user: Member, address: SocketAddress): boolean {
+    if (address.port === 0) return false;
+    if ([...this.boundStreams].some((other) => isInTheWay(other, user, address, reuseOptions))) return true;
+    return !reuseOptions.some((option) => user.isOn(option)) && this.sockets.isHeld(address.port);
+  }
+
   isOwn(host: string): boolean {
     return isLoopback(host) || host === this.sockets.address;
   }
@@ -115,13 +124,28 @@ export class Network {
   }
 }
 
+function isInTheWay(
+  other: Member,
+  user: Member,
+  { host, port }: SocketAddress,
+  sharing: readonly string[],
+): boolean {
+  if (other.local.port !== port) return false;
+  if (sharing.some((option) => user.isOn(option) && other.isOn(option))) return false;
+  return covers(user, host, other.local.host) || covers(other, other.local.host, host);
+}
+
+function hostsOf(members: readonly Member[]): readonly string[] {
+  return [...new Set(members.map(({ local }) => local.host))];
+}
+
 /** Whether a socket that is bound to `bound` gets the traffic for `host`. */
 function covers(socket: Member, bound: string, host: string): boolean {
   if (!isWildcard(bound)) return bound === host;
   return host.includes(':') ? bound === '::' : !socket.isOn('IPV6_V6ONLY') || bound !== '::';
 }
 
-/** The network delivers to a port whatever the address, so if no socket has that address, another one takes it. */
+/** The network does not tell IPv4 from IPv6, and may translate the address. If no socket has it, another one takes it. */
 function choose<User extends Member>(users: readonly User[], host: string, from: SocketAddress): User {
   const matching = users.filter((user) => covers(user, user.local.host, host));
   const candidates = matching.length > 0 ? matching : users;

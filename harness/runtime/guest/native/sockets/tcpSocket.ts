@@ -44,7 +44,8 @@ export class TcpSocket extends Socket implements Listener {
     const address = decodeAddress(bytes);
     if (this.local.port !== 0 || this.state !== 'unconnected') return -errno.EINVAL;
     if (!this.network.isOwn(address.host)) return -errno.EADDRNOTAVAIL;
-    if (tcp.isTaken(this, address)) return -errno.EADDRINUSE;
+    if (tcp.isTaken(this, address) || this.network.isReserved(this, address)) return -errno.EADDRINUSE;
+    this.network.boundStreams.add(this);
     this.local = address;
     if (address.port !== 0) return 0;
     // The network picks ports only for listeners.
@@ -144,6 +145,7 @@ export class TcpSocket extends Socket implements Listener {
   }
 
   protected override close(): void {
+    this.network.boundStreams.delete(this);
     if (this.backlog !== undefined) return this.stopListening();
     const isAbortive = this.isOn('SO_LINGER') && this.options.get('SO_LINGER')!.readInt32LE(4) === 0;
     // RFC 2525, 2.17: the peer must learn that its data was not read.

@@ -1,10 +1,10 @@
 /** A UDP socket on the simulated network. */
-import { isLoopback } from '../../sockets/addresses.ts';
+import { isLoopback, isWildcard } from '../../sockets/addresses.ts';
 import type { DatagramSocket, SocketAddress } from '../../sockets/sockets.ts';
 import { noBytes } from '../descriptors/byteQueue.ts';
 import { anyEvent, POLL, readable, writable } from '../descriptors/openFile.ts';
 import { errno, refuseCall } from '../errors.ts';
-import { decodeAddress, decodeDestination, encodeAddress, isWildcard, wildcardOf } from './inetAddress.ts';
+import { decodeAddress, decodeDestination, encodeAddress, wildcardOf } from './inetAddress.ts';
 import { answerQuery, nameServer } from './nameServer.ts';
 import type { Network, Receiver } from './network.ts';
 import { AF, SOCK, Socket } from './socket.ts';
@@ -62,10 +62,11 @@ export class UdpSocket extends Socket implements Receiver {
 
   events(): number {
     if (this.hasReadEnded) return readable | writable | POLL.RDHUP | (this.hasWriteEnded ? POLL.HUP : 0);
-    return writable | (this.datagrams.length > 0 ? readable : 0);
+    return writable | (this.datagrams.length > 0 ? readable : 0) | (this.error === 0 ? 0 : POLL.ERR);
   }
 
   override read(length: number, isPeek = false): Buffer | number {
+    if (this.error !== 0) return -this.takeError();
     return this.takeDatagram(length, isPeek) ?? (this.hasReadEnded ? noBytes : -errno.EAGAIN);
   }
 
@@ -73,12 +74,16 @@ export class UdpSocket extends Socket implements Receiver {
     const to = address === undefined ? this.remote : decodeDestination(address);
     if (to === undefined) return -errno.EDESTADDRREQ;
     if (bytes.length > datagramBytesMax) return -errno.EMSGSIZE;
+    if (this.error !== 0) return -this.takeError();
     if (this.hasWriteEnded) return -errno.EPIPE;
     if (multicastOrBroadcast.test(to.host)) refuseCall('sendto', to.host);
     const bound = this.ensureBound(this.local);
     if (to.host === nameServer.host && to.port === nameServer.port)
       this.enqueue(answerQuery(bytes, this.network.sockets), to);
-    else bound.send(bytes, to);
+    else {
+      bound.send(bytes, to);
+      this.reportIfUnreachable(to);
+    }
     return bytes.length;
   }
 
@@ -92,6 +97,14 @@ export class UdpSocket extends Socket implements Receiver {
 
   protected override close(): void {
     if (this.bound !== undefined) this.network.udp.leave(this);
+  }
+
+  /** Only a connected socket is told. */
+  private reportIfUnreachable(to: SocketAddress): void {
+    const isPeer = to.host === this.remote?.host && to.port === this.remote.port;
+    if (!isPeer || !this.network.sockets.isUnreachable(to)) return;
+    this.error = errno.ECONNREFUSED;
+    this.notify(POLL.ERR);
   }
 
   private ensureBound(address: SocketAddress): DatagramSocket {

@@ -97,6 +97,9 @@ class Stream(Endpoint):
 
     def bind(self, address: Address) -> None:
         self.check_bindable(address, _bound_streams)
+        reuses = any(self.options.get((SOL_SOCKET, option)) for option in (SO_REUSEADDR, SO_REUSEPORT))
+        if not reuses and host.is_connected() and host.ask("isHeld", address[1]):
+            raise error(errno.EADDRINUSE)
         self.local = address[0], address[1] or host.ask("freePort")
         _bound_streams[self.local[1]] = self
 
@@ -111,6 +114,7 @@ class Stream(Endpoint):
             _bound_streams[self.local[1]] = self
             self.state = "listening"
             host.emit("listen", self.local[1])
+            host.emit("listenAt", self.local[1], [self.local[0]])
 
     def stop_listening(self) -> None:
         assert self.local is not None
@@ -183,7 +187,7 @@ class Datagrams(Endpoint):
         self.queue: list[tuple[bytes, Address]] = []
 
     def is_readable(self) -> bool:
-        return bool(self.queue) or self.is_at_end
+        return bool(self.queue or self.pending_error) or self.is_at_end
 
     def is_writable(self) -> bool:
         return True
@@ -192,10 +196,14 @@ class Datagrams(Endpoint):
         self.check_bindable(address, _bound_datagrams)
         self.local = address[0], host.ask("bind", address[1])
         _bound_datagrams[self.local[1]] = self
+        host.emit("bindAt", self.local[1], [self.local[0]])
 
     def connect(self, remote: Address) -> None:
         if self.local is None:
             self.bind((names.LOOPBACK if remote[0].startswith("127.") else names.own_address(), 0))
+            assert self.local is not None
+            # Replies come to the node's own address, which may be another loopback address.
+            host.emit("bindAt", self.local[1], [names.ANY])
         self.remote = remote
 
     def write(self, data: bytes) -> None:
@@ -211,8 +219,12 @@ class Datagrams(Endpoint):
         if self.local is None:
             self.bind((names.ANY, 0))
         assert self.local is not None
+        self.raise_pending()
         sites.note_response()
         host.emit("send", self.local[1], data.decode("latin-1"), *to)
+        if to == self.remote and host.ask("isUnreachable", *to):
+            self.pending_error = errno.ECONNREFUSED
+            kernel.wake_all(self.waiters)
 
     def closed(self) -> None:
         if self.local is not None:

@@ -123,6 +123,7 @@ class Socket:
             if not isinstance(endpoint, Datagrams):
                 return self._receive(size, flags), None
             self._await(endpoint.is_readable, flags)
+        endpoint.raise_pending()
         if not endpoint.queue:
             return b"", None
         data, source = endpoint.queue[0] if flags & MSG_PEEK else endpoint.queue.pop(0)

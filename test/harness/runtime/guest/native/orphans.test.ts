@@ -32,12 +32,10 @@ describe('a process whose worker is killed while it starts', () => {
       const sources = [resolve('harness/runtime/guest/native/tracer.c'), 'killer.c'];
       const flags = ['-shared', '-fPIC', '-pthread', '-Wl,-z,now,--wrap=umask', '-o', 'tracer.node'];
       await run('cc', [...flags, ...sources], { cwd });
-      const [, signal] = await once(
-        spawn(process.execPath, ['worker.cjs'], { cwd, stdio: 'ignore' }),
-        'exit',
-      );
+      const child = spawn(process.execPath, ['worker.cjs'], { cwd, stdio: 'ignore' });
+      await once(child, 'exit');
       writeFileSync(join(cwd, 'go'), '');
-      assert.equal(signal, 'SIGKILL');
+      assert.equal(child.signalCode, 'SIGKILL');
       await eventually('nothing is left', () => processesWith(cwd).length === 0);
     });
   });

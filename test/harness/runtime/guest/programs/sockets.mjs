@@ -68,6 +68,16 @@ const [first, second] = [dgram.createSocket('udp4'), dgram.createSocket({ type: 
 await once(first.bind(port, host), 'listening');
 const taken = dgram.createSocket('udp4');
 console.log(await codeOf(taken.bind({ port, address: host })));
+if (process.platform === 'linux') {
+  const refused = dgram.createSocket('udp4');
+  refused.connect(port, '127.0.0.2', () => refused.send('x'));
+  console.log((await once(refused, 'error'))[0].message);
+  refused.close();
+  const narrow = net.createServer().listen(0, host);
+  await once(narrow, 'listening');
+  console.log(await codeOf(net.connect(narrow.address().port, '127.0.0.2')));
+  narrow.close();
+}
 first.on('message', (bytes, from) => first.send(['re ', bytes], from.port, from.address));
 second.send(Buffer.from('xpingx'), 1, 4, port, host);
 const [reply, from] = await once(second, 'message');

@@ -15,6 +15,7 @@ const programs: Readonly<Record<string, readonly string[]>> = {
   'machine.py': [],
   'objects.py': [],
   'streams.py': [],
+  ...(process.platform === 'linux' && { 'ports.py': [] }),
   'readiness.py': [],
   'event_loop.py': [],
   'standard_web.py': [],

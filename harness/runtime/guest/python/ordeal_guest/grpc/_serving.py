@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NoReturn
 
+from ..host import emit
 from ..refusals import refuse
 from . import _hpack, _wire
 from ._hpack import Header
@@ -277,8 +278,9 @@ class BaseServer:
         listener = socket.socket()
         try:
             host, port = address_of(authority_of(address))
-            # A server may name one port for both IPv4 and IPv6.
+            # A server may name one port for several addresses.
             if port in self._state.listeners:
+                emit("listenAt", port, ["0.0.0.0"])
                 listener.close()
                 return port
             listener.settimeout(None)
