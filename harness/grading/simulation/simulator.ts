@@ -55,8 +55,11 @@ export interface SimulatorOptions extends Pick<SimRun, 'hidesState'> {
   readonly signal: AbortSignal;
 }
 
-/** A run takes seconds. This only stops a program that has found a way to block the simulator. */
-const taskTimeoutMs = 5 * 60_000;
+/**
+ * This only stops a program that has found a way to block the simulator. A run takes seconds, but shrinking one of Java can take
+ * minutes on a busy machine.
+ */
+const taskTimeoutMs = 15 * 60_000;
 
 /** Applies to all later trials of the program. */
 class Unrepeatable extends CodedError {
