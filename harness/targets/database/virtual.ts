@@ -25,6 +25,9 @@ interface DefinitionModule {
   definitionIn(exported: unknown): Database;
 }
 
+/** A failover takes seconds, which the short seeds of other slow programs would rarely leave room for. */
+const databaseSeconds = 8;
+
 export function isSimulated({ name }: Database): boolean {
   return name in simulatedDatabases;
 }
@@ -56,6 +59,7 @@ export function databaseProgram(database: Database, module: DefinitionModule): V
     databaseDeployment(definition, nodes, options);
   return {
     ...virtualServers(deploymentOf, dirname(module.file), readyMsOf(database)),
+    timeLimitDefault: databaseSeconds,
     async loadClient() {
       const create = await module.load();
       return (machine, config) =>
