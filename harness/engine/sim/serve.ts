@@ -54,6 +54,9 @@ export interface RecordedRun extends Recorded, SimTrace {
 /** Limits on one shrink, which keep it under about a minute. */
 const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 
+/** The start of a cluster of real servers would use up the steps in a few attempts, so they get this many in any case. */
+const serverAttemptsMin = 60;
+
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
 function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { rounds }: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
@@ -155,7 +158,10 @@ export async function shrinkSeed<Model extends System>(
     const simulated = await subject.simulate(candidate);
     const { history, failure } = simulated;
     const hasFailed = signatureOf(trialOf(candidate, simulated), history, ownCheckers) === wanted;
-    return { hasFailed, history, failedNs: failure?.timeNs, steps: costOf(subject, simulated, scenario) };
+    const hasServers = subject.options.system !== undefined && simulated.isNative === true;
+    const cost = costOf(subject, simulated, scenario);
+    const steps = hasServers ? Math.min(cost, budget.steps / serverAttemptsMin) : cost;
+    return { hasFailed, history, failedNs: failure?.timeNs, steps };
   };
   const isStall = wanted === stallKind;
   const scripted = {
