@@ -4,7 +4,7 @@
  * 1. A program that could not be tested is unknown, whatever its history shows.
  * 2. A failure inside the cluster is a violation. It is named first, since it is nearer to the mistake than its effects.
  *    Only a stall yields to a violation in the history.
- * 3. A violation in the history stands, even if the run was cut short, unless it rests on the final reads of an abandoned run.
+ * 3. A violation in the history stands, even if the run was cut short, unless it rests on final reads that never finished.
  * 4. A pass needs every deciding checker to hold, and no gap in the evidence (evidence/).
  */
 import { outcomesOf } from '../checkers/stats.ts';
@@ -62,6 +62,7 @@ function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
     workload,
     inCampaign,
     abandoned,
+    interrupted,
     claim: model.claim(config.options),
     faults: faultReports(history, config),
     probes: { ...probes, ...linkCounts },

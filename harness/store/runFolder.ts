@@ -156,13 +156,14 @@ export function readConfig(folder: string): RunConfig | undefined {
  */
 export function readFindings(
   folder: string,
-): Pick<Results, 'problem' | 'internalFailure'> & Pick<Recorded, 'abandoned'> {
-  const { problem, internalFailure, gaps } = readResults(folder) ?? {};
+): Pick<Results, 'problem' | 'internalFailure'> & Pick<Recorded, 'abandoned' | 'interrupted'> {
+  const { problem, internalFailure, gaps, warnings = [] } = readResults(folder) ?? {};
   const end = gaps?.find(({ code }) => code === 'no-end');
   return {
     ...(problem && { problem }),
     ...(internalFailure && { internalFailure }),
     ...(end && { abandoned: end.text }),
+    ...(warnings.includes(message('run-interrupted').text) && { interrupted: true }),
   };
 }
 

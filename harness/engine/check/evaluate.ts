@@ -84,7 +84,11 @@ const withEvidence: PlanOf = ({ plan, history, spec, recording: { source } }) =>
     plan,
     history,
     spec,
-    source.config && { ...runFactsOf(source.config), abandoned: source.abandoned },
+    source.config && {
+      ...runFactsOf(source.config),
+      abandoned: source.abandoned,
+      interrupted: source.interrupted,
+    },
   );
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {

@@ -42,6 +42,7 @@ export interface Source {
   readonly internalFailure?: InternalFailure;
   /** Why the simulator gave the run up. */
   readonly abandoned?: Phrase;
+  readonly interrupted?: boolean;
   readonly onBytes?: OnBytes | undefined;
 }
 

@@ -5,7 +5,7 @@
  */
 import type { RunConfig } from '../../contract/config.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
-import { phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import type { Gap } from '../../contract/results.ts';
 import { claimsToSurvive, type Claimant } from '../../faults/survival.ts';
 import type { History } from '../../history/columns/history.ts';
@@ -32,6 +32,7 @@ export interface RunFacts extends Claimant {
   readonly inCampaign?: true | undefined;
   /** Why the runtime gave the run up. */
   readonly abandoned?: Phrase | undefined;
+  readonly interrupted?: boolean | undefined;
 }
 
 /** The plan, with the history's gaps. It can still find a violation, but cannot pass if there is a gap. O(events). */
@@ -44,9 +45,10 @@ export function requiringEvidence(
   const gaps = gapsOf(plan, history, spec, run).filter((gap) => gap !== undefined);
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps };
+  const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
   const weakened = gaps.reduce(
     (rest, gap) => inconclusive(rest, phraseOf(gap, gap.text), (level) => undermines(gap, level)),
-    run?.abandoned === undefined ? plan : withoutFinalReads(plan, run.abandoned),
+    unfinished === undefined ? plan : withoutFinalReads(plan, unfinished),
   );
   return { ...weakened, gaps };
 }

@@ -1,5 +1,5 @@
 /**
- * Checkers take the last reads of a history for final ones. In a run that was given up, updates may still have been on their
+ * Checkers take the last reads of a history for final ones. In a run that was cut short, updates may still have been on their
  * way, so such reads prove neither a loss nor a divergence. Every other anomaly stands.
  */
 import type { Checker } from '../../checkers/checker.ts';

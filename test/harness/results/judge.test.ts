@@ -92,13 +92,14 @@ describe('the judge', () => {
   });
 
   for (const guarantee of ['no-lost-writes', 'convergence'])
-    it(`does not take the last reads of an abandoned run for final ones: ${guarantee}`, () => {
+    it(`does not take the last reads of an unfinished run for final ones: ${guarantee}`, () => {
       const plan = seedPlan({ model: 'eventual', guarantee });
       const last = read(guarantee === 'convergence' ? 2 : 1, { node: 'n3' });
       const rounds = times(30, [read(1), read(1, { node: 'n2' }), last].flat());
       const steps = [...working, partition, write(2), heal, rounds];
       assert.equal(standingOf(judged(recorded(steps), plan)), 'violated');
       assert.equal(standingOf(judged(recorded(steps, { abandoned: 'a message loop' }), plan)), 'abandoned');
+      assert.equal(judged(recorded(steps, { interrupted: true }), plan).valid, 'unknown');
     });
 
   it('still finds an invented value in an abandoned run', () => {
