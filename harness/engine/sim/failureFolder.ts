@@ -130,10 +130,10 @@ function portableOptions(
   { schedule: _schedule, ...options }: CampaignOptions,
   { config }: RecordedRun,
 ): CampaignOptions {
-  const { system, submission, manifest, maelstrom } = options;
+  const { submission, manifest, maelstrom } = options;
   return {
     ...options,
-    ...(system !== undefined && { system: resolve(system) }),
+    ...(config.system && { system: config.system.given }),
     ...(submission !== undefined && { submission: resolve(submission) }),
     ...(manifest !== undefined && { manifest: resolve(manifest), submission: resolve(submission ?? '.') }),
     ...(options.rules !== undefined && { rules: JSON.stringify(config.submission?.rules ?? {}) }),
