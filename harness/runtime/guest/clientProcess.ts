@@ -57,7 +57,7 @@ export class ClientProcess {
   }
 
   beforeStart(target: VirtualProcess, done: (prepared: FolderChanges) => void): void {
-    const draft = new FolderDraft(target.peek);
+    const draft = new FolderDraft((path) => target.peek('data', path));
     const hook: Hook = (guest) => {
       this.draft = draft;
       return guest.hooks?.beforeStart(target.node);

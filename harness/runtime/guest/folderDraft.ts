@@ -4,23 +4,25 @@
  */
 import { posix } from 'node:path';
 import { VirtualFile, type Entry } from './files.ts';
-import type { Peek } from './nodeFolders.ts';
 
 /** By the path below the data folder, which starts with a slash. Null deletes. A folder precedes its entries. */
 export type FolderChanges = ReadonlyMap<string, Entry | null>;
 
+/** What the node has now: the content of a file, the names in a folder, or null. */
+type PeekData = (path: string) => Buffer | string[] | null;
+
 export class FolderDraft {
-  private readonly peek: Peek;
+  private readonly peek: PeekData;
   /** All that the hook has looked at or changed. */
   private readonly entries = new Map<string, Entry | null>([['', 'directory']]);
 
-  constructor(peek: Peek) {
+  constructor(peek: PeekData) {
     this.peek = peek;
   }
 
   get(path: string): Entry | null {
     if (!this.entries.has(path)) {
-      const found = this.peek('data', path);
+      const found = this.peek(path);
       this.set(path, Array.isArray(found) ? 'directory' : found && new VirtualFile(Buffer.from(found)));
     }
     return this.entries.get(path) ?? null;
@@ -32,7 +34,7 @@ export class FolderDraft {
 
   /** Sorted. */
   list(folder: string): string[] {
-    const found = this.peek('data', folder);
+    const found = this.peek(folder);
     const known = [...this.entries.keys()]
       .map((path) => posix.basename(path))
       .filter((name) => this.entries.has(`${folder}/${name}`));
@@ -47,7 +49,7 @@ export class FolderDraft {
   }
 
   private isChanged(path: string): boolean {
-    const [before, now] = [this.peek('data', path), this.get(path)];
+    const [before, now] = [this.peek(path), this.get(path)];
     if (now === null) return before !== null;
     if (now === 'directory') return !Array.isArray(before);
     return !Buffer.isBuffer(before) || !before.equals(now.content) || now.mode !== undefined;
