@@ -7,6 +7,10 @@ const charactersKept = 65_536;
 const shown = { lines: 3, lineLength: 300 } as const;
 /** How Go, Rust and Java begin the report of a crash. */
 const crashReport = /^(panic: |fatal error: |thread '.*panicked|Exception in thread )/;
+/** Node.js ends its report with its version, after the error's stack and fields. */
+const nodeReport = { start: /^\w*(Error|Exception)\b.*: /, end: /^Node\.js v\d/ } as const;
+/** Empty lines, and those with which Python underlines code. */
+const wordless = /^[\s^~]*$/;
 
 export class LastWords {
   private stderr = '';
@@ -28,8 +32,9 @@ export class LastWords {
 
   /** The start of the report of a crash, or else the last lines. */
   lines(): readonly string[] {
-    const lines = this.stderr.split('\n').filter(Boolean);
-    const report = lines.findLastIndex((line) => crashReport.test(line));
+    const lines = this.stderr.split('\n').filter((line) => !wordless.test(line));
+    const start = nodeReport.end.test(lines.at(-1) ?? '') ? nodeReport.start : crashReport;
+    const report = lines.findLastIndex((line) => start.test(line));
     const quoted = report < 0 ? lines.slice(-shown.lines) : lines.slice(report, report + shown.lines);
     return quoted.map((line) => line.slice(0, shown.lineLength));
   }
