@@ -96,6 +96,8 @@ export interface GradedTrial extends Coded {
   readonly runtime?: Runtime;
   /** For a real run that takes the place of a simulated one. */
   readonly whyNotSimulated?: string;
+  /** For Python or JavaScript that was simulated at its system calls: the feature that needed this. */
+  readonly whyNative?: string;
   /** The invariants that were checked on the nodes' state. Absent if no state was sampled. */
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */

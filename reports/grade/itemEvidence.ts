@@ -23,6 +23,11 @@ export function runtimeOf({ runtime = 'process' }: GradedTrial): Runtime {
   return runtime;
 }
 
+/** Why trials of a program in Python or JavaScript were simulated at its system calls. */
+export function whyNative(items: readonly ItemGrade[]): readonly string[] {
+  return [...new Set(items.flatMap(({ trials }) => trials.flatMap((trial) => trial.whyNative ?? [])))];
+}
+
 /** Why trials ran on real processes although the rubric prefers the simulator. */
 export function whyNotSimulated(items: readonly ItemGrade[]): readonly string[] {
   return [...new Set(items.flatMap(({ trials }) => trials.flatMap((trial) => trial.whyNotSimulated ?? [])))];

@@ -25,7 +25,7 @@ import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
-import { evidenceLine, whyNotSimulated } from './itemEvidence.ts';
+import { evidenceLine, whyNative, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
@@ -337,6 +337,7 @@ function Method({
     [facts.rubric, textIn(rubric.title, language)],
     [facts.seeds, rubric.seeds.join(', ')],
     [facts.sandbox, words.sandboxes.get(book.sandbox) ?? book.sandbox],
+    ...whyNative(disclosed).map((why) => [evidence.native, why] as const),
     ...whyNotSimulated(disclosed).map((why) => [evidence.notSimulated, why] as const),
     [facts.release, book.release],
     [facts.files, hash],

@@ -33,7 +33,15 @@ export interface GradeWords {
   readonly pure: string;
   readonly evidence: Readonly<
     Record<
-      Runtime | 'history' | 'historyAndState' | 'repeats' | 'notSimulated' | 'setAside' | 'where' | 'rules',
+      | Runtime
+      | 'history'
+      | 'historyAndState'
+      | 'repeats'
+      | 'native'
+      | 'notSimulated'
+      | 'setAside'
+      | 'where'
+      | 'rules',
       string
     >
   > & {
@@ -109,6 +117,7 @@ const english: GradeWords = {
     repeats:
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
     setAside: 'Not counted, because the situation did not arise',
+    native: 'needed --native',
     notSimulated: 'not simulated',
     where: 'Run it in your own folder, which has the files of the hand-out and Ordeal installed.',
     rules:
@@ -188,6 +197,7 @@ const spanish: GradeWords = {
     repeats:
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
     setAside: 'No se cuenta, porque la situación no llegó a darse',
+    native: 'necesitó --native',
     notSimulated: 'sin simular',
     where: 'Ejecútalo en tu carpeta, con los archivos del enunciado y Ordeal instalado.',
     rules:

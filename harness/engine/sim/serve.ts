@@ -18,6 +18,7 @@ import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/tri
 import { resultsOf } from '../results.ts';
 import { serveTasks } from '../workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
+import { hasFallback } from './fallback.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
 import { workloads } from '../../../workloads/index.ts';
@@ -155,7 +156,9 @@ export async function shrinkSeed<Model extends System>(
   const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
     const planned = planScenario(campaign, scenario);
     const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
-    const simulated = await subject.simulate(candidate);
+    const simulated = await unlessRefused(subject, candidate);
+    if (simulated === undefined)
+      return { hasFailed: false, history: [], steps: costOf(subject, original, scenario) };
     const { history, failure } = simulated;
     const hasFailed = signatureOf(trialOf(candidate, simulated), history, ownCheckers) === wanted;
     const hasServers = subject.options.system !== undefined && simulated.isNative === true;
@@ -174,6 +177,19 @@ export async function shrinkSeed<Model extends System>(
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
   const failing = { scenario, history: original.history, failedNs: original.failure?.timeNs };
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
+}
+
+/** A smaller run may reach code that needs the native guest. The failure that was found without it stands. */
+async function unlessRefused<Model extends System>(
+  subject: SimSubject<Model>,
+  plan: TrialPlan<Model>,
+): Promise<Simulated | undefined> {
+  try {
+    return await subject.simulate(plan);
+  } catch (error) {
+    if (hasFallback(error)) return undefined;
+    throw error;
+  }
 }
 
 /** The names of the checkers in a user's test. */

@@ -20,6 +20,7 @@ import {
   withDefaults,
   type CampaignOptions,
 } from '../../engine/sim/campaign.ts';
+import { withFallback } from '../../engine/sim/fallback.ts';
 import { openProgram } from '../../engine/sim/programCampaign.ts';
 import { WorkerLost, WorkerPool, type QueuedTask } from '../../engine/workerPool.ts';
 import type { VirtualProgram } from '../../runtime/guest/transport.ts';
@@ -71,6 +72,16 @@ class Unrepeatable extends CodedError {
 /** Applies to all later trials of the program that can run on real processes. */
 class TooSlow extends CodedError {}
 
+/** What earlier trials have shown about the program in one guest. */
+interface GuestState {
+  hasRepeated?: true;
+  /** Why nothing more can be simulated. */
+  failure?: Error;
+  tooSlow?: TooSlow;
+}
+
+type Decision = Omit<GradedTrial, 'seconds'> | NotSimulated;
+
 export class Simulator {
   private readonly options: SimulatorOptions;
   private readonly workers: WorkerPool<SimTask, SimFinding>;
@@ -83,10 +94,7 @@ export class Simulator {
   private opened: Promise<void> | undefined;
   private scratch: string | undefined;
   private built: string | undefined;
-  private hasRepeated = false;
-  /** Why nothing more can be simulated. */
-  private failure: Error | undefined;
-  private tooSlow: TooSlow | undefined;
+  private readonly guests: Readonly<Record<'first' | 'fallback', GuestState>> = { first: {}, fallback: {} };
 
   constructor(options: SimulatorOptions) {
     this.options = options;
@@ -102,7 +110,8 @@ export class Simulator {
 
   /** Withdraws a trial that is no longer needed. */
   forget(trial: PlannedTrial, context: SimContext): void {
-    const keys = this.runsOf(trial, context).map(keyOf);
+    const runs = this.runsOf(trial, context);
+    const keys = [...runs, ...runs.map(asNative)].map(keyOf);
     this.expected = this.expected.filter((run) => !keys.includes(keyOf(run)));
     for (const key of keys) {
       this.queued.get(key)?.cancel();
@@ -138,15 +147,10 @@ export class Simulator {
     const runs = this.runsOf(trial, context);
     const startedMs = performance.now();
     try {
-      if (this.failure !== undefined) throw this.failure;
-      if (this.tooSlow !== undefined && canFallBack(trial)) throw this.tooSlow;
       await (this.opened ??= this.build(runs[0]?.options ?? {}, trial, context));
-      const graded = await this.decide(runs, trial, context);
+      const graded = await this.decideWithFallback(runs, trial, context);
       return 'whyNot' in graded ? graded : { ...graded, runtime: 'sim', seconds: secondsSince(startedMs) };
     } catch (error) {
-      if (error instanceof WorkerLost || error instanceof Unrepeatable || error instanceof ProgramError)
-        this.failure = error;
-      if (error instanceof TooSlow) this.tooSlow = error;
       const [first] = runs;
       const repeat = first === undefined ? '' : repeatLine(first.options, first, context);
       const problem = error instanceof ProgramError && { problem: error.problem };
@@ -158,11 +162,46 @@ export class Simulator {
     }
   }
 
-  private async decide(
+  /** Every trial starts in the first guest, so that its guest does not depend on which trials ran before it. */
+  private decideWithFallback(
     runs: readonly SimRun[],
     trial: PlannedTrial,
     context: SimContext,
-  ): Promise<Omit<GradedTrial, 'seconds'> | NotSimulated> {
+  ): Promise<Decision> {
+    return withFallback(
+      () => this.decideInGuest(runs, trial, context),
+      async (feature) => {
+        this.forget(trial, context);
+        const decision = await this.decideInGuest(runs.map(asNative), trial, context);
+        if ('whyNot' in decision) return decision;
+        return withCoded({ ...decision, whyNative: firstSentence(feature, context) });
+      },
+    );
+  }
+
+  private async decideInGuest(
+    runs: readonly SimRun[],
+    trial: PlannedTrial,
+    context: SimContext,
+  ): Promise<Decision> {
+    const guest = this.guestOf(runs[0]!);
+    if (guest.failure !== undefined) throw guest.failure;
+    if (guest.tooSlow !== undefined && canFallBack(trial)) throw guest.tooSlow;
+    try {
+      return await this.decide(runs, trial, context);
+    } catch (error) {
+      if (error instanceof WorkerLost || error instanceof Unrepeatable || error instanceof ProgramError)
+        guest.failure = error;
+      if (error instanceof TooSlow) guest.tooSlow = error;
+      throw error;
+    }
+  }
+
+  private guestOf({ options }: SimRun): GuestState {
+    return options.native === true ? this.guests.fallback : this.guests.first;
+  }
+
+  private async decide(runs: readonly SimRun[], trial: PlannedTrial, context: SimContext): Promise<Decision> {
     const isBatch = trial.seeds !== undefined;
     const findings = await this.findingsOf(runs, trial);
     this.forget(trial, context);
@@ -210,10 +249,11 @@ export class Simulator {
 
   /** The program's first run is made twice, in two workers if there are two. */
   private async findingOf(run: SimRun): Promise<SimFinding> {
-    const again = this.hasRepeated ? undefined : this.workers.add({ ...run, folder: this.built });
+    const guest = this.guestOf(run);
+    const again = guest.hasRepeated ? undefined : this.workers.add({ ...run, folder: this.built });
     const [finding, repeated = finding] = await Promise.all([this.enqueue(run).result(), again?.result()]);
     if (repeated.trial.hash !== finding.trial.hash) throw new Unrepeatable();
-    this.hasRepeated = true;
+    guest.hasRepeated = true;
     return finding;
   }
 
@@ -284,6 +324,10 @@ async function buildOf(options: SimRun['options']): Promise<VirtualProgram['buil
 
 function canFallBack({ runtimes }: PlannedTrial): boolean {
   return runtimes.at(-1) === 'process';
+}
+
+function asNative(run: SimRun): SimRun {
+  return { ...run, options: { ...run.options, native: true } };
 }
 
 function keyOf(run: SimRun): string {

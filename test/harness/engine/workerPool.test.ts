@@ -45,6 +45,23 @@ describe('a pool of workers', () => {
     await assert.rejects(pool.add('hang').result(), WorkerLost);
   });
 
+  it('reports the refusal of the earliest task, although a later one is refused sooner', async () => {
+    writeFileSync(
+      program,
+      `const { existsSync, writeFileSync } = require('node:fs');
+      const marker = __filename + '.refused';
+      process.on('message', function answer({ task }) {
+        if (task === 'first' && !existsSync(marker)) return setTimeout(answer, 20, { task });
+        process.send({ error: { message: task, refused: {} } }, () => writeFileSync(marker, ''));
+      });`,
+    );
+    const { signal } = new AbortController();
+    const tasks = ['first', 'second'].values();
+    await assert.rejects(runInPool({ program, workers: 2, tasks, onResult: () => assert.fail(), signal }), {
+      message: 'first',
+    });
+  });
+
   it('reports a compiler that stopped, unless a signal did that', async () => {
     const compile = (isSignalled: boolean): Promise<void> => {
       const stop = new AbortController();

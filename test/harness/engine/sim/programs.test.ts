@@ -86,11 +86,13 @@ describe('simulating a program', function () {
 
   for (const [name, onEcho, imports, named] of [
     ['module', 'spawn("ls");', `import { spawn } from 'node:child_process';`, /child_process/],
-    ['function', `try { watch('.'); } catch {}`, `import { watch } from 'node:fs';`, /fs\.watch/],
+    ['function', `try { watch('.'); } catch {}`, '', /fs\.watch/],
     ['method', `performance.mark('echo');`, '', /performance\.mark/],
   ] as const)
     it(`names an unsupported ${name}, and the command to use instead`, async () => {
-      await assert.rejects(simulate(echo(name, onEcho, imports)), (error: Error) => {
+      // The fallback cannot watch files either.
+      const options = echo(name, `${onEcho} watch('.');`, `${imports} import { watch } from 'node:fs';`);
+      await assert.rejects(simulate(options), (error: Error) => {
         assert(error instanceof UsageError);
         assert.match(error.message, named);
         assert.match(error.message, /npm run jepsen -- --maelstrom \S+\.ts --workload echo/);

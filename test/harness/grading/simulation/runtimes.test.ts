@@ -7,6 +7,8 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { simulate } from '../../../../harness/engine/sim/simulate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { needs } from '../../../programs.ts';
+import { missingFor } from '../../runtime/guest/native/running.ts';
 
 const raft = readFileSync('test/harness/runtime/guest/programs/raft.mjs', 'utf8');
 
@@ -105,8 +107,26 @@ describe('grading in virtual time', () => {
     assert.equal((await simulate({ replay: first.replay, out: folder() })).valid, false);
   });
 
+  const spawning = `import { execFileSync } from 'node:child_process';\nexecFileSync('true');\n${raft}`;
+
+  it('simulates a refused program in the native guest, and says so', async function () {
+    needs(this, await missingFor());
+    const paths = [
+      submit('spawns', { source: spawning }),
+      submit('forgets', { source: spawning, traits: 'in-memory' }),
+    ];
+    const { grades } = await graded({ runtime: 'auto', items: [durable] }, paths);
+    assert.deepEqual(grades.flatMap(summary), ['durable passed, sim held', 'durable failed, sim violated']);
+    for (const { items } of grades) {
+      const { whyNative, repeat } = items[0]!.trials[0]!;
+      assert.equal(whyNative, 'child_process.execFileSync');
+      assert.match(repeat, / --native /);
+    }
+  });
+
   it('runs a program on real processes if it cannot be simulated or does not repeat, for the same mark', async () => {
-    const spawns = `import { execFileSync } from 'node:child_process';\nexecFileSync('true');\n${raft}`;
+    // The fallback cannot watch files.
+    const spawns = `${spawning}\n(await import('node:fs')).watch('.').close();`;
     // The clock of the host is not simulated.
     const luck = `Number(Buffer.constructor('return process')().hrtime.bigint() % 997n) / 100`;
     const varies = raft.replace('  response.writeHead(', `  await sleep(${luck} * 10);\n$&`);

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand } from '../../../../command.ts';
+import { runCommand, type CommandResult } from '../../../../command.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { needs } from '../../../../programs.ts';
+import { missingFor } from '../native/running.ts';
 import { missingPython, pythonWith, simulatedSource } from './running.ts';
 
 /** A counter on one node. Its log has one byte for each unit, so that any loss shows. */
@@ -42,11 +43,7 @@ describe('a Python program in the simulator', function () {
     needs(this, missingPython());
   });
 
-  async function exitCodeOf(
-    mistakes: readonly string[],
-    flags: string,
-    source = counter,
-  ): Promise<number | null> {
+  function campaignOf(mistakes: readonly string[], flags: string, source = counter): Promise<CommandResult> {
     const run = [pythonWith(), 'node.py', '{port}', '{dataDir}', ...mistakes];
     writeFileSync(
       join(folder(), 'submission.json'),
@@ -54,7 +51,11 @@ describe('a Python program in the simulator', function () {
     );
     writeFileSync(join(folder(), 'node.py'), source);
     const fixed = ['--submission', folder(), '--jobs', '1', '--no-store', '--guarantee', 'no-lost-writes'];
-    return (await runCommand(['sim', ...fixed, ...flags.split(' ')])).code;
+    return runCommand(['sim', ...fixed, ...flags.split(' ')]);
+  }
+
+  async function exitCodeOf(...args: Parameters<typeof campaignOf>): Promise<number | null> {
+    return (await campaignOf(...args)).code;
   }
 
   it('loses an update without a lock, in the default seeds', async () => {
@@ -69,9 +70,11 @@ describe('a Python program in the simulator', function () {
     assert.equal(await exitCodeOf([], flags('disk')), 0);
   });
 
-  it('is refused a power loss if it imports a store that syncs in C', async () => {
+  it('needs the native guest for a power loss if it imports a store that syncs in C', async () => {
     const source = counter.replace('os, sys', 'os, shelve, sys');
-    assert.equal(await exitCodeOf([], '--faults disk --seed 1 --seeds 1', source), 254);
+    const { code, stdout, stderr } = await campaignOf([], '--faults disk --seed 1 --seeds 1', source);
+    assert.match(stdout + stderr, /the disk fault with/);
+    assert.equal(code, (await missingFor()).length === 0 ? 0 : 254);
   });
 
   it("finds none of an earlier seed's files", async () => {

@@ -6,6 +6,8 @@ import { planTrial } from '../../../../../harness/engine/sim/trials/trialPlan.ts
 import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
 import { runCommand } from '../../../../command.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
+import { needs } from '../../../../programs.ts';
+import { missingFor } from '../../../runtime/guest/native/running.ts';
 import { errorOf, simulated, written } from './simulated.ts';
 
 const server = `import { createServer } from 'node:http';
@@ -95,6 +97,16 @@ describe('an own test in virtual time', function () {
         message: new RegExp(`^sim does not support ${feature}.*\n.*jepsen -- --system \\S+tickets.mjs$`),
       });
     });
+
+  it('falls back to the native guest for the command of a role', async function () {
+    needs(this, await missingFor());
+    written(folder(), '.env', 'A=1');
+    const file = tickets(
+      "nodes: { app: { ...app, command: () => ['node', '--env-file=.env', 'server.mjs'] } }",
+    );
+    const { warnings } = await simulated(file);
+    assert.match(warnings.join('\n'), /^fell back .* the role app, which needs --env-file$/m);
+  });
 
   it('names what a driver needs, although the driver catches the error', async () => {
     const file = tickets(
