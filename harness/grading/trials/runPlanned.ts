@@ -49,7 +49,8 @@ export async function runPlanned(
   const passed: GradedTrial[] = [];
   let notSimulated: NotSimulated | undefined;
   let notRun: GradedTrial | undefined;
-  for (const [runtime, variant] of attemptsOf(trial, context, () => notSimulated === undefined)) {
+  const ranInOwnGuest = (): boolean => notSimulated === undefined && passed[0]?.whyNative === undefined;
+  for (const [runtime, variant] of attemptsOf(trial, context, ranInOwnGuest)) {
     const result = await runOnce(variant, runtime, context);
     if (result === undefined) return undefined;
     if ('whyNot' in result) notSimulated = result;
@@ -105,7 +106,7 @@ async function secondOpinion(
 function* attemptsOf(
   trial: PlannedTrial,
   { language }: ItemContext,
-  wasSimulated: () => boolean,
+  ranInOwnGuest: () => boolean,
 ): Generator<readonly [Runtime, PlannedTrial], void, void> {
   if (trial.needsBoth !== true) return yield* trial.runtimes.map((runtime) => [runtime, trial] as const);
   yield ['sim', trial];
@@ -113,7 +114,7 @@ function* attemptsOf(
   if (!hasOwnGuest(language)) return yield ['process', trial];
   // Even without the seeds, a violation in the run that `startEarly` made must count.
   yield ['process', afterSeeds(trial)];
-  if (!wasSimulated()) yield ['process', trial];
+  if (!ranInOwnGuest()) yield ['process', trial];
 }
 
 /** Whether the trial is a directed test that will be simulated. */
