@@ -7,6 +7,7 @@ import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
 import { modelUnits } from './models.ts';
 import { mutationUnits } from './mutation/units.ts';
+import { nativeUnits } from './native.ts';
 import { inventoryUnits, patroniUnit } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
@@ -130,6 +131,7 @@ export const longUnits: readonly Unit[] = [
     ...plantedUnits,
     foundBySimulator,
     simulationUnits,
+    nativeUnits,
     tableUnits,
   ]),
   harnessBenchmark,

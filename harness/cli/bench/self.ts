@@ -12,6 +12,13 @@ import type { HarnessRound, HarnessSettings } from '../../bench/self/harness.ts'
 import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../bench/self/maelstrom.ts';
 import type { PorcupineRound, PorcupineSettings } from '../../bench/self/porcupine.ts';
 import type { SimBenchSummary } from '../../bench/self/sim.ts';
+import {
+  libraryCase,
+  nativeCases,
+  programCase,
+  referenceCase,
+  type SimCase,
+} from '../../bench/self/simCases.ts';
 import type { Times } from '../../bench/self/timedProcess.ts';
 import { searchJobProgram } from '../../build/processes.ts';
 import { exitCodes, HarnessError, Interrupted, UsageError } from '../../contract/exit.ts';
@@ -214,16 +221,26 @@ export function benchSimCommand(): Command {
     '--seeds 100 --rounds 5',
     '--seeds 200 -- --submission test/submissions/maelstrom-counter',
     '--library --seeds 300',
+    '--native go --rounds 1',
     '--first-failure --model raft',
     '--first-failure --model quorum --profile all --budget 1',
   )
     .argument('[flags...]', 'flags (after --) that select a program to time in simulated and real runs')
-    .option('--seeds <n>', 'seeds per round', wholeNumber(1, 1_000_000), 1500)
+    .option(
+      '--seeds <n>',
+      `seeds per round (default: ${referenceCase.seeds}, fewer with --native)`,
+      wholeNumber(1, 1_000_000),
+    )
     .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
     .addOption(
       new Option('--library', 'time three replicas of a small Yjs document; needs the package yjs').conflicts(
         'firstFailure',
       ),
+    )
+    .addOption(
+      new Option('--native <name>', 'time a Go quorum store, a Java counter or etcd')
+        .choices(Object.keys(nativeCases))
+        .conflicts(['firstFailure', 'library']),
     )
     .option('--first-failure', 'measure the CPU time to the first failure of each planted bug instead')
     .addOption(searchOption('--model <names>', 'comma-separated models (default: all)'))
@@ -242,27 +259,41 @@ export function benchSimCommand(): Command {
     )
     .action(async (flags: readonly string[], given: SimFlags, command: Command) => {
       if (given.firstFailure) return printFirstFailures(given, command);
-      const { json, seeds, rounds, library } = given;
-      if (library && flags.length > 0)
-        throw new UsageError(`--library times its own example: omit ${flags.join(' ')}`);
-      const { benchSim, speedUpTarget } = await import('../../bench/self/sim.ts');
-      const program = flags.length > 0 && { program: { flags, jepsen: ownCommand('jepsen') } };
+      const timed = simCaseOf(given, flags);
+      const { json, seeds = timed.seeds, rounds } = given;
+      const { benchSim } = await import('../../bench/self/sim.ts');
+      const commands = { sim: ownCommand('sim'), jepsen: ownCommand('jepsen') };
       const summary = await interruptibly((signal) =>
-        benchSim({ sim: ownCommand('sim'), ...program, library, seeds, rounds, signal, onRound }),
+        benchSim({ ...commands, timed, seeds, rounds, signal, onRound }),
       );
-      const { seedsPerMinute, seedsPerMinuteAim, realRunsPerMinute: real } = summary;
-      const target =
-        real === undefined
-          ? `the target is ${seedsPerMinuteAim} per minute on an idle core`
-          : `${Math.round(seedsPerMinute / real)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpTarget} times`;
       print(json, summary, [
         describe(summary),
-        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${target}`,
+        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${comparedWithTarget(summary)}`,
       ]);
     });
 }
 
-type SimFlags = Counts<'seeds' | 'rounds'> & SearchFlags & { readonly library?: boolean };
+interface SimFlags extends Counts<'rounds'>, SearchFlags {
+  readonly seeds?: number;
+  readonly library?: boolean;
+  readonly native?: keyof typeof nativeCases;
+}
+
+function simCaseOf({ library, native }: SimFlags, flags: readonly string[]): SimCase {
+  const example = library ? libraryCase : native && nativeCases[native];
+  if (flags.length === 0) return example ?? referenceCase;
+  if (example === undefined) return programCase(flags);
+  throw new UsageError(`--${library ? 'library' : 'native'} times its own example: omit ${flags.join(' ')}`);
+}
+
+export function comparedWithTarget(summary: SimBenchSummary): string {
+  const { seedsPerMinute, realRunsPerMinute: real, speedUpAim } = summary;
+  const { virtualSecondsPerSecond: pace, virtualSecondsPerSecondAim: paceAim } = summary;
+  if (real !== undefined)
+    return `${(seedsPerMinute / real).toFixed(1)} times as fast as real runs (${real.toFixed(1)} per minute); the target is ${speedUpAim} times`;
+  if (pace !== undefined) return `${pace.toFixed(1)} virtual seconds per second; the target is ${paceAim}`;
+  return `the target is ${summary.seedsPerMinuteAim} per minute on an idle core`;
+}
 
 interface SearchFlags extends Flags<FirstFailureSettings, 'model' | 'bug' | 'profile' | 'starts' | 'seed'> {
   readonly firstFailure?: boolean;

@@ -27,6 +27,8 @@ export interface Summary extends Coded {
   /** Seeds with nothing to check. */
   readonly vacuous: number;
   readonly operations: number;
+  /** The sum over the trials that have it. */
+  readonly virtualMs?: number;
   /** Covers the traces of all seeds. */
   readonly hash: string;
   /** Counts of protocol events, summed over all seeds. */
@@ -63,6 +65,7 @@ export class Tally {
   private vacuous = 0;
   private firstVacuous: Trial | undefined;
   private operations = 0;
+  private virtualMs = 0;
 
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
@@ -71,6 +74,7 @@ export class Tally {
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
     this.operations += trial.operations;
+    this.virtualMs += trial.virtualMs ?? 0;
     if (trial.kind !== null) this.failures.push(trial);
     else if (trial.unknown !== null) this.unknown.push(trial);
     else if (trial.vacuous) {
@@ -100,6 +104,7 @@ export class Tally {
       unknown: this.unknown.length,
       vacuous: this.vacuous,
       operations: this.operations,
+      ...(this.virtualMs > 0 && { virtualMs: this.virtualMs }),
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: this.evidence.notInjected,

@@ -47,6 +47,8 @@ export interface Trial extends Coded {
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
   readonly operations: number;
+  /** How long it ran, including the start of its nodes. Only for the native guest, which can be slower than real time. */
+  readonly virtualMs?: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
   /** Absent if the worker crashed, and in the shards of older releases. */
@@ -129,6 +131,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     seed: plan.config.seed,
     profile: plan.simProfile.name,
     operations: history.filter(({ type }) => type === 'invoke').length,
+    ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
     hash,
     probes,
     faults: seedFaults(plan, history),

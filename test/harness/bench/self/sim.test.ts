@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { summaryOf } from '../../../../harness/bench/self/sim.ts';
+import { nativeCases } from '../../../../harness/bench/self/simCases.ts';
+import { comparedWithTarget } from '../../../../harness/cli/bench/self.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 
 describe('bench:sim', () => {
@@ -10,5 +12,14 @@ describe('bench:sim', () => {
     assert.equal(summary.seedsPerMinute, 2000);
     assert.equal(summary.cpuMsPerSeed, 60);
     assert.equal(summary.operationsPerSeed, 300);
+  });
+
+  it('compares a program with its real runs, and a server with real time', () => {
+    const measured = summaryOf(9, [{ wallMs: 60_000, cpuMs: 50_000, operations: 90, virtualMs: 150_000 }]);
+    const java = { ...measured, ...nativeCases.java.aims, realRunsPerMinute: 2.5 };
+    const etcd = { ...measured, ...nativeCases.etcd.aims };
+    assert.match(comparedWithTarget(java), /^3\.6 times as fast .* the target is 4 times$/);
+    assert.equal(comparedWithTarget(etcd), '2.5 virtual seconds per second; the target is 2');
+    for (const summary of [java, etcd]) assert.deepEqual(schemaProblems('benchSim', summary), []);
   });
 });
