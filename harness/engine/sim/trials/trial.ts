@@ -47,7 +47,7 @@ export interface Trial extends Coded {
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
   readonly operations: number;
-  /** How long it ran, including the start of its nodes. Only for the native guest, which can be slower than real time. */
+  /** How long it ran after its nodes were ready. Only for the native guest, which can be slower than real time. */
   readonly virtualMs?: number;
   readonly hash: string;
   readonly probes: Readonly<Record<string, number>>;
