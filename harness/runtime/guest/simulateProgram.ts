@@ -116,17 +116,8 @@ export class ProgramSimulator {
         loop.onArrival(from, to, message);
         sampler?.soon(to);
       };
-    // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
-    const plannedSeconds = run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
-    const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
-    const step = (): boolean => {
-      if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
-      if (exceedsCallLimit(simulation, setup)) return false;
-      simulation.step();
-      return true;
-    };
     const ended = await turns
-      .run(step)
+      .run(stepperOf(simulation, loop, config, setup))
       .then(() => ({
         ...simulation.result(),
         warnings: transport?.problems?.() ?? [],
@@ -187,6 +178,25 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   // It may be what caused a stall.
   const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
   return { ...result, failure: first, sampled };
+}
+
+/** The function takes one step. It returns false instead once the run is over, or has to be abandoned. */
+function stepperOf(
+  simulation: Simulation,
+  loop: MessageLoop,
+  config: RunConfig,
+  setup: RunSetup,
+): () => boolean {
+  const { scheduler } = simulation;
+  // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
+  const plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
+  const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
+  return () => {
+    if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
+    if (exceedsCallLimit(simulation, setup)) return false;
+    simulation.step();
+    return true;
+  };
 }
 
 function exceedsCallLimit({ systemCalls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {

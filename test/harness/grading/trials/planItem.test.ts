@@ -10,6 +10,7 @@ import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { planItem, type ItemPlan } from '../../../../harness/grading/trials/planItem.ts';
 import { combineOptions } from '../../../../harness/grading/trials/trialOptions.ts';
 import { models } from '../../../../nodes/index.ts';
+import { missingForNative } from '../../../../harness/runtime/guest/native/installation.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('the plan of an item', () => {
@@ -244,7 +245,8 @@ describe('the plan of an item', () => {
 
   it('does not take an executable called node for JavaScript', async () => {
     submit({ model: 'raft', run: ['./node', '{port}'] });
-    assert.equal((await planOf({ title: 'R', items }, 'a')).language, undefined);
+    const expected = missingForNative() === undefined ? 'Linux' : undefined;
+    assert.equal((await planOf({ title: 'R', items }, 'a')).language, expected);
   });
 
   it("rejects a submission's adapter, unless the rubric's replaces it", async () => {
