@@ -160,6 +160,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
     if (
       name === 'sim' &&
       operands.length === 0 &&
+      (await missingFor(system ?? '')).length === 0 &&
       !args.includes('--replay') &&
       (submission === undefined || existsSync(submission))
     )
@@ -198,7 +199,8 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'grade') return runCommand([...args, '--dry-run', '--out', out]);
-  if (command === 'sim') return runCommand([...seeded, '--seeds', '10', '--no-store']);
+  const seeds = args.includes('--system') ? '1' : '10';
+  if (command === 'sim') return runCommand([...seeded, '--seeds', seeds, '--no-store']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
   if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');
   return runCommand(args);

@@ -13,7 +13,7 @@ import { specs } from '../specs/index.ts';
 import { checkerOf } from '../verdict/levels.ts';
 import { accessOf, systemOf } from '../targets/database/asSystem.ts';
 import type { Database } from '../targets/database/database.ts';
-import { databases } from '../targets/database/index.ts';
+import { databases, isSimulated } from '../targets/database/index.ts';
 import { challenges } from '../targets/maelstrom/challenges.ts';
 import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
@@ -60,6 +60,7 @@ function describeDatabase(database: Database): string[] {
     `  ${system.name}: ${system.summary}`,
     `    claims ${claimed.join(', ') || 'nothing'}: ${because}`,
     `    faults ${injectable.join(', ')}; workloads ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} nodes`,
+    ...(isSimulated(database) ? [`    also in virtual time: sim --system ${system.name}`] : []),
     ...(system.options.length === 0 ? [] : ['    options']),
     ...system.options.map((option) => `      ${describeOption(option)}`),
   ];

@@ -13,6 +13,7 @@ import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
 import { processUnits } from './processes.ts';
 import { simulate } from './runs.ts';
+import { simulatedServerUnits } from './simulatedServers.ts';
 import { simulationUnits } from './simulation.ts';
 import { galleryUnits } from './gallery.ts';
 import { slurmUnit } from './slurm.ts';
@@ -132,6 +133,7 @@ export const longUnits: readonly Unit[] = [
     foundBySimulator,
     simulationUnits,
     nativeUnits,
+    simulatedServerUnits,
     tableUnits,
   ]),
   harnessBenchmark,

@@ -25,7 +25,7 @@ export function planBench(config: BenchConfig, loaded?: SystemUnderTest): BenchP
   const setup = setupOf(config, loaded);
   const realOnly = setup.targets.find(({ open }) => open({}).isSimulatable !== true);
   if (realOnly !== undefined && config.sim)
-    throw new UsageError(`${realOnly.name} cannot run in virtual time: omit --sim`);
+    throw new UsageError(`${realOnly.name} cannot run in virtual time in a benchmark: omit --sim`);
   const selection = planDeployments(setup);
   const sim = config.real !== true && realOnly === undefined;
   const onProcesses = sim ? shortlistSize(selection.subjects.length) : selection.subjects.length;

@@ -58,7 +58,7 @@ function addSimFlags(command: Command): Command {
     ],
     'System under test:': [
       flag('submission'),
-      flag('system', { help: 'a file with your own test; the same as giving its path' }),
+      flag('system', { help: 'etcd, redis, or a file with your own test or system definition' }),
       flag('manifest'),
       flag('rules'),
       flag('sandbox'),
@@ -75,7 +75,7 @@ function addSimFlags(command: Command): Command {
       flag('rate', { byDefault: 'random' }),
       flag('time-limit', {
         help: 'virtual time per run',
-        byDefault: `${timeLimit}s; ${slowTimeLimit}s for Python servers and defineReplicas`,
+        byDefault: `${timeLimit}s; ${slowTimeLimit}s for your Python or compiled servers, and defineReplicas`,
         parse: seconds(simSecondsMax),
       }),
     ],
@@ -107,6 +107,7 @@ const examples = `Examples:
   npm run sim -- --model raft --seeds 300 --bug ack-before-commit
   npm run sim -- test/submissions/quorum-node-forgets
   npm run sim -- test/submissions/quorum-python-wrong --test all
+  npm run sim -- --system etcd --seeds 20
   npm run sim -- --replay runs/latest
   npm run sim -- --replay runs
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json

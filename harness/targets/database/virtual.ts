@@ -15,7 +15,7 @@ import { virtualServers } from '../deployment/virtualServers.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import type { Database } from './database.ts';
 import { databaseDeployment } from './deployment.ts';
-import simulatedDatabases from './simulatedDatabases.ts';
+import { isSimulated } from './index.ts';
 import { databaseTarget } from './target.ts';
 
 /** The module from which a simulated client gets its own copy of a definition. */
@@ -27,10 +27,6 @@ interface DefinitionModule {
 
 /** A failover takes seconds, which the short seeds of other slow programs would rarely leave room for. */
 const databaseSeconds = 8;
-
-export function isSimulated({ name }: Database): boolean {
-  return name in simulatedDatabases;
-}
 
 /** `exported` is a guest's copy of simulatedDatabases.ts. */
 export function builtInCopy(exported: unknown, { name }: Database): Database {

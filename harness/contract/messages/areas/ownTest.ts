@@ -38,10 +38,8 @@ const unsupported = {
       `un prepare que espera, como el de ${node} durante ${time} (los nodos se preparan de uno en uno)`,
   }),
   'own.fault': entry<Texts<'fault'>>({
-    en: ({ fault }) =>
-      `the fault ${fault}, which runs functions of the test or the system (--faults can leave it out)`,
-    es: ({ fault }) =>
-      `el fallo ${fault}, que ejecuta funciones de la prueba o del sistema (--faults permite omitirlo)`,
+    en: ({ fault }) => `the fault ${fault}, which runs the test's own code (--faults can leave it out)`,
+    es: ({ fault }) => `el fallo ${fault}, que ejecuta código de la prueba (--faults permite omitirlo)`,
   }),
   'own.import': entry<Texts<'why'>>({
     en: ({ why }) => `something that the test file loads (${why})`,

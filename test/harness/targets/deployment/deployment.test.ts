@@ -105,7 +105,8 @@ describe('the deployment of a submission', () => {
       ['proxy', 'a:5000,b:5000'],
     ]);
     const virtual = virtualSubmission({ folder: '/', manifest });
-    const config = { nodes: 2, options: deployment.options, concurrency: 1 } as RunConfig;
+    const faults: readonly string[] = [];
+    const config = { nodes: 2, options: deployment.options, concurrency: 1, faults } as RunConfig;
     assert.deepEqual(
       [1, 2, 3].map((number) => virtual.programOf(nodeId(number), config).command),
       real,

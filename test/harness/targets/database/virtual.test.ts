@@ -1,0 +1,78 @@
+/** The built-in databases in virtual time. test/long/simulatedServers.ts shrinks their failures, and runs more seeds. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { openCampaign } from '../../../../harness/engine/sim/workers.ts';
+import { runCommand, type CommandResult } from '../../../command.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
+import { missingFor } from '../../runtime/guest/native/running.ts';
+import { simulated, written } from '../custom/virtual/simulated.ts';
+
+/** A fixed fault and many operations, so that the verdicts do not depend on the timing of one build of a server. */
+const leaderCutOff = [
+  { fault: 'partition', atMs: 200, durationMs: 5500, params: { shape: 'isolate-leader' } },
+];
+
+describe('a built-in database in virtual time', function () {
+  this.timeout(300_000);
+  const folder = temporaryFolder();
+
+  before(async function () {
+    needs(this, [...(await missingFor()), ...missingProgram('redis-server')]);
+  });
+
+  function withLeaderCutOff(flags: string): Promise<CommandResult> {
+    const schedule = written(folder(), 'schedule.json', JSON.stringify(leaderCutOff));
+    const line = `sim ${flags} --seeds 1 --seed 1 --profile partition --time-limit 7 --rate 20 --concurrency 9 --jobs 1`;
+    return runCommand([...line.split(' '), '--schedule', schedule, '--out', folder()], 240);
+  }
+
+  it("finds etcd's stale serializable read, and none by default", async function () {
+    needs(this, missingProgram('etcd'));
+    const stale = await withLeaderCutOff(
+      '--system etcd --set reads=serializable --guarantee linearizable --no-store',
+    );
+    assert.match(stale.stdout, /seed 1 \(partition\): linearizable/, stale.stderr);
+    const safe = await withLeaderCutOff('--system etcd --no-store');
+    assert.equal(safe.code, 0, safe.stdout + safe.stderr);
+  });
+
+  it('finds and replays the write that a failover of Redis loses', async () => {
+    const lost = await withLeaderCutOff('--system redis --workload set --no-shrink');
+    assert.match(lost.stdout, /Violates no-lost-writes/, lost.stderr);
+    const replayed = await runCommand(['sim', '--replay', join(folder(), 'latest'), '--exact', '--no-store']);
+    assert.equal(replayed.code, 1, replayed.stdout + replayed.stderr);
+  });
+
+  it('has formed before the next role of a test starts', async () => {
+    const app = String.raw`import { once } from 'node:events'; import { createServer } from 'node:http'; import { connect } from 'node:net';
+      const { hostname, port } = new URL(process.argv[2]);
+      const socket = connect(port, hostname);
+      socket.write('INFO replication\r\n');
+      if (!String(await once(socket, 'data')).includes('state=online')) throw new Error('no replica yet');
+      createServer((_, response) => response.end()).listen(8080);`;
+    const test = `export default {
+      nodes: { db: { system: 'redis', count: 2 }, app: { port: 8080, command: (node) => ['node', 'app.mjs', node.urlOf('db')] } },
+      faults: ['pause'], connect: (node) => node.url, generate: () => ({ f: 'get' }),
+      operations: { get: async (url) => (await fetch(url)).status }, checkers: { onlyCrashes: () => [] },
+    };`;
+    written(folder(), 'app.mjs', app);
+    assert.equal((await simulated(written(folder(), 'test.mjs', test), { seeds: 1 })).seeds, 1);
+  });
+
+  for (const system of ['postgresql', 'mariadb'])
+    it(`refuses ${system}`, async () => {
+      const refusal = new RegExp(
+        `sim does not support the database ${system}.*\n.*jepsen -- --system ${system}$`,
+      );
+      await assert.rejects(openCampaign({ system }), refusal);
+    });
+
+  it("refuses changes of etcd's members", async function () {
+    needs(this, missingProgram('etcd'));
+    await assert.rejects(
+      openCampaign({ system: 'etcd', faults: 'membership' }),
+      /only on real processes: use jepsen, or omit membership/,
+    );
+  });
+});
