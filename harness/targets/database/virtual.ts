@@ -27,6 +27,8 @@ interface DefinitionModule {
 
 /** A failover takes seconds, which the short seeds of other slow programs would rarely leave room for. */
 const databaseSeconds = 8;
+/** As for reference models. At the rate of a real run, most requests would be for the status. A timed fault polls it anyway. */
+const leaderPollMs = 1000;
 
 /** `exported` is a guest's copy of simulatedDatabases.ts. */
 export function builtInCopy(exported: unknown, { name }: Database): Database {
@@ -47,7 +49,13 @@ export async function virtualDatabaseTarget(
     load: () => loadLibrary(file),
     definitionIn: (exported) => builtInCopy(exported, database),
   });
-  return inVirtualTime(target, settings, program);
+  return {
+    ...inVirtualTime(target, settings, program),
+    runnerOptions(config) {
+      const options = target.runnerOptions?.(config);
+      return { ...options, timings: { ...options?.timings, leaderPollMs } };
+    },
+  };
 }
 
 export function databaseProgram(database: Database, module: DefinitionModule): VirtualProgram {
