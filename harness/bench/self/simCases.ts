@@ -42,7 +42,7 @@ export const nativeCases = {
     seeds: 15,
     aims: { speedUpAim: 4 },
   },
-  etcd: { flags: ['--system', 'etcd'], seeds: 15, aims: { virtualSecondsPerSecondAim: 2 } },
+  etcd: { flags: ['--system', 'etcd'], seeds: 20, aims: { virtualSecondsPerSecondAim: 2 } },
 } satisfies Readonly<Record<string, SimCase>>;
 
 /** The user's own program. */
