@@ -143,7 +143,10 @@ export const metadataCalls: Calls = {
     const { kernel, memory } = caller;
     const location =
       path === 0 ? locateDescriptor(caller, folder) : locate(caller, folder, memory.path(path), flags);
-    const inode = kernel.disk.inodeOf(statsAt(location.real) ?? fail(errno.ENOENT));
+    // An open file may have been deleted.
+    const isOpen = path === 0 && folder !== AT.FDCWD;
+    const stats = isOpen ? statsOfDescriptor(caller.process.pid, folder) : statsAt(location.real);
+    const inode = kernel.disk.inodeOf(stats ?? fail(errno.ENOENT));
     requireOwn(location);
     const modified = times === 0 ? longs(0, UTIME.NOW) : memory.read(times + 16, 16);
     const ns = longAt(modified, 8);

@@ -29,4 +29,7 @@ int main(void) {
   SHOW(status(open("/dev/urandom", O_RDONLY)).st_rdev);
   SHOW(statvfs("file", &(struct statvfs){0}));
   SHOW(statvfs("none", &(struct statvfs){0}));
+  SHOW(unlink("file"));
+  SHOW(futimens(file, (struct timespec[]){{5}, {9}}));
+  SHOW(status(file).st_mtime);
 }
