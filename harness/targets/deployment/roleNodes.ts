@@ -32,12 +32,14 @@ export class RoleNodes {
   constructor(deployment: Deployment, site: Site) {
     this.deployment = deployment;
     this.site = site;
-    this.all = deployment.roles.flatMap((role) =>
-      role.members.map(({ node: name }, at) => {
-        const node = this.create(role, name, at + 1);
+    this.all = deployment.roles.flatMap((role) => {
+      // One array for the whole role: etcd's client tells clusters apart by its identity.
+      const addresses = role.members.map(({ node }) => site.placeOf(node).host);
+      return role.members.map(({ node: name }, at) => {
+        const node = this.create(role, name, at + 1, addresses);
         return { role, node, own: role.options === undefined ? node : { ...node, options: role.options } };
-      }),
-    );
+      });
+    });
   }
 
   at(name: NodeId): PlacedNode {
@@ -58,7 +60,7 @@ export class RoleNodes {
     return url;
   }
 
-  private create(role: Role, name: NodeId, number: number): RoleNode {
+  private create(role: Role, name: NodeId, number: number, addresses: readonly string[]): RoleNode {
     const { clients, losesPower = false, placeOf, run } = this.site;
     const { host: address, dataDirectory: folder } = placeOf(name);
     return {
@@ -72,7 +74,7 @@ export class RoleNodes {
         const host = `${address}:${placeOf(name).port}`;
         return role.url?.(host) ?? `http://${host}`;
       },
-      addresses: role.members.map(({ node }) => placeOf(node).host),
+      addresses,
       options: { ...role.options, ...this.deployment.options },
       urlOf: (other) => this.urlOf(other),
       nodesOf: (other) => this.inRole(other),

@@ -119,6 +119,11 @@ describe('the deployment of a database', () => {
   const deploymentOf = (name: string, nodes: number): Deployment =>
     databaseDeployment(databaseOf(name) ?? assert.fail(name), nodes, {});
 
+  it("gives its nodes one array of addresses, by which etcd's client finds a lock that another node granted", () => {
+    const nodes = nodesOf(deploymentOf('etcd', 3)).inRole('etcd');
+    assert.equal(new Set(nodes.map(({ addresses }) => addresses)).size, 1);
+  });
+
   it('has one role, whose nodes start together', () => {
     assert.deepEqual(outline(deploymentOf('etcd', 3)), {
       roles: { etcd: ['n1 *:2379', 'n2 *:2379', 'n3 *:2379'] },
