@@ -12,6 +12,7 @@ import {
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { EffectHandlers } from './effects.ts';
 import type { Entry } from './files.ts';
 import type { Machine } from './machine.ts';
@@ -63,7 +64,19 @@ export class NodeFiles {
       disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
     }
     this.durable = disks.get(root);
-    for (const [path, entry] of machine.prepared ?? []) this.put(this.data + path, entry);
+    for (const [path, entry] of machine.prepared ?? []) {
+      if (this.isPlainFolder(dirname(path))) this.put(this.data + path, entry);
+      // Otherwise the entry is gone with its folder, unless the hook followed a link.
+      else if (machine.prepared?.has(dirname(path)) !== true)
+        machine.unsupported(message('own.prepared-link', { file: path.slice(1) }).text);
+    }
+  }
+
+  /** Whether this path below the data folder is a folder that is reached without a link, which could lead to any real file. */
+  private isPlainFolder(path: string): boolean {
+    if (path === '/') return true;
+    const isFolder = orElse(() => lstatSync(this.data + path).isDirectory(), false);
+    return isFolder && this.isPlainFolder(dirname(path));
   }
 
   /** What is written is durable at once. */

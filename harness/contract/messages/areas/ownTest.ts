@@ -25,6 +25,10 @@ const unsupported = {
     es: ({ file }) =>
       `node.folder dentro de ${file}, para un programa en Python (pasa la ruta como argumento)`,
   }),
+  'own.prepared-link': entry<Texts<'file'>>({
+    en: ({ file }) => `a prepare that changes ${file} through a symbolic link`,
+    es: ({ file }) => `un prepare que cambia ${file} a través de un enlace simbólico`,
+  }),
   'own.changing-command': entry<Texts<'role'>>({
     en: ({ role }) =>
       `the command of the role ${role}, which depends on files, variables that change, or chance`,

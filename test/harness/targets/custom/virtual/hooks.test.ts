@@ -72,6 +72,16 @@ describe('start hooks in virtual time', function () {
     assert.equal(seeds, 2);
   });
 
+  it("change no real file through a node's link", async () => {
+    const fields = `command: ({ folder }) => ['sh', '-c', 'ln -sfn "$PWD" $0/link; sleep 1000', folder], started() {},
+      prepare({ folder }) { if (fs.existsSync(folder + '/link')) fs.writeFileSync(folder + '/link/stray', ''); }`;
+    await assert.rejects(
+      simulated(hooked(fields), { seeds: 2, timeLimit: 8, faultInterval: 2, shrink: false }),
+      /sim does not support a prepare that changes link\/stray through a symbolic link/,
+    );
+    assert.equal(existsSync(join(folder(), 'stray')), false);
+  });
+
   it('give no verdict if one throws', async () => {
     const { message } = await errorOf(simulated(hooked(`prepare() { throw new Error('no licence'); }`)));
     assert.match(message, /No verdict[^]*your prepare on n\d threw: no licence/);
