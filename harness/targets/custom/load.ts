@@ -43,19 +43,17 @@ export function definitionOf(exported: unknown, file: string, checkBudgetMs?: nu
       : 'is not a valid test:';
     throw new UsageError(`${file} ${what} ${[...problems, ...warnings].join('; ')}`);
   }
-  if (isSystem) {
-    const system = {
-      summary: fields['name'],
-      nodesDefault: 1,
-      programs: [],
-      ...fields,
-    } as unknown as Database;
-    return { system: systemWithDeadlines(system), warnings };
-  }
+  if (isSystem) return { system: systemWithDeadlines(systemWithDefaults(fields)), warnings };
   const test = testWithDeadlines(fields as unknown as TestDefinition, checkBudgetMs);
   const folder = dirname(resolve(file));
   const [stem] = basename(file).split('.');
   return { test, name: test.name ?? (stem && stem !== 'index' ? stem : basename(folder)), folder, warnings };
+}
+
+/** `exported` is a valid system definition. */
+export function systemWithDefaults(exported: unknown): Database {
+  const fields = exported as Partial<Database>;
+  return { summary: fields.name, nodesDefault: 1, programs: [], ...fields } as Database;
 }
 
 function replicasOf(replicas: ReplicasTest, file: string, checkBudgetMs?: number): Loaded {

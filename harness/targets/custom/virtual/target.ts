@@ -13,7 +13,7 @@ import { databaseProgram, inVirtualTime, withoutNetwork } from '../../database/v
 import { readyMsOf, type Deployment } from '../../deployment/deployment.ts';
 import { virtualServers } from '../../deployment/virtualServers.ts';
 import type { SystemUnderTest } from '../../systemUnderTest.ts';
-import { fileAt, loadDefinition, type LoadedTest } from '../load.ts';
+import { fileAt, loadDefinition, systemWithDefaults, type LoadedTest } from '../load.ts';
 import { declaredRoles, type DeclaredRole } from '../roles.ts';
 import { guardedSystem, loadedTarget } from '../target.ts';
 import { testDeployment } from '../testTarget.ts';
@@ -41,8 +41,7 @@ function systemProgram(system: Database, file: string): VirtualProgram {
   return databaseProgram(guardedSystem(system), {
     file,
     load: () => loadUserFile(file),
-    // The file need not have the fields that have defaults.
-    definitionIn: (exported) => ({ ...system, ...(exported as Database) }),
+    definitionIn: systemWithDefaults,
   });
 }
 
