@@ -8,6 +8,7 @@ import type { DeclaredFault } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
+import { Unsupported } from '../runtime/guest/machine.ts';
 import { choose } from '../text/choice.ts';
 
 /** The part of a `SystemUnderTest` that faults depend on. */
@@ -92,7 +93,7 @@ export function requireInjectable(
   );
 }
 
-/** Otherwise a run that was meant to change the membership would have no fault at all. Throws UsageError. */
+/** Otherwise a run that was meant to change the membership would have no fault at all. Throws UsageError or Unsupported. */
 export function requireMembership(
   faults: readonly DeclaredFault[],
   model: System,
@@ -113,7 +114,7 @@ function hasMemberHooks({ memberHooks }: System, nodes: number): boolean {
 }
 
 function requirePossibleWithHooks(changing: readonly DeclaredFault[], runtime: RuntimeAbilities): void {
-  if (!runtime.callsMemberHooks) throw new UsageError(message('hooks-need-processes'));
+  if (!runtime.callsMemberHooks) throw new Unsupported(message('hooks-need-processes'));
   if (changing.some(({ fault, params: { mode = 'remove' } }) => fault !== hookedFault || mode !== 'remove'))
     throw new UsageError(message('hooks-only-remove'));
 }

@@ -1,6 +1,7 @@
 /** Turns options that select a user's program into a campaign. The program is not loaded here. */
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { hookedFault } from '../../contract/memberHooks.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
@@ -82,5 +83,7 @@ function realRunCommand(options: CampaignOptions): string {
     'nodes',
     'set',
   ]);
-  return `npm run jepsen -- ${shellCommand([...flags, ...(args.length > 0 ? ['--', ...args] : [])])}`;
+  // A real run does not inject it by default. The other faults that were asked for may exist only in the simulator.
+  const faults = options.faults?.includes(hookedFault) ? ['--faults', hookedFault] : [];
+  return `npm run jepsen -- ${shellCommand([...flags, ...faults, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

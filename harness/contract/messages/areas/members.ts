@@ -13,9 +13,8 @@ export const memberMessages = {
       'las funciones join y leave solo pueden sacar un nodo y volver a añadirlo: usa el fallo membership, con el modo remove',
   }),
   'hooks-need-processes': entry({
-    en: () => 'join and leave hooks run only on real processes: use jepsen, or omit membership from --faults',
-    es: () =>
-      'las funciones join y leave solo se ejecutan con procesos reales: usa jepsen u omite membership en --faults',
+    en: () => 'the fault membership, which runs join and leave hooks (--faults can leave it out)',
+    es: () => 'el fallo membership, que ejecuta las funciones join y leave (--faults permite omitirlo)',
   }),
   'member-hook-failed': entry<Texts<'hook' | 'node' | 'error' | 'log'>>({
     en: ({ hook, node, error, log }) =>

@@ -72,7 +72,7 @@ describe('a built-in database in virtual time', function () {
     needs(this, missingProgram('etcd'));
     await assert.rejects(
       openCampaign({ system: 'etcd', faults: 'membership' }),
-      /only on real processes: use jepsen, or omit membership/,
+      /sim does not support the fault membership.*\n.*jepsen -- --system etcd --faults membership$/,
     );
   });
 });
