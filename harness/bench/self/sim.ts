@@ -44,17 +44,20 @@ const realFlags = '--rate 30 --time-limit 20 --seed 1 --json'.split(' ');
 
 /** Throws HarnessError if a seed fails, unless the case allows that. */
 export async function benchSim(settings: SimBenchSettings): Promise<SimBenchSummary> {
-  const { sim, jepsen, timed, seeds, signal, onRound } = settings;
+  const { sim, jepsen, timed, signal, onRound } = settings;
   const { flags, aims, mayFail } = timed;
   const rounds: SimRound[] = [];
   const realMs: number[] = [];
+  let { seeds } = settings;
   while (rounds.length < settings.rounds) {
-    const command = [...sim, '--seeds', String(seeds), ...simFlags, ...flags];
+    const command = [...sim, '--seeds', String(settings.seeds), ...simFlags, ...flags];
     const { code, stdout, stderr, wallMs, cpuMs } = await timedProcess(command, signal);
     if (mayFail ? stdout === '' : code !== 0)
       throw new HarnessError(`sim exited with code ${code}: ${stdout || stderr.trim()}`);
-    const { operations, virtualMs } = JSON.parse(stdout) as Omit<SimRound, keyof Times>;
-    rounds.push({ wallMs, cpuMs, operations, virtualMs });
+    const result = JSON.parse(stdout) as Omit<SimRound, keyof Times> & { readonly seeds: number };
+    // A campaign with failures may stop early, at the same seed in every round.
+    seeds = result.seeds;
+    rounds.push({ wallMs, cpuMs, operations: result.operations, virtualMs: result.virtualMs });
     onRound(summaryOf(seeds, rounds.slice(-1)));
     if (aims.speedUpAim !== undefined) realMs.push(await realRunMs([...jepsen, ...realFlags], flags, signal));
   }

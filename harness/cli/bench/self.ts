@@ -268,7 +268,7 @@ export function benchSimCommand(): Command {
       );
       print(json, summary, [
         describe(summary),
-        `median of ${plural(rounds, 'round')} of ${seeds} seeds; ${comparedWithTarget(summary)}`,
+        `median of ${plural(rounds, 'round')} of ${summary.seeds} seeds; ${comparedWithTarget(summary)}`,
       ]);
     });
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { summaryOf } from '../../../../harness/bench/self/sim.ts';
+import { benchSim, summaryOf } from '../../../../harness/bench/self/sim.ts';
 import { nativeCases } from '../../../../harness/bench/self/simCases.ts';
 import { comparedWithTarget } from '../../../../harness/cli/bench/self.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
@@ -12,6 +12,19 @@ describe('bench:sim', () => {
     assert.equal(summary.seedsPerMinute, 2000);
     assert.equal(summary.cpuMsPerSeed, 60);
     assert.equal(summary.operationsPerSeed, 300);
+  });
+
+  it('counts only the seeds that ran, if a campaign stops early', async () => {
+    const { seeds, operationsPerSeed } = await benchSim({
+      sim: ['sh', '-c', `echo '{"seeds": 4, "operations": 120}'; exit 1`],
+      jepsen: [],
+      timed: { flags: [], seeds: 100, aims: {}, mayFail: true },
+      seeds: 100,
+      rounds: 1,
+      signal: new AbortController().signal,
+      onRound: () => undefined,
+    });
+    assert.deepEqual([seeds, operationsPerSeed], [4, 30]);
   });
 
   it('compares a program with its real runs, and a server with real time', () => {
