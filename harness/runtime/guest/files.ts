@@ -121,6 +121,10 @@ export class VirtualFiles {
     return [...names].filter((name) => this.entries.get(prefix + name) !== null).sort();
   }
 
+  sync(): void {
+    for (const entry of this.entries.values()) if (entry instanceof VirtualFile) entry.sync();
+  }
+
   /** Returns how many files lost data. */
   losePower(): number {
     return [...this.entries.values()].filter((entry) => entry instanceof VirtualFile && entry.losePower())

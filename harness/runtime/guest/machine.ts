@@ -57,6 +57,8 @@ export interface Guest {
   ended?(): void;
   /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. Returns how many files lost data. */
   losePower?(): number;
+  /** For a guest that keeps its files itself, and is not remote: makes all of them durable. */
+  syncDisk?(): void;
   /** For a guest that keeps its files itself. It also works after `ended`. */
   readonly peek?: Peek;
   /** It runs in another process, which limits its CPU time. */

@@ -37,7 +37,7 @@ type LoadedNode = Pick<
 > & { readonly language: Language };
 
 interface StartPlan {
-  readonly readyMs: number;
+  readonly program: VirtualProgram;
   readonly wait: FirstWriteWait;
   readonly client: ClientProcess | undefined;
   /** The client, if it takes part in starting nodes. */
@@ -78,7 +78,7 @@ export class ProgramSimulator {
     const { run, personality, prng, trace } = setup;
     this.ownFiles ??= ownFilesOf(this.program, loaded);
     const executed = new Executed(this.ownFiles, trace?.source);
-    const { readyMs } = this.program;
+    const { program } = this;
     const waves = this.program.startWaves?.(config) ?? [nodes];
     let transport: GuestTransport | undefined;
     let processes: readonly VirtualProcess[] = [];
@@ -87,7 +87,7 @@ export class ProgramSimulator {
     const wait = new FirstWriteWait();
     const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
-    const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * readyMs;
+    const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
@@ -107,7 +107,7 @@ export class ProgramSimulator {
         );
       sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
       const hooks = usesHooks ? client : undefined;
-      return clusterOf(processes, transport, sim, { ...setup, readyMs, waves, wait, client, hooks, sampler });
+      return clusterOf(processes, transport, sim, { ...setup, program, waves, wait, client, hooks, sampler });
     });
     const { scheduler } = simulation;
     const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
@@ -212,10 +212,11 @@ function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { run, personality, prng, readyMs, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
+  { run, personality, prng, program, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
+  const { readyMs, hasDurableSetup } = program;
   const byName = new Map(processes.map((one) => [one.node, hooks ? new HookedNode(one, hooks) : one]));
   const nodeOf = (id: NodeId): VirtualNode => {
     const found = byName.get(id);
@@ -270,6 +271,7 @@ function clusterOf(
     ask,
     startAll(start) {
       const ready = (): void => {
+        if (hasDurableSetup && !personality.hasVolatileSetup) for (const one of processes) one.syncDisk();
         start();
         sampler?.start();
       };

@@ -30,6 +30,8 @@ export interface VirtualProgram {
   readonly isFolderGuessed?: boolean;
   /** Its executables get no copy of `folder`, which may be a whole repository. They can read it, but not change it. */
   readonly runsInPlace?: boolean;
+  /** What its nodes write before the cluster is ready survives a power loss. Not with `isolation`. */
+  readonly hasDurableSetup?: boolean;
   /** The program learns the cluster size at start-up, so seeds and shrinking may vary it. */
   readonly isResizable: boolean;
   /** How long a node may take to become ready. */

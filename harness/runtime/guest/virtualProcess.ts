@@ -134,6 +134,11 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return damage === undefined ? 0 : (this.lastGuest?.losePower?.() ?? this.files.losePower());
   }
 
+  syncDisk(): void {
+    this.lastGuest?.syncDisk?.();
+    this.files.sync();
+  }
+
   stop(): void {
     const { instance } = this;
     if (instance === null) return;

@@ -18,6 +18,8 @@ export interface Personality {
   readonly preempts?: boolean;
   /** For scenarios that were stored without the rules of guest/sockets/portRules.ts. */
   readonly hasLenientSockets?: boolean;
+  /** For scenarios that were stored before any program had `hasDurableSetup`. */
+  readonly hasVolatileSetup?: boolean;
 }
 
 /** A quiet local network and a typical disk. */

@@ -21,6 +21,7 @@ export function virtualServers(
     folder,
     readyMs,
     runsInPlace: true,
+    hasDurableSetup: true,
     // A command may have the size of its role built in.
     isResizable: false,
     usesHooks(config) {

@@ -42,6 +42,8 @@ export interface Scenario {
   readonly knowsRegions?: boolean;
   /** Whether sockets follow Linux's rules for addresses and ports. Absent in scenarios from before they did. */
   readonly hasStrictSockets?: boolean;
+  /** Whether the disks of a `--system` are synced once it is ready. Absent in scenarios from before they were. */
+  readonly hasDurableSetup?: boolean;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
@@ -85,6 +87,7 @@ export function recordSeed<Model extends System>(
       hasQuietNetwork: false,
       sparesKeys: true,
       hasStrictSockets: true,
+      ...(config.system !== undefined && { hasDurableSetup: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.script && {
         rounds: plan.script.rounds,
@@ -100,8 +103,12 @@ export function planScenario<Model extends System>(
   scenario: Scenario,
 ): TrialPlan<Model> {
   const plan = planEvents(campaign, scenario);
-  if (scenario.hasStrictSockets === true) return plan;
-  return { ...plan, personality: { ...plan.personality, hasLenientSockets: true } };
+  const personality = {
+    ...plan.personality,
+    hasLenientSockets: scenario.hasStrictSockets !== true,
+    hasVolatileSetup: scenario.hasDurableSetup !== true,
+  };
+  return { ...plan, personality };
 }
 
 function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {

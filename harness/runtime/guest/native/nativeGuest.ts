@@ -106,6 +106,10 @@ export class NativeGuest implements Guest {
 
   readonly peek: Peek = (folder, rest) => this.kernel.disk.files.peek(folder, rest);
 
+  syncDisk(): void {
+    this.kernel.disk.files.durable?.sync(null);
+  }
+
   losePower(): number {
     return this.kernel.disk.files.losePower();
   }

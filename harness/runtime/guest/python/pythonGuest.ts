@@ -110,6 +110,10 @@ export class PythonGuest implements Guest {
 
   readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);
 
+  syncDisk(): void {
+    this.files.durable?.sync(null);
+  }
+
   losePower(): number {
     return this.files.losePower();
   }
