@@ -6,7 +6,7 @@ import { claimsToSurvive } from '../../../harness/faults/survival.ts';
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
-import { fault, heal, read, times, write } from './evidence/runs.ts';
+import { call, fault, heal, read, times, write } from './evidence/runs.ts';
 import {
   crash,
   judged,
@@ -101,6 +101,14 @@ describe('the judge', () => {
       assert.equal(standingOf(judged(recorded(steps, { abandoned: 'a message loop' }), plan)), 'abandoned');
       assert.equal(judged(recorded(steps, { interrupted: true }), plan).valid, 'unknown');
     });
+
+  it('does not take a deletion that is still on its way for a lost one', () => {
+    const plan = seedPlan({ model: 'eventual', workload: 'deletion', guarantee: 'no-lost-writes' });
+    const round = ['n1', 'n2', 'n3'].flatMap((node) => call('get', null, { node, result: 1 }));
+    const steps = [call('put', 1), round, call('delete', null), heal, times(30, round)];
+    assert.equal(judged(recorded(steps), plan).checkers['no-lost-writes']?.anomalies[0]?.kind, 'resurrected');
+    assert.equal(judged(recorded(steps, { interrupted: true }), plan).valid, 'unknown');
+  });
 
   it('still finds an invented value in an abandoned run', () => {
     const run = recorded([...working, partition, heal, read(7)], { abandoned: 'a message loop' });
