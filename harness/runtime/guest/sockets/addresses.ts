@@ -22,8 +22,9 @@ export function isLoopback(host: string): boolean {
   return /^(127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?|)$/.test(host);
 }
 
+/** In any spelling, such as `0.0.0.0`, `::` or `::0`. */
 export function isWildcard(host: string): boolean {
-  return host === '0.0.0.0' || host === '::';
+  return /^[0.:]+$/.test(host);
 }
 
 /** The IPv4 address that traffic for `host` arrives at. */
@@ -44,6 +45,12 @@ export class Addresses {
   /** Clients are on the loopback address. */
   of(node: NodeId): string {
     return this.nodes.get(node)?.address ?? loopback;
+  }
+
+  /** The address that `host` stands for inside the node. */
+  within(node: NodeId, host: string): string {
+    const own = this.nodes.get(node);
+    return asDestination(host === own?.address ? (own.innerAddress ?? host) : host);
   }
 
   lookUp(name: string): string | null {

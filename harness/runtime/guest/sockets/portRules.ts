@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids.ts';
 import { message, type Phrase } from '../../../contract/messages/index.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';
-import { asDestination, isWildcard, type Addresses } from './addresses.ts';
+import { isWildcard, type Addresses } from './addresses.ts';
 import type { SocketAddress } from './sockets.ts';
 import type { StreamEnd } from './streamEnd.ts';
 
@@ -40,8 +40,8 @@ export class PortRules {
 
   /** Whether a port of `to` that is bound to `hosts` gets what `from` sends to `destination`. */
   admits(from: NodeId, to: NodeId, hosts: readonly string[], destination: SocketAddress): boolean {
-    const names = [asDestination(destination.host), this.addresses.nodes.get(to)?.innerAddress];
-    if (hosts.some((host) => isWildcard(host) || names.includes(asDestination(host)))) return true;
+    const dialled = this.addresses.within(to, destination.host);
+    if (hosts.some((host) => isWildcard(host) || this.addresses.within(to, host) === dialled)) return true;
     if (from !== to) this.found.set('address', message('bound-elsewhere', { host: hosts.join(', ') }));
     return false;
   }

@@ -46,9 +46,20 @@ function world(host: string, place: Partial<NodeAddress> = {}, hasLenientSockets
 
 describe('a simulated port', () => {
   it('is reached at the address that it bound', () => {
-    for (const host of ['0.0.0.0', '::', '10.0.0.2']) assert(world(host).server, host);
+    for (const host of ['0.0.0.0', '::', '::0', '10.0.0.2']) assert(world(host).server, host);
     assert(world('127.0.0.1', { innerAddress: '127.0.0.1' }).server);
     assert(world('127.0.0.2', { address: '127.0.0.2' }).server);
+  });
+
+  it('is reached from within its node on loopback, if its address stands for that', () => {
+    const reachesItself = ({ two, wait }: ReturnType<typeof world>): boolean => {
+      let isConnected = false;
+      two.connect({ host: '127.0.0.1', port: 80 }, { ...ignored, connected: () => (isConnected = true) });
+      wait(1);
+      return isConnected;
+    };
+    assert(reachesItself(world('10.0.0.2', { innerAddress: '127.0.0.1' })));
+    assert(!reachesItself(world('10.0.0.2')));
   });
 
   it('is not reached at another address, and says so', () => {
