@@ -9,6 +9,7 @@ import { simulate } from '../../harness/engine/sim/simulate.ts';
 
 /** The first node takes the writes and copies them to the others. `MODE` selects a peculiarity. */
 const source = `
+const fs = require('node:fs');
 const http = require('node:http');
 const [role, port, list] = process.argv.slice(2);
 const peers = list.split(',');
@@ -28,6 +29,10 @@ async function route(path, body) {
   if (path === '/copy') return [200, (values = body)];
   if (path !== '/put') return [404, {}];
   if (mode === 'crashes') process.exit(7);
+  if (mode === 'once' && role === 'leader' && !fs.existsSync('crashed')) {
+    fs.writeFileSync('crashed', '');
+    process.exit(7);
+  }
   if (role !== 'leader' || mode === 'never' || (mode === 'slow' && Date.now() < start + 3000))
     return [503, { error: 'try again', code: 11 }];
   values[body.key] = body.value;
@@ -101,6 +106,11 @@ describe("a program's first write and hidden replicas", function () {
     const { problem } = await real(program('crashes'));
     assert.match(problem?.explanation ?? '', /exited when it received a request/);
     assert.equal((await simulated(program('crashes'))).failures[0]?.kind, 'crash');
+  });
+
+  it('warns of a simulated crash on that write which does not recur', async () => {
+    const { caveats } = await simulated(program('once'));
+    assert.match(caveats.join(), /a node was restarted because it exited with code 7/);
   });
 
   for (const [name, test] of Object.entries({ 'real processes': real, 'the simulator': simulated }))

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { Simulation, type RunSetup, type Simulated } from '../sim/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../sim/virtualCluster.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
@@ -85,7 +85,7 @@ export class ProgramSimulator {
     let client: ClientProcess | undefined;
     let sampler: StateSampler | undefined;
     const wait = new FirstWriteWait();
-    const excusesExit = (): boolean => wait.excusesExit() || run.isProbing === true;
+    const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
     const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
@@ -121,7 +121,7 @@ export class ProgramSimulator {
       .then(() => ({
         ...simulation.result(),
         warnings: transport?.problems?.() ?? [],
-        caveats: transport?.caveats?.() ?? [],
+        caveats: [...(transport?.caveats?.() ?? []), ...wait.caveats(simulation.failure)],
       }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);

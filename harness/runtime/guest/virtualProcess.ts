@@ -1,7 +1,7 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
-import { message, phrase, withCoded } from '../../contract/messages/index.ts';
+import { message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Damage } from '../../contract/runtime.ts';
 import type { Simulation } from '../sim/simulation.ts';
@@ -31,7 +31,7 @@ export interface ProcessSetup
   /** Absent for a client. */
   readonly executed?: Executed;
   /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
-  readonly excusesExit: () => boolean;
+  readonly excusesExit: (how: Phrase) => boolean;
   /** For a client: the nodes whose folders it may read. */
   readonly mounts?: MountedNodes;
 }
@@ -259,7 +259,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       exit: whileAlive((why) => {
         this.end();
         if (instance.isTerminating) return;
-        if (this.setup.excusesExit()) scheduler.after(0, () => this.start(() => undefined));
+        if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
         else simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
       }),
       exceeded: whileAlive((kind, why) => {

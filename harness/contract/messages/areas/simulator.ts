@@ -43,6 +43,10 @@ export const simulatorMessages = {
     es: () =>
       'un nodo reiniciado abrió su puerto sin SO_REUSEADDR. Con procesos reales, sus conexiones anteriores lo bloquean hasta un minuto',
   }),
+  'restarted-before-test': entry<Texts<'how'>>({
+    en: ({ how }) => `before the test, a node was restarted because it ${how}`,
+    es: ({ how }) => `antes de la prueba se reinició un nodo porque ${how}`,
+  }),
   'respond-to-init': entry({
     en: () => 'respond to init',
     es: () => 'responder a init',
