@@ -29,6 +29,9 @@ interface Path {
   readonly blur?: (output: string) => string;
 }
 
+/** Shrinking does a fixed amount of work, which takes minutes on a busy machine. */
+const simSecondsMax = 500;
+
 const node: Path = { template: 'node', fence: 'js', file: 'node.mjs', apply: applyBlock };
 const python: Path = {
   template: 'python',
@@ -57,8 +60,8 @@ function follow({
     const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
     if (args[0] === 'grade') return runCommand(args);
     const seed = args.includes('--seed') ? [] : ['--seed', '1'];
-    const flags = args[0] === 'sim' ? simFlags : [];
-    return runCommand([...args, ...seed, ...flags, '--out', join(folder, 'runs')]);
+    const whole = [...args, ...seed, '--out', join(folder, 'runs')];
+    return args[0] === 'sim' ? runCommand([...whole, ...simFlags], simSecondsMax) : runCommand(whole);
   }
 
   function edit(block: string): void {
