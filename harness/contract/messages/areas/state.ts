@@ -15,7 +15,8 @@ export const stateMessages = {
     es: () => 'estaban conectados entre sí',
   }),
   stall: entry<Texts<'group' | 'seconds' | 'although'>>({
-    en: ({ group, seconds, although }) => `${group} accepted no write for ${seconds} s, although ${although}`,
+    en: ({ group, seconds, although }) =>
+      `no write succeeded at ${group} for ${seconds} s, although ${although}`,
     es: ({ group, seconds, although }) =>
       `no se aceptó ninguna escritura en ${group} durante ${seconds} s, aunque ${although}`,
   }),

@@ -120,7 +120,7 @@ describe('rounds', () => {
       const scenario = await shrinkSeed(subject, firstFailure(campaign, 10)!.seed);
       const { kind, explanation, operations } = (await record(subject, scenario)).trial;
       assert.deepEqual([kind, scenario.rounds?.length, operations], ['stall', 1, 0]);
-      assert.match(explanation, /^n\d and n\d accepted no write for 20 s/);
+      assert.match(explanation, /^no write succeeded at n\d and n\d for 20 s/);
       assert.match(explanation, /\nn\d: outside the group/);
       assert.match(explanation, /kept repeating:\n\d+× n\d → n\d: /);
     });
