@@ -26,4 +26,8 @@ jobs:
           sudo ln -s "$RUNNER_TEMP/mongodb/bin/mongod" /usr/local/bin/mongod
       - run: sudo apt-get install -y --no-install-recommends patroni python3-etcd
       - run: npm ci
-      - run: npm run -s test:long -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      # The weekly run takes a rotating sample of the styles. A run on request takes them all.
+      - run: npm run -s test:long -- --shard "$SHARD" ${TURN:+--turn "$TURN"}
+        env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+          TURN: ${{ github.event_name == 'schedule' && github.run_number || '' }}

@@ -1,6 +1,6 @@
 /**
- * `npm run test:long -- [--shard I/N] [--budget 15m] [--fresh] [--list] [--ci] [WORD…]`: runs the long tests, or those with
- * one of the words in their name. `--ci` runs the fixed set of `.ci/run` instead. A unit that passed on the same code is not
+ * `npm run test:long -- [--shard I/N] [--budget 15m] [--fresh] [--list] [--turn N] [WORD…]`: runs the long tests, or those with
+ * one of the words in their name. `--turn` takes a sample of the units that rotate. A unit that passed on the same code is not
  * run again without `--fresh`, so a run that exhausts its budget can be resumed.
  *
  * Exits 1 if a unit failed, and 2 if none failed but some did not run.
@@ -10,9 +10,9 @@ import { parseArgs } from 'node:util';
 import { fs, glob } from 'zx';
 import { sourceFolders } from '../../harness/build/compiled.js';
 import { exitCodes } from '../../harness/contract/exit.ts';
-import { runUnits, shardOf } from './runner.ts';
+import { runUnits, sampleOf, shardOf } from './runner.ts';
 import type { Outcome } from './unit.ts';
-import { ciUnits, longUnits } from './units.ts';
+import { longUnits } from './units.ts';
 
 const cacheFile = 'node_modules/.cache/ordeal/test-long.json';
 
@@ -48,19 +48,22 @@ function parseShard(text: string): readonly [index: number, count: number] {
   return index >= 1 && index <= count ? [index, count] : usageError(`--shard ${text}: write I/N, as in 2/8`);
 }
 
+function parseTurn(text: string): number {
+  return /^\d+$/.test(text) ? Number(text) : usageError(`--turn ${text}: write a whole number`);
+}
+
 const { values: flags, positionals: words } = parseArgs({
   options: {
     shard: { type: 'string', default: '1/1' },
     budget: { type: 'string' },
     fresh: { type: 'boolean' },
     list: { type: 'boolean' },
-    ci: { type: 'boolean' },
+    turn: { type: 'string' },
   },
   allowPositionals: true,
 });
-const matching = (flags.ci ? ciUnits : longUnits).filter(
-  ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),
-);
+const sample = flags.turn === undefined ? longUnits : sampleOf(longUnits, parseTurn(flags.turn));
+const matching = sample.filter(({ name }) => words.length === 0 || words.some((word) => name.includes(word)));
 if (matching.length === 0) usageError(`no unit has ${words.join(' or ')} in its name`);
 const units = shardOf(matching, ...parseShard(flags.shard));
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
@@ -74,7 +77,7 @@ if (flags.list) {
   const outcomes = stored?.hash === hash ? stored.outcomes : {};
   process.exitCode = await runUnits(units, {
     budgetSeconds,
-    earlier: flags.fresh || flags.ci ? {} : outcomes,
+    earlier: flags.fresh ? {} : outcomes,
     print,
     record: (name, outcome) => {
       outcomes[name] = outcome;

@@ -1,15 +1,28 @@
 /** No unit of the long tests is lost between shards, or counted as passed without running. */
 import assert from 'node:assert/strict';
-import { runUnits, shardOf, type RunOptions } from './runner.ts';
+import { runUnits, sampleOf, shardOf, turnsInRotation, type RunOptions } from './runner.ts';
 import type { Unit } from './unit.ts';
-import { ciUnits, longUnits } from './units.ts';
+import { longUnits } from './units.ts';
 
 const namesOf = (units: readonly Unit[]): string[] => units.map(({ name }) => name).sort();
 
 describe('the long tests', () => {
   it('have unique names', () => {
-    const names = namesOf([...ciUnits, ...longUnits]);
+    const names = namesOf(longUnits);
     assert.deepEqual(names, [...new Set(names)]);
+  });
+
+  it('include the test files that go deeper in the long run', () => {
+    assert.ok(namesOf(longUnits).includes('in depth: test/harness/targets/submission/run.test.ts'));
+  });
+
+  it('run each rotating unit once in a rotation, and the others in every turn', () => {
+    const turns = Array.from({ length: turnsInRotation }, (_, at) => sampleOf(longUnits, 53 + at));
+    assert.ok(longUnits.some(({ rotates }) => rotates));
+    for (const unit of longUnits) {
+      const runs = turns.filter((sample) => sample.includes(unit)).length;
+      assert.equal(runs, unit.rotates ? 1 : turnsInRotation, unit.name);
+    }
   });
 
   for (const count of [1, 3, 8])

@@ -15,6 +15,16 @@ export function shardOf(units: readonly Unit[], index: number, count: number): r
   return units.filter((unit) => chosen.has(unit));
 }
 
+/** Any so many consecutive turns run every unit. */
+export const turnsInRotation = 8;
+
+/** The units that do not rotate, and this turn's part of those that do. */
+export function sampleOf(units: readonly Unit[], turn: number): readonly Unit[] {
+  const rotating = units.filter(({ rotates }) => rotates);
+  const chosen = new Set(shardOf(rotating, (turn % turnsInRotation) + 1, turnsInRotation));
+  return units.filter((unit) => !unit.rotates || chosen.has(unit));
+}
+
 export interface RunOptions {
   /** A unit does not start unless its declared time fits into what is left of this. */
   readonly budgetSeconds: number;

@@ -14,10 +14,15 @@ const runtimes: readonly Runtime[] = ['sim', 'process'];
 const testSeconds = { sim: 3, process: 7 };
 const gradingSeconds = { sim: 50, process: 150 };
 
-function unitOf(claim: string, variant: Variant, runtime: Runtime): Pick<Unit, 'name' | 'lacking'> {
+function unitOf(
+  claim: string,
+  variant: Variant,
+  runtime: Runtime,
+): Pick<Unit, 'name' | 'rotates' | 'lacking'> {
   const route = variant.hasState === true ? 'with state' : 'without state';
   return {
     name: `styles: ${variant.family.model} ${variantName(variant)} ${claim} (${runtime}, ${route})`,
+    rotates: runtime === 'process',
     lacking: () => lackingFor(variant),
   };
 }

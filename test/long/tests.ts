@@ -1,5 +1,7 @@
 /** Units that are mocha files: those too slow for `npm test`, and those that do more when the environment asks for it. */
 import { $ } from '../../harness/build/shell.ts';
+import { reaching, readReferrers } from '../suite/references.ts';
+import { allTestFiles } from '../suite/selection.ts';
 import type { Unit } from './unit.ts';
 
 export function mochaUnit(name: string, file: string, env: Readonly<Record<string, string>> = {}): Unit {
@@ -18,16 +20,9 @@ export function mochaUnit(name: string, file: string, env: Readonly<Record<strin
   };
 }
 
-const long = { ORDEAL_LONG: 'yes' };
+const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
 
-export const examplePrograms = mochaUnit(
-  'example programs get the expected verdicts',
-  'test/harness/targets/submission/run.test.ts',
-  long,
-);
-
-export const brokenPrograms = mochaUnit(
-  'broken programs lose only their own points',
-  'test/harness/cli/grade/brokenPrograms.test.ts',
-  long,
-);
+/** The test files that do more in the long run. */
+export const deeperUnits: readonly Unit[] = allTestFiles()
+  .filter((file) => deeper.has(file) && !file.startsWith('test/long/'))
+  .map((file) => mochaUnit(`in depth: ${file}`, file, { ORDEAL_LONG: 'yes' }));

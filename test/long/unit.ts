@@ -11,6 +11,8 @@ export interface Unit {
   readonly seconds: number;
   /** Two such units can run at once. */
   readonly usesOneCore?: true;
+  /** It is one of many alike, of which the weekly run takes a sample. */
+  readonly rotates?: boolean;
   /** The system packages or permissions that it needs and this machine lacks. */
   lacking?(): readonly string[];
   run(): Promise<Outcome>;

@@ -1,5 +1,5 @@
-/** The registry of the long tests, and of the few units that CI runs for every commit. */
-import { brokenPrograms, examplePrograms, mochaUnit } from './tests.ts';
+/** The registry of the long tests. */
+import { deeperUnits } from './tests.ts';
 import { npmRun } from '../command.ts';
 import { databaseUnits, mongodbUnit } from './databases.ts';
 import { foundUnits } from './found.ts';
@@ -16,7 +16,6 @@ import { simulate } from './runs.ts';
 import { simulatedServerUnits } from './simulatedServers.ts';
 import { simulationUnits } from './simulation.ts';
 import { galleryUnits } from './gallery.ts';
-import { slurmUnit } from './slurm.ts';
 import { stalenessUnits } from './staleness.ts';
 import { styleUnits } from './styles.ts';
 import { tableUnits } from './tables.ts';
@@ -102,19 +101,10 @@ function interleave(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
   ).flat();
 }
 
-/** With Redis, which `npm test` starts, one run of each database. None searches for a seed or depends on a time budget. */
-export const ciUnits: readonly Unit[] = [
-  mochaUnit('one run of etcd', 'test/long/databases/etcd.spec.ts'),
-  mochaUnit('one run each of PostgreSQL and MariaDB', 'test/long/databases/relational.spec.ts'),
-  mochaUnit('the NATS example', 'test/long/databases/nats.spec.ts'),
-  slurmUnit,
-];
-
 /** The broadest checks come first, so that a small budget covers the most. */
 export const longUnits: readonly Unit[] = [
-  brokenPrograms,
   ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
-  examplePrograms,
+  ...deeperUnits,
   mongodbUnit,
   patroniUnit,
   ...fuzzUnits,

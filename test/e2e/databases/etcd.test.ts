@@ -6,8 +6,8 @@ import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { runCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
-import { temporaryFolder } from '../../e2e/folder.ts';
-import { processesWith } from '../../e2e/processes.ts';
+import { temporaryFolder } from '../folder.ts';
+import { processesWith } from '../processes.ts';
 
 describe('etcd under test', () => {
   const folder = temporaryFolder();

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { verify } from '../../../harness/index.ts';
 import { installProblem } from '../../../harness/targets/database/installed.ts';
-import { temporaryFolder } from '../../e2e/folder.ts';
-import { processesWith } from '../../e2e/processes.ts';
+import { temporaryFolder } from '../folder.ts';
+import { processesWith } from '../processes.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
 

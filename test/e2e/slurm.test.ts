@@ -2,31 +2,23 @@
  * Follows the manual's Slurm section: a private controller and node grade submissions in a job array. Both run in namespaces
  * of their own, so nothing else can reach them and they end with the test.
  */
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { availableParallelism, hostname, tmpdir, userInfo } from 'node:os';
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { availableParallelism, hostname, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
 import { $ } from '../../harness/build/shell.ts';
 import type { Gradebook } from '../../harness/contract/grading.ts';
-import { inEnglish } from '../../harness/contract/messages/index.ts';
-import { whyNoSandbox } from '../../harness/runtime/netns/machine.ts';
 import { systemPath } from '../../harness/runtime/netns/systemPath.ts';
 import { isolatedCommand } from '../../harness/runtime/netns/isolation.ts';
 import { commandLine } from '../command.ts';
 import { makeBrokenPrograms } from '../harness/cli/grade/brokenPrograms.ts';
-import { missingProgram } from '../programs.ts';
-import type { Unit } from './unit.ts';
+import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
+import { missingProgram, needs } from '../programs.ts';
+import { temporaryFolder } from './folder.ts';
 
 const page = 'harness/docs/grading.md';
-/** Only ends a hang: the unit takes a tenth of this. */
-const limitMs = 15 * 60_000;
+/** Only ends a hang. It is below the test's timeout, so that a failure shows the logs. */
+const limitMs = 8 * 60_000;
 /** One submission always needs review, and on an overloaded machine so may the one that does not start. */
 const needsReview = 2;
 const { username, uid, gid } = userInfo();
@@ -125,20 +117,13 @@ async function gradeBySlurm(folder: string): Promise<string[]> {
   ];
 }
 
-export const slurmUnit: Unit = {
-  name: 'an array of Slurm jobs grades like one machine',
-  seconds: 90,
-  lacking: () => {
-    const why = whyNoSandbox();
-    return [...missingProgram('sbatch'), ...(why === null ? [] : [`bubblewrap; ${inEnglish(why)}`])];
-  },
-  run: async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'ordeal-slurm-'));
-    try {
-      const [shards, whole] = await gradeBySlurm(folder);
-      return { passed: shards === whole, figure: `${shards}; by one machine: ${whole}` };
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
-    }
-  },
-};
+describe('an array of Slurm jobs', () => {
+  const folder = temporaryFolder();
+
+  it('grades like one machine', async function () {
+    needs(this, missingProgram('sbatch'));
+    needsSandbox(this);
+    const [shards, whole] = await gradeBySlurm(folder());
+    assert.equal(shards, whole);
+  });
+});

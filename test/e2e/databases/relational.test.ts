@@ -8,8 +8,8 @@ import { databases } from '../../../harness/targets/database/index.ts';
 import { runCommand, startCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
-import { temporaryFolder } from '../../e2e/folder.ts';
-import { processesWith } from '../../e2e/processes.ts';
+import { temporaryFolder } from '../folder.ts';
+import { processesWith } from '../processes.ts';
 
 const flagsOf = {
   postgresql: [
