@@ -67,7 +67,7 @@ describe('the README', () => {
       ci.includes('\nnpm ci && npm test\n'),
       'the continuous integration runs exactly the test command',
     );
-    assert.ok(ci.includes('\nnpm run -s test:all\n'), 'and then all tests');
+    assert.ok(ci.includes('\nnpm run -s test:all -- --rest\n'), 'and then all other tests');
   });
 
   const others = [...new Set(lines.slice(2))];

@@ -25,6 +25,8 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: .ci/run
+      - name: Run the tests that need root
+        run: sudo env "PATH=$PATH" CI=true npm test -- .root.
 
   macos:
     runs-on: macos-15

@@ -1,39 +1,35 @@
 /**
- * A worker process of `npm test`. It runs the test files that its parent sends, one at a time, and reports each
+ * A worker process of `npm test`. It runs the tasks that its parent sends, one at a time, and reports each
  * outcome. When the parent disconnects, anything that keeps the process alive is a failure.
  */
+import { spawnSync } from 'node:child_process';
+import { subscribe } from 'node:diagnostics_channel';
 import { format } from 'node:util';
 import Mocha from 'mocha';
-
-/** A test file and its compiled module. */
-export interface TestFile {
-  readonly file: string;
-  readonly module: string;
-}
-
-export interface Failure {
-  /** The full title of what failed, or of the suite whose hook failed. */
-  readonly title: string;
-  /** The message as mocha prints it, with the diff and the stack trace. */
-  readonly text: string;
-}
-
-export interface Outcome {
-  readonly file: string;
-  readonly passed: number;
-  readonly skipped: number;
-  readonly failures: readonly Failure[];
-  readonly seconds: number;
-  readonly slowest: { readonly title: string; readonly seconds: number };
-}
+import { wholeFailure, type Failure, type Outcome, type Task } from './task.ts';
 
 /** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
 const timeoutMs = 600_000;
 /** How long handles may stay open after the last test. */
 const exitTimeoutMs = 30_000;
 
-async function run({ file, module }: TestFile): Promise<Outcome> {
-  const startedMs = performance.now();
+let usesSystem = false;
+for (const channel of ['child_process', 'net.client.socket', 'net.server.socket', 'udp.socket']) {
+  subscribe(channel, () => {
+    usesSystem = true;
+  });
+}
+
+/** A check's output is shown only when it fails. */
+function runCheck(script: string): Outcome {
+  const options = { shell: true, encoding: 'utf8', maxBuffer: Infinity } as const;
+  const { status, stdout, stderr } = spawnSync(`npm run --silent ${script}`, options);
+  if (status === 0) return { passed: 1, skipped: 0, failures: [], usesSystem: true };
+  return wholeFailure(`${script}\n${stdout}${stderr}`);
+}
+
+async function runTests(module: string): Promise<Outcome> {
+  usesSystem = false;
   const mocha = new Mocha({ timeout: timeoutMs, reporter: Mocha.reporters.Base, forbidOnly: true });
   mocha.addFile(module);
   await mocha.loadFilesAsync();
@@ -42,10 +38,9 @@ async function run({ file, module }: TestFile): Promise<Outcome> {
   return new Promise((resolve) => {
     const runner = mocha.run(() => {
       const { passes: passed = 0, pending: skipped = 0 } = runner.stats ?? {};
-      const seconds = (performance.now() - startedMs) / 1000;
       // Otherwise its listeners would stay attached to the process.
       mocha.dispose();
-      resolve({ file, passed, skipped, failures, seconds, slowest });
+      resolve({ passed, skipped, failures, slowest, usesSystem });
     });
     runner.on('test end', (test) => {
       const seconds = (test.duration ?? 0) / 1000;
@@ -72,24 +67,19 @@ function titleOf(failing: Mocha.Test | Mocha.Hook): string {
   return failing.type === 'hook' ? (failing.parent?.fullTitle() ?? '') : failing.fullTitle();
 }
 
-/** A file that cannot even be loaded is a failure like any other. */
-function loadFailure(file: string, error: unknown): Outcome {
-  const text = `${file}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
-  return {
-    file,
-    passed: 0,
-    skipped: 0,
-    failures: [{ title: '', text }],
-    seconds: 0,
-    slowest: { title: '', seconds: 0 },
-  };
+async function run(task: Task): Promise<Outcome> {
+  try {
+    return task.kind === 'check' ? runCheck(task.name) : await runTests(task.module);
+  } catch (error) {
+    // A file that cannot even be loaded is a failure like any other.
+    const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    return wholeFailure(`${task.name}\n${why}`);
+  }
 }
 
 process.setSourceMapsEnabled(true);
-process.on('message', (test: TestFile) => {
-  void run(test)
-    .catch((error: unknown) => loadFailure(test.file, error))
-    .then((outcome) => process.send?.(outcome));
+process.on('message', (task: Task) => {
+  void run(task).then((outcome) => process.send?.(outcome));
 });
 process.on('disconnect', () => {
   setTimeout(() => {

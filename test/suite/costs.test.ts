@@ -1,0 +1,47 @@
+/** The committed table of costs. Adding it up keeps the suite short, although no test is timed. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { temporaryFolder } from '../e2e/folder.ts';
+import { readCosts, writeCosts } from './costs.ts';
+import { allTestFiles, isQuick } from './selection.ts';
+
+/** About twenty minutes on two cores. */
+const suiteCpuSecondsMax = 2200;
+const fileCpuSecondsMax = 60;
+const advice = 'replay a stored failure, or move a search to the long run';
+
+describe('the table of costs', () => {
+  const folder = temporaryFolder();
+  const costs = readCosts();
+  const cheap = { cpuSeconds: 0.1, seconds: 0.1, cores: 1, usesSystem: false };
+
+  it('stays within the budget', () => {
+    const total = Object.values(costs).reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
+    assert.ok(total <= suiteCpuSecondsMax, `${total} CPU seconds: ${advice}`);
+    const costly = allTestFiles().filter((file) => (costs[file]?.cpuSeconds ?? 0) > fileCpuSecondsMax);
+    assert.deepEqual(costly, [], `split ${costly.join(', ')}, ${advice}`);
+  });
+
+  it('gives npm test the cheap files that need only Node, and those without a row', () => {
+    const table = {
+      cheap,
+      computes: { ...cheap, cpuSeconds: 2 },
+      waits: { ...cheap, seconds: 20 },
+      spawns: { ...cheap, usesSystem: true },
+    };
+    const quick = [...Object.keys(table), 'new'].filter((name) => isQuick(name, table));
+    assert.deepEqual(quick, ['cheap', 'new']);
+  });
+
+  it('gives npm test the main uses, and the outcomes of clients', () => {
+    const quick = allTestFiles().filter((file) => isQuick(file, costs));
+    for (const name of ['e2e/mainUses', 'e2e/grade', 'harness/client/outcome'])
+      assert.ok(quick.includes(`test/${name}.test.ts`), name);
+  });
+
+  it('loses the rows of deleted files when it is written', () => {
+    const file = join(folder(), 'costs.json');
+    writeCosts({ kept: cheap, deleted: cheap }, ['kept', 'new'], file);
+    assert.deepEqual(readCosts(file), { kept: cheap });
+  });
+});
