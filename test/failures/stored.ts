@@ -1,0 +1,78 @@
+/**
+ * Known failures, which tests replay instead of finding and shrinking them again. Only the shrunk scenario is committed. The
+ * program and its options come from the test, so they may be in any folder.
+ */
+import assert from 'node:assert/strict';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  originalSchedulePath,
+  readScenario,
+  scenarioPath,
+  type ScenarioFile,
+} from '../../harness/engine/sim/failureFolder.ts';
+import type { SimResult } from '../../harness/engine/sim/result.ts';
+import { simulate, type SimOptions } from '../../harness/engine/sim/simulate.ts';
+import type { Scenario } from '../../harness/engine/sim/trials/scenario.ts';
+import { openCampaign } from '../../harness/engine/sim/workers.ts';
+import { isLong } from '../depth.ts';
+import { isBeingRegenerated, pathOf } from './names.ts';
+
+/** A campaign that fails. `out` receives the run folder. */
+export type Search = SimOptions & Required<Pick<SimOptions, 'seed' | 'out'>>;
+
+interface StoredFailure {
+  readonly kind: string | null;
+  readonly scenario: Scenario;
+}
+
+/**
+ * A result whose first failure is the one that `search` finds, shrunk and with its run folder. Only the long run really
+ * searches, so assert on the number of seeds, other failures and `failure.repro` only there.
+ *
+ * `name` must be a string literal in the test file: that is how `npm run test:failures -- NAME` finds the search.
+ */
+export async function storedFailure(name: string, search: Search): Promise<SimResult> {
+  const options = { jobs: 1, ...search, shrink: true };
+  if (!isLong && !isBeingRegenerated(name)) return replayStored(name, options);
+  const result = await simulate(options);
+  const [failure] = result.failures;
+  assert(failure?.shrunk && failure.folder, `the search for ${name} found no failure that it could shrink`);
+  if (isBeingRegenerated(name)) {
+    const stored: StoredFailure = { kind: failure.kind, scenario: readScenario(failure.folder).scenario };
+    writeFileSync(pathOf(name), JSON.stringify(stored));
+  }
+  return result;
+}
+
+/**
+ * The replay is not exact. Another version of a runtime may shift the timing that the scenario was fitted to, so a failure is
+ * stale only if other timings and its original seed do not show it either.
+ */
+export async function replayStored(name: string, search: Search): Promise<SimResult> {
+  const remedy = `npm run test:failures -- ${name}`;
+  assert(existsSync(pathOf(name)), `the failure ${name} is not stored yet. Run: ${remedy}`);
+  const { kind, scenario } = JSON.parse(readFileSync(pathOf(name), 'utf8')) as StoredFailure;
+  const stale = (why: string): string =>
+    `the stored failure ${name} ${why}. If the simulator or the program changed on purpose, run: ${remedy}`;
+  const result = await replay(scenario, search).catch((cause: unknown) => {
+    throw new Error(stale('cannot be replayed'), { cause });
+  });
+  const [failure] = result.failures;
+  assert(failure?.kind === kind && failure.shrunk, stale(`no longer fails with ${kind}`));
+  return result;
+}
+
+async function replay(scenario: Scenario, search: Search): Promise<SimResult> {
+  const { schedule, ...options } = (await openCampaign(search)).options;
+  const file: ScenarioFile = { version: 1, options, scenario };
+  const folder = mkdtempSync(join(tmpdir(), 'ordeal-stored-'));
+  try {
+    writeFileSync(scenarioPath(folder), JSON.stringify(file));
+    if (schedule !== undefined) copyFileSync(schedule, originalSchedulePath(folder));
+    return await simulate({ ...search, replay: folder });
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
