@@ -53,10 +53,15 @@ export interface Scenario {
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
+export interface RecordedSeed<Model extends System> {
+  readonly plan: TrialPlan<Model>;
+  readonly scenarioOf: (history: readonly Op[]) => Scenario;
+}
+
 export function recordSeed<Model extends System>(
   campaign: Campaign<Model>,
   seed: number,
-): { readonly plan: TrialPlan<Model>; readonly scenarioOf: (history: readonly Op[]) => Scenario } {
+): RecordedSeed<Model> {
   const plan = planTrial(campaign, seed);
   const { workload, config } = plan;
   const invocations: Invocation[] = [];
