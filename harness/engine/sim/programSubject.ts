@@ -3,7 +3,6 @@ import { joined, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import { runPaths } from '../../store/runFolder.ts';
-import { keepHeapSmall } from '../../runtime/guest/javascript/heap.ts';
 import { Unsupported } from '../../runtime/guest/machine.ts';
 import { ProgramSimulator } from '../../runtime/guest/simulateProgram.ts';
 import { Watchdog } from '../../runtime/guest/watchdog.ts';
@@ -16,8 +15,6 @@ import { runnerOf } from '../planned.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram, rethrowUnsupported } from './programCampaign.ts';
 import type { SimSubject } from './serve.ts';
-
-keepHeapSmall();
 
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;

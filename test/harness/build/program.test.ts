@@ -1,10 +1,11 @@
 /** A program behaves the same whether its cached bytecode is valid, missing or stale. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { compiled } from '../../../harness/build/compiled.js';
+import { startWorker } from '../../../harness/engine/poolWorker.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
 const runner = new URL('../../../harness/build/program.js', import.meta.url).href;
@@ -82,6 +83,20 @@ void (async (): Promise<void> => {
       assert.equal(await run(program, 'one'), 'ünd → so/');
       assert.notDeepEqual(readFileSync(file), damaged, `corruption at ${at}`);
     }
+  });
+
+  it('keeps its bytecode as a worker, which is killed', async () => {
+    const program = join(temporary(), 'programMain.cjs');
+    writeFileSync(program, "process.on('message', () => process.send({ result: process.argv.slice(1) }));");
+    const inodeAfterTask = async (): Promise<number> => {
+      const worker = startWorker(program);
+      const response = await worker.request(null);
+      worker.kill();
+      assert.deepEqual(response, { result: [program, String(process.pid)] });
+      return statSync(`${program}.job.code`).ino;
+    };
+    // A worker that rejected the bytecode would replace the file.
+    assert.equal(await inodeAfterTask(), await inodeAfterTask());
   });
 
   it('maps stack traces to the sources', async () => {

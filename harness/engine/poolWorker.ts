@@ -1,0 +1,59 @@
+/** One worker process of a pool (workerPool.ts), as its parent sees it. */
+import { fork, type ChildProcess } from 'node:child_process';
+import { basename } from 'node:path';
+import { jobFlags } from '../build/processes.ts';
+import { projectFile } from '../build/projectFile.ts';
+import { HarnessError } from '../contract/exit.ts';
+import { smallHeapFlags } from '../runtime/guest/javascript/heap.ts';
+import { serializeError, type SerializedError } from './workerProtocol.ts';
+
+export interface PoolWorker<Task, Result> {
+  /** One request at a time. If the worker dies, the response is an error with its stderr. */
+  request(task: Task): Promise<Response<Result>>;
+  kill(): void;
+  readonly exited: Promise<unknown>;
+}
+
+export type Response<Result> =
+  | { readonly result: Result }
+  | { readonly error: SerializedError; readonly stderr?: string };
+
+/** These simulate users' programs. */
+const programsWithGuests = ['programMain.cjs', 'gradeSimMain.cjs'];
+
+export function startWorker<Task, Result>(program: string): PoolWorker<Task, Result> {
+  const child = fork(program, [String(process.pid)], {
+    execArgv: nodeArguments(program),
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  });
+  const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
+  return { exited, request: connectTo(child), kill: () => void child.kill('SIGKILL') };
+}
+
+/** V8 accepts bytecode only under the flags with which it was saved, so a worker must set none by itself. */
+function nodeArguments(program: string): string[] {
+  const heapFlags = programsWithGuests.includes(basename(program)) ? smallHeapFlags : [];
+  const starter = program.endsWith('.cjs') ? [projectFile('harness/build/startJob.js')] : [];
+  return [...jobFlags, ...heapFlags, ...starter];
+}
+
+function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<Response<Result>> {
+  let respond = (_: Response<Result>): void => undefined;
+  let stderr = '';
+  /** Set once the worker is gone, which may happen between two requests. */
+  let failure: Response<Result> | undefined;
+  const fail = (error: Error): void => respond((failure = { error: serializeError(error), stderr }));
+  worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  worker.on('message', (response: Response<Result>) => respond(response));
+  worker.on('error', fail);
+  worker.on('close', (code, killedBy) =>
+    fail(new HarnessError(`a simulation worker exited with ${killedBy ?? code}\n${stderr}`.trimEnd())),
+  );
+  return (task) =>
+    new Promise((resolve) => {
+      if (failure !== undefined) return resolve(failure);
+      respond = resolve;
+      // A failed send means that the worker died, which `close` reports with more detail.
+      worker.send({ task }, () => undefined);
+    });
+}
