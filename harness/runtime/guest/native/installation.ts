@@ -1,20 +1,18 @@
-/** Compiles and loads the C parts, once in each process, and tells whether this machine can run them. */
-import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+/** Loads the C parts, once in each process, and tells whether this machine can run them. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { projectFile } from '../../../build/projectFile.ts';
 import { messageOf } from '../../../contract/exit.ts';
 import { message, type Phrase } from '../../../contract/messages/index.ts';
 import { findProgram } from '../../netns/systemPath.ts';
 import { isLinux } from '../../platform.ts';
 import { Unsupported } from '../machine.ts';
+import { scratchFolder } from '../scratch.ts';
+import { binaries, type Binaries } from './binaries.ts';
 import { writeSystemFiles } from './disk/systemFiles.ts';
-import { createScratch } from './scratch.ts';
-import { sharedLayout, SharedPage } from './sharedPage.ts';
+import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped } from './spawn.ts';
 import { loadTracer } from './tracer.ts';
-import { processor, sharedAddress } from './x64/layouts.ts';
+import { processor } from './x64/layouts.ts';
 import { Tracee } from './x64/tracee.ts';
 
 export interface Installation {
@@ -23,8 +21,6 @@ export interface Installation {
   readonly system: string;
   readonly vdso: Buffer;
 }
-
-const compileTimeoutMs = 60_000;
 
 let installing: Promise<Installation> | undefined;
 
@@ -35,27 +31,19 @@ export function missingForNative(): Phrase | undefined {
   return findProgram('cc') === null ? message('native-needs-compiler') : undefined;
 }
 
-/** Rejects with Unsupported if this machine lacks something. */
-export function installation(): Promise<Installation> {
-  return (installing ??= install());
+/** Rejects with Unsupported if this machine lacks something. A host is `given` the binaries by its worker. */
+export function installation(given?: Binaries): Promise<Installation> {
+  return (installing ??= install(given));
 }
 
-async function install(): Promise<Installation> {
+async function install(given: Binaries | undefined): Promise<Installation> {
   const missing = missingForNative();
   if (missing !== undefined) throw new Unsupported(missing);
-  const scratch = createScratch();
-  const source = (name: string): string => projectFile(`harness/runtime/guest/native/${name}`);
-  const [addon, library] = await Promise.all([
-    // A child of `vfork` must not run the dynamic linker.
-    compile(scratch, 'tracer.node', [source('tracer.c'), '-pthread', '-Wl,-z,now']),
-    compile(scratch, 'vdso.so', [
-      source('x64/vdso.c'),
-      `-DCLOCK_ADDRESS=${sharedAddress + sharedLayout.clockAt}`,
-      ...['-O2', '-s', '-nostdlib', '-fno-stack-protector', '-T', source('x64/vdso.ld')],
-      '-Wl,--hash-style=both,-soname=linux-vdso.so.1,--build-id=none',
-    ]),
-  ]);
-  const vdso = readFileSync(library);
+  const compiled = given ?? (await binaries());
+  const scratch = scratchFolder('native');
+  const addon = join(scratch, 'tracer.node');
+  writeFileSync(addon, compiled.addon, 'base64');
+  const vdso = Buffer.from(compiled.vdso, 'base64');
   try {
     loadTracer(addon);
     probe(vdso);
@@ -65,20 +53,6 @@ async function install(): Promise<Installation> {
   const system = join(scratch, 'system');
   writeSystemFiles(system);
   return { scratch, system, vdso };
-}
-
-async function compile(scratch: string, name: string, args: readonly string[]): Promise<string> {
-  const output = join(scratch, name);
-  const options = { timeout: compileTimeoutMs, env: { ...process.env, TMPDIR: scratch } };
-  try {
-    await promisify(execFile)(findProgram('cc')!, ['-shared', '-fPIC', '-o', output, ...args], options);
-    return output;
-  } catch (error) {
-    const lines = messageOf(error).split('\n');
-    throw new Unsupported(
-      message('native-needs-headers', { error: lines.find((line) => line.includes('error')) ?? lines[0]! }),
-    );
-  }
 }
 
 /** Does all that needs a permission, so that a later failure to start is the program's. */

@@ -5,6 +5,7 @@ import { message } from '../../../contract/messages/index.ts';
 import { findProgram } from '../../netns/systemPath.ts';
 import { Unsupported, type Language } from '../machine.ts';
 import { isLeftOut, isSharedFolder } from '../nodeFiles.ts';
+import { binaries, type Binaries } from './binaries.ts';
 import { isBuildTool, refuseBuildTool } from './buildTools.ts';
 import { commonVariables, searchedFolders } from './environment.ts';
 import { installation, missingForNative } from './installation.ts';
@@ -20,10 +21,11 @@ export const native: Language = {
     const onPath = program.includes('/') ? null : findProgram(program);
     return { script: resolve(folder, onPath ?? program), args };
   },
-  async load(script, { command, folder, isFolderGuessed = false, runsInPlace = false }) {
+  precompile: binaries,
+  async load(script, { command, folder, isFolderGuessed = false, runsInPlace = false }, precompiled) {
     if (!isFolderGuessed && isSharedFolder(realpathSync(folder)))
       throw new Unsupported(message('native-in-shared-folder', { folder }));
-    const installed = await installation();
+    const installed = await installation(precompiled as Binaries | undefined);
     const scratch = mkdtempSync(join(installed.scratch, 'program-'));
     // A bare command runs where it is, in an empty working directory.
     const copied = isFolderGuessed || runsInPlace ? join(scratch, 'empty') : folder;

@@ -5,7 +5,7 @@ import { accessSync, constants, mkdirSync, readFileSync, realpathSync, rmSync, s
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { orElse } from '../../../base/orElse.ts';
+import { orElse } from '../../base/orElse.ts';
 
 const inMemory = '/dev/shm';
 const freeBytesMin = 2 ** 30;
@@ -16,9 +16,18 @@ const guardianScript = `
   read -r line
   rm -rf "$1" || { sleep 1; chmod -R u+rwx "$1"; rm -rf "$1"; }`;
 
-export function createScratch(): string {
+const folders = new Map<string, string>();
+
+/** This process has one for each use. */
+export function scratchFolder(use: string): string {
+  const folder = folders.get(use) ?? createScratch(use);
+  folders.set(use, folder);
+  return folder;
+}
+
+function createScratch(use: string): string {
   const parent = orElse(isMemoryUsable, false) ? inMemory : tmpdir();
-  const folder = join(realpathSync(parent), `ordeal-native-${randomBytes(6).toString('hex')}`);
+  const folder = join(realpathSync(parent), `ordeal-${use}-${randomBytes(6).toString('hex')}`);
   const guardian = spawn('/bin/sh', ['-c', guardianScript, 'ordeal-guardian', folder], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
