@@ -10,13 +10,19 @@ import { serializeError, type SerializedError } from './workerProtocol.ts';
 export interface PoolWorker<Task, Result> {
   /** One request at a time. If the worker dies, the response is an error with its stderr. */
   request(task: Task): Promise<Response<Result>>;
+  /** Has it forget its tasks. False if it cannot, or has died. */
+  reset(): Promise<boolean>;
   kill(): void;
   readonly exited: Promise<unknown>;
 }
 
+export type Request<Task> = { readonly task: Task } | { readonly reset: true };
+
 export type Response<Result> =
   | { readonly result: Result }
   | { readonly error: SerializedError; readonly stderr?: string };
+
+const resetTimeoutMs = 30_000;
 
 /** These simulate users' programs. */
 const programsWithGuests = ['programMain.cjs', 'gradeSimMain.cjs'];
@@ -27,7 +33,15 @@ export function startWorker<Task, Result>(program: string): PoolWorker<Task, Res
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
-  return { exited, request: connectTo(child), kill: () => void child.kill('SIGKILL') };
+  const send = connectTo(child);
+  const kill = (): void => void child.kill('SIGKILL');
+  const reset = async (): Promise<boolean> => {
+    const timer = setTimeout(kill, resetTimeoutMs);
+    const response = await send({ reset: true });
+    clearTimeout(timer);
+    return 'result' in response && response.result === true;
+  };
+  return { exited, kill, reset, request: (task) => send({ task }) as Promise<Response<Result>> };
 }
 
 /** V8 accepts bytecode only under the flags with which it was saved, so a worker must set none by itself. */
@@ -37,23 +51,23 @@ function nodeArguments(program: string): string[] {
   return [...jobFlags, ...heapFlags, ...starter];
 }
 
-function connectTo<Task, Result>(worker: ChildProcess): (task: Task) => Promise<Response<Result>> {
-  let respond = (_: Response<Result>): void => undefined;
+function connectTo(worker: ChildProcess): (request: Request<unknown>) => Promise<Response<unknown>> {
+  let respond = (_: Response<unknown>): void => undefined;
   let stderr = '';
   /** Set once the worker is gone, which may happen between two requests. */
-  let failure: Response<Result> | undefined;
+  let failure: Response<unknown> | undefined;
   const fail = (error: Error): void => respond((failure = { error: serializeError(error), stderr }));
   worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
-  worker.on('message', (response: Response<Result>) => respond(response));
+  worker.on('message', (response: Response<unknown>) => respond(response));
   worker.on('error', fail);
   worker.on('close', (code, killedBy) =>
     fail(new HarnessError(`a simulation worker exited with ${killedBy ?? code}\n${stderr}`.trimEnd())),
   );
-  return (task) =>
+  return (request) =>
     new Promise((resolve) => {
       if (failure !== undefined) return resolve(failure);
       respond = resolve;
       // A failed send means that the worker died, which `close` reports with more detail.
-      worker.send({ task }, () => undefined);
+      worker.send(request, () => undefined);
     });
 }

@@ -13,7 +13,7 @@ import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
 import { labelOf } from './exports/roster.ts';
 import { estimateFor, prepareClass, setUp, surveyClass, type GradeOptions, type Survey } from './grade.ts';
 import { planOrSettle } from './gradeSubmission.ts';
-import { defaultJobs } from './jobs.ts';
+import { capacityFor } from './capacity.ts';
 import { reconcile } from './scoring/reconcile.ts';
 import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
@@ -58,7 +58,8 @@ export interface Obstacle {
 
 /** Throws UsageError where the grading would. */
 export async function dryRun(options: GradeOptions): Promise<DryRun> {
-  const { only, shard, jobs = defaultJobs(), language = 'en' } = options;
+  const { only, shard, language = 'en' } = options;
+  const capacity = capacityFor(options.jobs);
   const { rubric, sandbox } = setUp(options);
   const out = resolve(options.out ?? 'grades');
   const scratch = scratchNear(out);
@@ -85,8 +86,8 @@ export async function dryRun(options: GradeOptions): Promise<DryRun> {
         ...(roster && { roster: rosterAccount(roster) }),
       },
       alreadyGraded: alreadyGraded(survey),
-      jobs,
-      estimatedSeconds: Math.round(estimateFor(pending, jobs)),
+      jobs: capacity.jobs,
+      estimatedSeconds: Math.round(estimateFor(pending, capacity)),
     };
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });

@@ -9,6 +9,7 @@ import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
+import { capacityFor, lanesOf, type Capacity } from './capacity.ts';
 import type { MatchedRoster } from './exports/entries.ts';
 import {
   loadRoster,
@@ -20,11 +21,12 @@ import {
   type RosterOptions,
 } from './exports/gradeFolder.ts';
 import { gradeSubmission } from './gradeSubmission.ts';
-import { defaultJobs, runJobs, simulationWorkers, type JobOptions } from './jobs.ts';
+import type { JobOptions } from './jobs.ts';
 import { runsWithin, estimatedWallSeconds, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
+import { Scheduler } from './scheduler.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile, shareOf } from './scoring/reconcile.ts';
 import {
@@ -207,47 +209,46 @@ function chooseSandbox({ unsafeNoSandbox }: GradeOptions): Sandbox {
 
 function applyBudget(
   all: readonly GradableSubmission[],
-  { budget, jobs = defaultJobs(), shard, onProgress }: GradeOptions,
+  { budget, jobs, shard, onProgress }: GradeOptions,
 ): readonly GradableSubmission[] {
   if (budget === undefined) return all;
-  const { runsMax, seconds } = runsWithin(
-    workOf(all, simulationWorkers(jobs)),
-    jobs * (shard?.of ?? 1),
-    budget,
-  );
+  const { lanes, workers } = lanesOf(capacityFor(jobs), all.length);
+  const { runsMax, seconds } = runsWithin(workOf(all, workers), lanes * (shard?.of ?? 1), budget);
   onProgress?.({ kind: 'budget', budget, seconds, runsMax });
   return runsMax === null ? all : all.map((one) => ({ ...one, rubric: withRuns(one.rubric, runsMax) }));
 }
 
 /** Wall time in seconds. */
-export function estimateFor(submissions: readonly GradableSubmission[], jobs: number): number {
-  const workers = simulationWorkers(Math.max(1, Math.min(jobs, submissions.length)));
-  return estimatedWallSeconds(workOf(submissions, workers), jobs);
+export function estimateFor(submissions: readonly GradableSubmission[], capacity: Capacity): number {
+  const { lanes, workers } = lanesOf(capacity, submissions.length);
+  return estimatedWallSeconds(workOf(submissions, workers), lanes);
 }
 
 async function gradeAll(
   submissions: readonly GradableSubmission[],
   { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
   isolation: TrialOptions,
-  { jobs = defaultJobs(), rerunFailed = false, language = 'en', signal, onProgress }: GradeOptions,
+  { jobs, rerunFailed = false, language = 'en', signal, onProgress }: GradeOptions,
 ): Promise<readonly SubmissionGrade[]> {
   const total = submissions.length;
-  const parallel = Math.max(1, Math.min(jobs, total));
-  const workers = simulationWorkers(parallel);
-  onProgress?.({ kind: 'grading', total, seconds: estimateFor(submissions, jobs) });
+  const capacity = capacityFor(jobs);
+  const scheduler = new Scheduler(capacity);
+  const { lanes, workers } = lanesOf(capacity, total);
+  onProgress?.({ kind: 'grading', total, seconds: estimateFor(submissions, capacity) });
   const journal = new Journal(join(out, 'journal.jsonl'), { rerunFailed });
   const grades: SubmissionGrade[] = [];
   try {
-    await runJobs(submissions, { jobs, signal }, async (submission) => {
+    await scheduler.runAll(submissions, signal, async (submission) => {
       onProgress?.({ kind: 'submission', name: submission.name, done: grades.length, total });
       const graded = await gradeSubmission(submission, isolation, {
         out,
         deadline,
         journal,
         signal,
+        runners: scheduler,
         workers,
         reportLanguage: isLanguage(language) ? language : 'en',
-        onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / parallel }),
+        onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
       });
       if (graded !== undefined) grades.push(graded);
     });

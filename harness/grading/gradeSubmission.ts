@@ -30,7 +30,7 @@ import { flagsOf, networkOf, type TrialOptions } from './trials/trialOptions.ts'
 
 type Context = Pick<
   ItemsContext,
-  'workers' | 'out' | 'journal' | 'signal' | 'onTrial' | 'deadline' | 'reportLanguage'
+  'runners' | 'workers' | 'out' | 'journal' | 'signal' | 'onTrial' | 'deadline' | 'reportLanguage'
 >;
 
 /** Returns undefined if interrupted; the finished trials are in the journal. */

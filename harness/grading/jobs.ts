@@ -1,5 +1,4 @@
 /** Parallel jobs, cancellation and progress events, shared by grading and calibration. */
-import { availableParallelism } from 'node:os';
 
 /** All `seconds` are estimates of wall time. */
 export type GradingProgress =
@@ -30,19 +29,9 @@ export type GradingProgress =
 
 export interface JobOptions {
   /** Number of programs to test in parallel. */
-  readonly jobs?: number;
+  readonly jobs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((event: GradingProgress) => void) | undefined;
-}
-
-/** A cluster and its clients keep about two cores busy. */
-export function defaultJobs(): number {
-  return Math.max(1, Math.floor(availableParallelism() / 2));
-}
-
-/** The simulations of each submission share out the cores that the jobs leave. More than eight would mostly start up. */
-export function simulationWorkers(jobs: number): number {
-  return Math.max(1, Math.min(8, Math.floor(availableParallelism() / jobs)));
 }
 
 /**
@@ -51,7 +40,7 @@ export function simulationWorkers(jobs: number): number {
  */
 export async function runJobs<Task>(
   tasks: readonly Task[],
-  { jobs = defaultJobs(), signal }: JobOptions,
+  { jobs, signal }: JobOptions & { readonly jobs: number },
   run: (task: Task) => Promise<void>,
 ): Promise<void> {
   const queue = [...tasks];

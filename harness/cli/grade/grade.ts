@@ -13,7 +13,7 @@ import { exportAutograder, type AutograderOptions } from '../../grading/exports/
 import { grade, type GradeOptions } from '../../grading/grade.ts';
 import { templateNames } from '../../grading/handout/handout.ts';
 import { writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
-import { defaultJobs, type GradingProgress } from '../../grading/jobs.ts';
+import type { GradingProgress } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
 import { rubrics } from '../../grading/rubrics/builtin/index.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
@@ -254,5 +254,5 @@ function replaceOption(): Option {
 }
 
 function jobsOption(help: string): Option {
-  return flag('jobs', { help }).default(defaultJobs(), 'one per two cores');
+  return flag('jobs', { help: `${help} (default: enough for all cores)` });
 }

@@ -19,11 +19,13 @@ import type { SimSubject } from './serve.ts';
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
 const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
 
-/** A process runs a single program, whatever the options of its campaigns. The key is its `isNative`. */
+/** Until `closeProgram`, a process runs a single program, whatever the options of its campaigns. The key is its `isNative`. */
 const simulators = new Map<boolean | undefined, ProgramSimulator>();
 /** Those in which the program has been seen to work. */
 const working = new Set<ProgramSimulator>();
 let watchdog: Watchdog | undefined;
+/** No user's code has run in this process, as an adapter does, or within reach of it. */
+let isUntouched = true;
 
 /**
  * `folder` holds the built program, if it has a build. `callLimit` is for the run that checks whether it works. Throws UsageError or
@@ -35,6 +37,7 @@ export async function programSubject(
   callLimit?: CallLimit,
 ): Promise<SimSubject> {
   const { campaign, program } = await openProgram(options);
+  if (program.isolation !== 'sandbox' || program.loadClient !== undefined) isUntouched = false;
   watchdog ??= new Watchdog();
   const simulator =
     simulators.get(program.isNative) ??
@@ -56,6 +59,15 @@ export async function programSubject(
     simulate: (each, trace) =>
       simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };
+}
+
+/** Ends the program's sandboxes, so that this process can run another. Returns false instead if anything of it could remain. */
+export async function closeProgram(): Promise<boolean> {
+  if (!isUntouched) return false;
+  for (const simulator of simulators.values()) await simulator.close();
+  simulators.clear();
+  working.clear();
+  return true;
 }
 
 /** A program that does not start or does not understand its requests would fail every seed, for the wrong reason. */

@@ -1,19 +1,17 @@
 /** One worker process for tasks that depend on each other, such as storing a seed and then shrinking it. It starts only once. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { WorkerPool, type PoolOptions } from '../workerPool.ts';
+import { withPool, type PoolOptions, type WorkerPool } from '../workerPool.ts';
 import type { Task } from './serve.ts';
 
 /** Undefined if the signal aborted. Rejects with the task's own error, or with WorkerLost. */
 export type Perform = <Result>(task: Task) => Promise<Result | undefined>;
 
-export async function withSoleWorker<T>(
+export function withSoleWorker<T>(
   program: PoolOptions['program'],
   signal: AbortSignal,
   run: (perform: Perform) => Promise<T>,
 ): Promise<T> {
-  const pool = new WorkerPool<Task, unknown>({ program, workers: 1 });
-  const close = (): void => pool.close();
-  async function perform<Result>(task: Task): Promise<Result | undefined> {
+  async function perform<Result>(pool: WorkerPool<Task, unknown>, task: Task): Promise<Result | undefined> {
     try {
       signal.throwIfAborted();
       return (await pool.add(task).result()) as Result;
@@ -24,13 +22,7 @@ export async function withSoleWorker<T>(
       throw error;
     }
   }
-  signal.addEventListener('abort', close);
-  process.on('exit', close);
-  try {
-    return await run(perform);
-  } finally {
-    signal.removeEventListener('abort', close);
-    process.removeListener('exit', close);
-    close();
-  }
+  return withPool({ program, workers: 1 }, signal, (pool: WorkerPool<Task, unknown>) =>
+    run((task) => perform(pool, task)),
+  );
 }

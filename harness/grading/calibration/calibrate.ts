@@ -7,7 +7,9 @@ import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { ItemGrade, Rubric } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
-import { defaultJobs, runJobs, simulationWorkers, type JobOptions } from '../jobs.ts';
+import { capacityFor, lanesOf } from '../capacity.ts';
+import type { JobOptions } from '../jobs.ts';
+import { Scheduler } from '../scheduler.ts';
 import { standardAssignment } from '../rubrics/adapt.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { estimatedWallSeconds } from '../rubrics/budget.ts';
@@ -47,7 +49,7 @@ export interface Calibration {
 
 /** If `signal` aborts, the result covers only the completed runs. Throws UsageError. */
 export async function calibrate(options: CalibrateOptions): Promise<Calibration> {
-  const { runs, jobs = defaultJobs(), signal, onProgress } = options;
+  const { runs, jobs, signal, onProgress } = options;
   const { rubric, model } = chooseRubric(options);
   const selected = selectStyles(model.name, options.styles);
   const out = makeGradeFolder(options.out);
@@ -57,28 +59,36 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     options.rubric === undefined ? undefined : await stageTeacherFiles(rubric, dirname(options.rubric), out);
   const programs = knownPrograms({ model, rubric, reference, teacher, runs });
   const bugs = programs.flatMap(({ bug }) => bug ?? []);
-  const workers = simulationWorkers(jobs);
+  const capacity = capacityFor(jobs);
+  const scheduler = new Scheduler(capacity);
+  const { lanes, workers } = lanesOf(capacity, programs.length);
   const work = programs.map((program) => ({ ...program, workers }));
-  onProgress?.({ kind: 'calibrating', runs, bugs: bugs.length, seconds: estimatedWallSeconds(work, jobs) });
+  onProgress?.({ kind: 'calibrating', runs, bugs: bugs.length, seconds: estimatedWallSeconds(work, lanes) });
 
   const journal = new Journal(join(out, 'journal.jsonl'));
   const graded: { readonly bug: BugSpec | null; readonly grade: ItemGrade }[] = [];
-  await runJobs(programs, options, async (known) => {
+  const grading = scheduler.runAll(programs, signal, async (known) => {
     const { bug, name, hidesState } = known;
     onProgress?.({ kind: 'step', label: bug === null ? `correct program, ${name}` : name });
     const grades = await runItems(known.rubric, {
       name: bug === null ? 'reference' : name,
       runs: join(out, 'runs'),
-      ...{ out, journal, signal, workers, ...(hidesState && { hidesState }) },
+      out,
+      journal,
+      signal,
+      runners: scheduler,
+      workers,
+      ...(hidesState && { hidesState }),
       plan(item, crashes) {
         const { program, item: planned } = known.plan(item, crashes);
         const identity = [hash, teacher?.hash ?? '', name, String(hidesState), ...flagsOf(program)];
         return { trials: trialsOf(known.rubric, planned), program, identity, language: known.language };
       },
-      onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / jobs }),
+      onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
     });
     graded.push(...(grades ?? []).map((grade) => ({ bug, grade })));
-  }).finally(() => journal.close());
+  });
+  await grading.finally(() => journal.close());
 
   const items = rubric.items.map(({ id }) => {
     const itemGrades = graded.filter(({ grade }) => grade.id === id);

@@ -8,7 +8,7 @@ import type { Family, Style } from '../catalogue/family.ts';
 import { families } from '../catalogue/index.ts';
 import { variantManifest, writeVariant, type Variant } from '../catalogue/variant.ts';
 import { grade } from '../grade.ts';
-import { defaultJobs, type GradingProgress, type JobOptions } from '../jobs.ts';
+import type { GradingProgress, JobOptions } from '../jobs.ts';
 import { missingPackages } from '../submissions/missingPackages.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { fitRubric, type Untested } from './fitRubric.ts';
@@ -85,7 +85,7 @@ export async function gradeStyles(
   { family, styles }: SelectedStyles,
   given: Rubric,
   out: string,
-  { jobs = defaultJobs(), signal, onProgress }: JobOptions,
+  { jobs, signal, onProgress }: JobOptions,
 ): Promise<StyleResults> {
   if (family === undefined || styles.length === 0 || signal?.aborted === true)
     return { graded: [], leftOut: [], untested: [] };

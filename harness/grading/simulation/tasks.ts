@@ -4,6 +4,7 @@ import type { Language } from '../../contract/language.ts';
 import type { CampaignOptions } from '../../engine/sim/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
 import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
+import type { WorkerPool } from '../../engine/workerPool.ts';
 import type { CallLimit, Simulated } from '../../runtime/sim/simulation.ts';
 import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
@@ -34,6 +35,8 @@ export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice'
   /** The run folder, if the task asked for one. */
   readonly folder?: string;
 }
+
+export type SimWorkers = Pick<WorkerPool<SimTask, SimFinding>, 'add' | 'close' | 'release'>;
 
 export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options'> {
   const results = judgeTrial(plan, simulated);

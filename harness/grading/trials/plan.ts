@@ -17,6 +17,8 @@ export interface PlannedTrial {
   readonly runtimes: readonly Runtime[];
   /** It must pass in every runtime that can run it. */
   readonly needsBoth?: true;
+  /** Its real run mostly waits, so simulations may use all cores meanwhile. */
+  readonly isLight?: true;
   /** The options in virtual time, where every fault can be injected. */
   readonly simulated: TrialOptions;
   /** What a random run consists of in virtual time. */
@@ -94,6 +96,7 @@ export function trialsOf(rubric: Rubric, item: RubricItem, own: RubricItem = ite
       hasFaults: false,
       seconds: directedSeconds,
       runtimes,
+      ...(runtime === 'auto' && startTests.includes(test) && { isLight: true }),
     };
   });
   return [...directed, ...randomTrials(rubric, item, own, common)];

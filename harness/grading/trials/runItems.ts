@@ -27,8 +27,12 @@ export interface ItemTrials extends Pick<
 
 export interface ItemsContext
   extends
-    Pick<ItemContext, 'name' | 'out' | 'runs' | 'journal' | 'signal' | 'deadline' | 'reportLanguage'>,
-    Pick<SimulatorOptions, 'workers' | 'hidesState'> {
+    Pick<
+      ItemContext,
+      'name' | 'out' | 'runs' | 'journal' | 'signal' | 'deadline' | 'reportLanguage' | 'runners'
+    >,
+    Pick<SimulationSpeed, 'workers'>,
+    Pick<SimulatorOptions, 'hidesState'> {
   /** Returns the grade of an item that cannot be run. `crashes`: whether its random runs may crash nodes. */
   readonly plan: (item: RubricItem, crashes: boolean) => ItemTrials | ItemGrade;
   /** Called with the estimated duration of each planned trial, even if it is skipped. */
@@ -92,8 +96,7 @@ class ItemsRun {
   }
 
   async close(): Promise<void> {
-    for (const simulator of this.simulators.values()) simulator.close();
-    await this.realRuns.close();
+    await Promise.all([...this.simulators.values(), this.realRuns].map((each) => each.close()));
   }
 
   private get ungraded(): readonly RubricItem[] {
@@ -200,11 +203,11 @@ class ItemsRun {
   }
 
   private contextOf({ id, program }: RubricItem, plan: ItemTrials): ItemContext & SimulationSpeed {
-    const { signal, deadline, workers, hidesState } = this.context;
+    const { signal, deadline, runners, hidesState } = this.context;
     const simulator =
       this.simulators.get(program) ??
       new Simulator({
-        workers,
+        workers: runners.openWorkers(),
         ...(hidesState && { hidesState }),
         signal: AbortSignal.any([signal, deadline].filter((each) => each !== undefined)),
       });

@@ -11,7 +11,8 @@ import type { NotSimulated, SimContext, Simulator } from '../simulation/simulato
 import { trialKey, type Journal } from './journal.ts';
 import type { PlannedTrial } from './plan.ts';
 import type { RealRuns } from './realRuns.ts';
-import { circumstancesOf, pastDeadline, runTrial, type TrialContext } from './runTrial.ts';
+import type { Runners } from './runners.ts';
+import { circumstancesOf, pastDeadline, type TrialContext } from './runTrial.ts';
 import { flagsOf } from './trialOptions.ts';
 
 export interface ItemContext extends TrialContext, SimContext {
@@ -23,6 +24,7 @@ export interface ItemContext extends TrialContext, SimContext {
   readonly journal: Journal;
   readonly simulator: Simulator;
   readonly realRuns: RealRuns;
+  readonly runners: Runners;
 }
 
 /** These outcomes of a real run may be bad luck, so the trial gets one immediate retry. */
@@ -132,7 +134,7 @@ export function startEarly(trial: PlannedTrial, context: ItemContext): void {
 
 /** The seeds have done the searching and the partitions. The real run only has to show the same program at work. */
 function afterSeeds(trial: PlannedTrial): PlannedTrial {
-  return { ...trial, options: { ...trial.simulated, rate: rateAfterSeeds } };
+  return { ...trial, options: { ...trial.simulated, rate: rateAfterSeeds }, isLight: true };
 }
 
 async function runOnce(
@@ -194,10 +196,10 @@ async function runUnlessObstructed(
 }
 
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
-  const first = await runTrial(trial, context);
+  const first = await context.runners.runReal(trial, context);
   if (first?.isUnavailable === true && context.isUnavailable === true) return first;
   return first !== undefined && inconclusive.includes(first.outcome) && !couldNotRun(first)
-    ? runTrial(trial, { ...context, isRetry: true })
+    ? context.runners.runReal(trial, { ...context, isRetry: true })
     : first;
 }
 

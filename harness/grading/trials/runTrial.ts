@@ -55,6 +55,8 @@ export interface TrialContext {
   readonly studentOptions?: TrialOptions;
   /** The first attempt at this trial was inconclusive. */
   readonly isRetry?: boolean;
+  /** Asked after the run: whether the work on other submissions may have slowed it. */
+  readonly wasCrowded?: () => boolean;
 }
 
 /** A build may take ten minutes; every other phase has a shorter timeout of its own. */
@@ -95,7 +97,8 @@ export async function runTrial(
   // Strip the grader's paths, which mean nothing to a student.
   const relativePaths = (holder: Coded, whole: string): Phrase =>
     rewritten(phraseOf(holder, whole), (text) => text.replaceAll(`${folder}/`, ''));
-  const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
+  const isDisturbed =
+    machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax || context.wasCrowded?.() === true;
   const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
     sawWritten: sawWritten(History.of(history)),
