@@ -11,7 +11,15 @@ import { HarnessError } from '../../contract/exit.ts';
 import { watchdogReportIn } from '../../runtime/guest/watchdog.ts';
 import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
 import type { Trial } from './trials/trial.ts';
-import { runInPool, WorkerLost } from '../workerPool.ts';
+import {
+  runInPool,
+  runTasks,
+  withPool,
+  WorkerLost,
+  type PoolOptions,
+  type PoolWork,
+  type WorkerPool,
+} from '../workerPool.ts';
 import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
 import { withFallback } from './fallback.ts';
 import type { SeedRange } from './result.ts';
@@ -22,12 +30,15 @@ import { simRuntime } from '../../runtime/sim/abilities.ts';
 import { testsOf } from '../applicableTests.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
+type SeedsPool = WorkerPool<SeedsTask, readonly Trial[]>;
 
 /** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
 const seedsPerBatch = 8;
 
 /** What the workers of a campaign run. */
 interface Subject {
+  /** The options without their defaults. */
+  readonly given: Partial<CampaignOptions>;
   readonly campaign: Campaign<System>;
   readonly options: CampaignOptions;
   /** The directed tests that `--test` selects. */
@@ -37,6 +48,8 @@ interface Subject {
   /** After a fallback, the caveat that says so. */
   readonly fallback: Phrase | undefined;
   readonly perform: Perform;
+  /** Without it, each call of `runSeeds` starts its own workers. */
+  readonly pool?: SeedsPool;
 }
 
 /** The program looped or allocated without end, so nothing of its run was recorded. */
@@ -78,7 +91,7 @@ export class Workers {
       }
       const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
       return withSoleWorker(workerProgram(campaign), signal, (perform) =>
-        run(new Workers({ ...subject, perform }, signal)),
+        run(new Workers({ ...subject, given, perform }, signal)),
       );
     };
     try {
@@ -116,33 +129,50 @@ export class Workers {
     );
   }
 
+  /** The same workers, after the first guest has refused `feature`. Throws UsageError. */
+  async natively(feature: Phrase): Promise<Workers> {
+    const { subject, signal } = this;
+    const { campaign, options } = await openCampaign({ ...subject.given, native: true });
+    return new Workers(
+      { ...subject, campaign, options, fallback: message('fell-back', { feature }) },
+      signal,
+    );
+  }
+
+  /** The workers that `run` gets share one pool for all their seeds, of which there are `count`. */
+  pooled(count: number, jobs: number, run: (workers: Workers) => Promise<void>): Promise<void> {
+    const { subject, signal } = this;
+    return withPool(this.poolFor(count, jobs), signal, (pool: SeedsPool) =>
+      run(new Workers({ ...subject, pool }, signal)),
+    );
+  }
+
   get name(): string {
     return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
-  /** Runs the seeds of the campaign, or of each test. Aborting `enough` ends only these seeds, not the campaign. */
+  /** Runs the seeds of the campaign, or of one test. Aborting `enough` ends only these seeds, not the campaign. */
   async runSeeds(
     range: SeedRange,
     jobs: number,
-    onTrial: (trial: Trial, test?: string) => void,
+    onTrial: (trial: Trial) => void,
     enough?: AbortSignal,
   ): Promise<void> {
-    const { campaign, options, tests } = this;
+    const { campaign, options, folder, pool } = this.subject;
     const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
-    const each = tests.length === 0 ? [options] : tests.map((test) => ({ ...options, test }));
     // A program can crash its worker, which must lose only the seed that it was running.
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
-    await runInPool<SeedsTask, readonly Trial[]>({
-      program: workerProgram(campaign),
-      workers: Math.min(jobs, Math.ceil((each.length * range.count) / seedsPerBatch)),
-      tasks: batchesOf(each, this.subject.folder, range, size),
+    const work: PoolWork<SeedsTask, readonly Trial[]> = {
+      ...this.poolFor(range.count, jobs),
+      tasks: batchesOf(options, folder, range, size),
       signal,
-      onResult: (trials, task) => trials.forEach((trial) => onTrial(trial, task.options.test)),
+      onResult: (trials) => trials.forEach((trial) => onTrial(trial)),
       resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
         const trial = this.runawayTrial(seed, stderr);
         return trial && [trial];
       },
-    });
+    };
+    await (pool === undefined ? runInPool(work) : runTasks(pool, work));
   }
 
   /** Runs one seed in the worker that records. Returns no trial if the campaign was stopped. */
@@ -158,6 +188,13 @@ export class Workers {
   /** Undefined if the campaign was stopped. Rejects with RunawayProgram. */
   record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
     return this.perform(work, work.kind === 'replay' ? work.scenario.seed : work.seed);
+  }
+
+  private poolFor(seeds: number, jobs: number): PoolOptions {
+    return {
+      program: workerProgram(this.campaign),
+      workers: Math.min(jobs, Math.ceil(seeds / seedsPerBatch)),
+    };
   }
 
   private async perform<Result>(work: Work, seed: number): Promise<Result | undefined> {
@@ -212,14 +249,13 @@ export async function openCampaign(
 }
 
 function* batchesOf(
-  each: readonly CampaignOptions[],
+  options: CampaignOptions,
   folder: string | undefined,
   { first, count }: SeedRange,
   size: number,
 ): Generator<SeedsTask> {
-  for (const options of each)
-    for (let done = 0; done < count; done += size) {
-      const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
-      yield { kind: 'seeds', options, folder, seeds };
-    }
+  for (let done = 0; done < count; done += size) {
+    const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
+    yield { kind: 'seeds', options, folder, seeds };
+  }
 }
