@@ -34,8 +34,8 @@ const sharedCopies = new WeakMap<object, string>();
 export class NodeFiles {
   /** The node's copy of the program's folder, and its working directory. */
   readonly folder: string;
-  /** For `files.start` in ordeal_guest/files.py. */
-  readonly settings: { readonly root: string; readonly losesPower: boolean };
+  /** Holds the node's own files. */
+  readonly root: string;
   /** For the effects that ordeal_guest/files.py emits. */
   readonly effects: EffectHandlers = {
     sync: (inode: string | null) => this.durable?.sync(inode),
@@ -43,7 +43,7 @@ export class NodeFiles {
   };
   /** Present if this run has a power loss. */
   readonly durable: DurableFiles | undefined;
-  private readonly data: string;
+  readonly data: string;
 
   constructor(
     machine: Machine,
@@ -55,7 +55,7 @@ export class NodeFiles {
     const existing = sharedFolder && sharedCopies.get(sharedFolder);
     this.folder = existing ?? join(sharedFolder === undefined ? root : join(scratch, 'shared'), 'program');
     this.data = join(root, 'data');
-    this.settings = { root, losesPower };
+    this.root = root;
     if (machine.hasNewDisk) {
       if (sharedFolder !== undefined) rmSync(root, { recursive: true, force: true });
       if (existing === undefined) restore(this.folder, folder);
@@ -94,15 +94,21 @@ export class NodeFiles {
 
   readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);
 
-  /** An argument or a variable, as the program gets it. */
-  translate(text: string): string {
-    return text.replace(new RegExp(`(?<![\\w.-])${dataDirectory}(?![\\w.-])`, 'g'), this.data);
-  }
-
   /** Returns how many files lost data. The process must have ended. */
   losePower(): number {
     return this.durable?.losePower() ?? 0;
   }
+}
+
+/** For the scratch folder of a program that is closed. */
+export function forgetFilesIn(scratch: string): void {
+  for (const table of [freshListings, disks])
+    for (const path of table.keys()) if (path.startsWith(scratch + sep)) table.delete(path);
+}
+
+/** An argument or a variable, for a program that is told the real path of its `data` folder. */
+export function withRealData(text: string, data: string): string {
+  return text.replace(new RegExp(`(?<![\\w.-])${dataDirectory}(?![\\w.-])`, 'g'), () => data);
 }
 
 /** Whether a real path has too much else in it to be copied for every node. */

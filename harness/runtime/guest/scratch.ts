@@ -10,11 +10,12 @@ import { orElse } from '../../base/orElse.ts';
 const inMemory = '/dev/shm';
 const freeBytesMin = 2 ** 30;
 
-/** Its input ends with this process. A guest or the compiler may still be writing then, so it tries twice. */
+/** Its input ends with this process. A guest or the compiler may still be writing then, so it tries again. */
 const guardianScript = `
   trap '' HUP INT TERM
   read -r line
-  rm -rf "$1" || { sleep 1; chmod -R u+rwx "$1"; rm -rf "$1"; }`;
+  remove() { chmod -R u+rwx "$1"; rm -rf "$1"; }
+  rm -rf "$1" || remove "$1" || { sleep 1; remove "$1"; }`;
 
 const folders = new Map<string, string>();
 

@@ -62,9 +62,12 @@ export class ProgramSimulator {
     this.hosts = program.isolation && new Hosts(program, program.isolation);
   }
 
-  /** For a process that goes on after its simulations. Otherwise an isolated program ends with the process. */
+  /** For a process that goes on after its simulations. Otherwise the program ends with the process. */
   async close(): Promise<void> {
     await this.hosts?.close();
+    const scripts = await Promise.allSettled(this.loaded.values());
+    this.loaded.clear();
+    for (const script of scripts) if (script.status === 'fulfilled') await script.value.close?.();
   }
 
   /** Throws Unsupported. Only one run may be in progress in a process. */

@@ -31,7 +31,7 @@ export interface WardenOrder {
 }
 
 export interface Watch {
-  /** Kills the process if `wait` has not returned in time. */
+  /** Kills the process if `wait` has not returned in time. A wait inside another is part of that one. */
   during<T>(limitMs: number, wait: () => T): T;
   /** Why it was killed, as in "using more than …"; null if it was not. */
   readonly exceeded: string | null;
@@ -52,6 +52,7 @@ export async function watch(child: ChildProcess, isSandboxed: boolean): Promise<
   }
   return {
     during(limitMs, run) {
+      if (wait[1] !== 0) return run();
       Atomics.add(wait, 0, 1);
       Atomics.store(wait, 1, limitMs);
       try {

@@ -2,31 +2,41 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { message } from '../../../contract/messages/index.ts';
-import { Unsupported, type Language } from '../machine.ts';
-import { isSharedFolder } from '../nodeFiles.ts';
+import { Unsupported, type Guest, type Language, type Machine } from '../machine.ts';
+import { forgetFilesIn, isSharedFolder } from '../nodeFiles.ts';
+import { keepBytecode } from './bytecode.ts';
 import { parseCommand, type PythonLaunch } from './command.ts';
 import { ForkServer } from './forkServer.ts';
 import { pythonLimits } from './protocol.ts';
 import { PythonGuest } from './pythonGuest.ts';
+import { ForkedProcess } from './pythonProcess.ts';
 
-const servers: ForkServer[] = [];
+const servers = new Set<ForkServer>();
 
 export const python: Language = {
   parse: parseCommand,
+  precompile: keepBytecode,
   async load(script, { command, folder, subfolder = '.', env }) {
     const launch = parseCommand(command, join(folder, subfolder)) as PythonLaunch;
     const { module, args } = launch;
     const settings = { folder: folderOf(launch, command, folder), subfolder, script, module, args, env };
     requireOwnFolder(settings.folder);
     const server = await ForkServer.start(launch, { ...settings, limits: pythonLimits });
-    servers.push(server);
-    return (machine) => new PythonGuest(machine, server);
+    servers.add(server);
+    const create = (machine: Machine): Guest => new PythonGuest(machine, new ForkedProcess(machine, server));
+    return Object.assign(create, { close: () => close(server) });
   },
 };
 
 /** For a process that goes on after its simulations. Otherwise the servers end with the process. */
 export async function closeForkServers(): Promise<void> {
-  await Promise.all(servers.splice(0).map((server) => server.close()));
+  await Promise.all([...servers].map(close));
+}
+
+async function close(server: ForkServer): Promise<void> {
+  if (!servers.delete(server)) return;
+  forgetFilesIn(server.settings.scratch);
+  await server.close();
 }
 
 /** A Maelstrom command has no folder of its own, and the one that is guessed for it may be the interpreter's. */

@@ -1,4 +1,6 @@
-/** What this side tells the Python side. The types mirror those in ordeal_guest/settings.py. */
+/** What this side and the Python side tell each other. The settings mirror those in ordeal_guest/settings.py. */
+import type { Message } from '../effects.ts';
+import type { OutputStream } from '../machine.ts';
 import { guestLimits } from '../watchdog.ts';
 
 export const pythonLimits = {
@@ -30,12 +32,16 @@ export interface ServerSettings {
   readonly limits: Limits;
 }
 
+/** The effects so far; then `ask` for the result of the last one, or the time of the next timer if the step is over. */
+export type LifeReply = readonly [effects: readonly Message[], then: 'ask' | number | null];
+
 export interface LifeSettings {
   readonly seed: number;
   readonly pid: number;
   readonly hostname: string;
   readonly preempts: boolean;
   readonly tracesLines: boolean;
+  readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */
   readonly folder: string;

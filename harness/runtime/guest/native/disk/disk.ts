@@ -56,7 +56,7 @@ export class Disk {
 
   constructor(machine: Machine, settings: DiskSettings) {
     this.files = new NodeFiles(machine, settings, endOfData);
-    const { root } = this.files.settings;
+    const { root } = this.files;
     for (const name of Object.values(temporaryFolders)) mkdirSync(join(root, name), { recursive: true });
     this.paths = new Paths(mountsOf(this.files, settings));
     const { sharedFolder, hasNewDisk } = machine;
@@ -147,7 +147,7 @@ function mountsOf(
   files: NodeFiles,
   { folder, packages, system, uncovered }: DiskSettings,
 ): readonly Location[] {
-  const { root } = files.settings;
+  const { root } = files;
   const mount = (origin: Location['origin'], path: string, real = path): Location => ({ path, real, origin });
   return [
     // A script that is started from an installed folder is told its real path.

@@ -42,6 +42,7 @@ def live() -> NoReturn:
 def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     os.environ.clear()
     os.environ.update(settings["env"])
+    host.is_read.update(settings["isRead"])
     names.start(settings["hostname"])
     signals.start(settings["pid"])
     randomness.start(settings["seed"])

@@ -25,7 +25,7 @@ class _Output(descriptors.Channel):
 
     def write(self, data: bytes) -> None:
         sites.note_output(self._name)
-        host.emit("output", self._name, self._decode(data))
+        host.output(self._name, self._decode(data))
 
 
 class _RawFile(io.RawIOBase):

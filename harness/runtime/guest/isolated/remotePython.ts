@@ -1,0 +1,82 @@
+/**
+ * The worker's stand-in for a Python process in a host. Steps go straight to the process, over pipes of their own. Whatever names a
+ * file or a process is left to the host.
+ */
+import type { Message } from '../effects.ts';
+import type { Machine } from '../machine.ts';
+import type { Peek } from '../nodeFolders.ts';
+import { PipePair } from '../pipePair.ts';
+import type { Exchange, LifePaths, PythonProcess } from '../python/pythonProcess.ts';
+import type { Host } from './host.ts';
+import { RemoteGuest } from './remoteGuest.ts';
+import { asLifePaths, asLifeReply } from './replies.ts';
+import { StepBudget } from './stepBudget.ts';
+
+export class RemotePython implements PythonProcess {
+  readonly isRemote = true;
+  private readonly host: Host;
+  private readonly hosted: RemoteGuest;
+  private readonly pipesPath: string;
+  private pipes: PipePair | undefined;
+
+  constructor(machine: Machine, host: Host) {
+    this.host = host;
+    this.pipesPath = host.pipesFor(machine.hostname);
+    this.hosted = new RemoteGuest(machine, host);
+  }
+
+  start(): LifePaths | undefined {
+    let paths: unknown;
+    const pipes = PipePair.offer(this.pipesPath, () => {
+      paths = this.hosted.call(['fork', this.pipesPath]);
+    });
+    if (this.hosted.hasEnded) return void pipes.close();
+    this.pipes = pipes;
+    return this.guard(() => {
+      const greeting = pipes.receive();
+      if (greeting !== undefined) asLifeReply(greeting);
+      return asLifePaths(paths);
+    });
+  }
+
+  step(converse: (exchange: Exchange) => void): void {
+    const pipes = this.pipes!;
+    const budget = new StepBudget(pipes);
+    const exchange: Exchange = (message) => {
+      const line = pipes.exchange(message);
+      if (line === undefined) return undefined;
+      const reply = asLifeReply(line);
+      budget.spend(reply[0].length);
+      return reply;
+    };
+    this.guard(() => converse(exchange));
+  }
+
+  onDisk(effect: Message): void {
+    this.hosted.call(['onDisk', effect]);
+  }
+
+  reportDeath(): void {
+    this.hosted.call(['reportDeath']);
+  }
+
+  end(): void {
+    this.hosted.ended();
+    this.pipes?.close();
+    this.pipes = undefined;
+  }
+
+  readonly peek: Peek = (folder, rest) => this.hosted.peek(folder, rest);
+
+  losePower(): number {
+    return this.hosted.losePower();
+  }
+
+  private guard<T>(wait: () => T): T | undefined {
+    try {
+      return this.host.guard(wait);
+    } catch (error) {
+      return void this.hosted.fail(error);
+    }
+  }
+}
