@@ -1,5 +1,5 @@
 /**
- * Known failures, which tests replay instead of finding and shrinking them again. Only the shrunk scenario is committed. The
+ * Known failures, which tests replay instead of finding and shrinking them again. Only the scenario is committed. The
  * program and its options come from the test, so they may be in any folder.
  */
 import assert from 'node:assert/strict';
@@ -19,7 +19,7 @@ import { openCampaign } from '../../harness/engine/sim/workers.ts';
 import { isLong } from '../depth.ts';
 import { isBeingRegenerated, pathOf } from './names.ts';
 
-/** A campaign that fails. `out` receives the run folder. */
+/** A campaign that fails. `out` receives the run folder. `shrink: false` keeps the whole seed. */
 export type Search = SimOptions & Required<Pick<SimOptions, 'seed' | 'out'>>;
 
 interface StoredFailure {
@@ -34,11 +34,12 @@ interface StoredFailure {
  * `name` must be a string literal in the test file: that is how `npm run test:failures -- NAME` finds the search.
  */
 export async function storedFailure(name: string, search: Search): Promise<SimResult> {
-  const options = { jobs: 1, ...search, shrink: true };
+  const options = { jobs: 1, shrink: true, ...search, store: true };
   if (!isLong && !isBeingRegenerated(name)) return replayStored(name, options);
   const result = await simulate(options);
   const [failure] = result.failures;
-  assert(failure?.shrunk && failure.folder, `the search for ${name} found no failure that it could shrink`);
+  assert(failure?.folder, `the search for ${name} stored no failure`);
+  assert(failure.shrunk ?? !options.shrink, `the failure ${name} was not shrunk`);
   if (isBeingRegenerated(name)) {
     const stored: StoredFailure = { kind: failure.kind, scenario: readScenario(failure.folder).scenario };
     writeFileSync(pathOf(name), JSON.stringify(stored));
@@ -60,7 +61,8 @@ export async function replayStored(name: string, search: Search): Promise<SimRes
     throw new Error(stale('cannot be replayed'), { cause });
   });
   const [failure] = result.failures;
-  assert(failure?.kind === kind && failure.shrunk, stale(`no longer fails with ${kind}`));
+  const isAsStored = failure?.kind === kind && (failure.shrunk !== undefined || search.shrink === false);
+  assert(isAsStored, stale(`no longer fails with ${kind}`));
   return result;
 }
 

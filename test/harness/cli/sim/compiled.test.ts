@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { orElse } from '../../../../harness/base/orElse.ts';
 import type { SimResult } from '../../../../harness/engine/sim/result.ts';
 import { runCommand, startCommand } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { eventually } from '../../../eventually.ts';
+import { storedFailure } from '../../../failures/stored.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor, withMain } from '../../runtime/guest/native/running.ts';
 import { withFiles } from '../../runtime/guest/python/running.ts';
@@ -66,7 +68,29 @@ describe('sim with a compiled program', () => {
       assert.match(stdout, /a race between two calls/);
     }));
 
-  it('finds the bug of a submission, and replays it', () =>
+  it('finds a repeated id, shrinks the failure, and replays it', () =>
+    withIdServer('id = 7', async (args) => {
+      const search = '--seeds 1 --nodes 1 --faults none --time-limit 1 --rate 10 --json'.split(' ');
+      const [found] = (JSON.parse((await runCommand([...args, ...search])).stdout) as SimResult).failures;
+      assert.equal(found?.shrunk?.operations, 2);
+      const { stdout } = await runCommand(['sim', '--replay', found.folder!, '--no-store', '--json']);
+      assert.equal((JSON.parse(stdout) as SimResult).failures[0]?.explanation, found.shrunk.explanation);
+    }));
+
+  it('shows the bug of a submission', () =>
+    withFiles({}, async (out) => {
+      const search = {
+        submission: 'test/submissions/counter-c-wrong',
+        faults: 'kill',
+        seed: 1,
+        seeds: 2,
+        out,
+      };
+      const { failures } = await storedFailure('forgetful-counter', search);
+      assert.notEqual(failures[0]!.kind, 'crash');
+    }));
+
+  itLong('finds the bug of a submission, and replays it', () =>
     withFiles({}, async (out) => {
       const sim = ['sim', '--out', out, '--json'];
       const search = [
@@ -85,7 +109,8 @@ describe('sim with a compiled program', () => {
         JSON.parse((await runCommand([...sim, '--replay', found!.folder!])).stdout) as SimResult
       ).failures;
       assert.equal(again?.explanation, found!.unshrunk?.explanation);
-    }));
+    }),
+  );
 
   it('refuses a failure that does not repeat', function () {
     needs(this, readFileSync('/proc/cpuinfo', 'utf8').includes(' rdrand') ? [] : ['RDRAND']);

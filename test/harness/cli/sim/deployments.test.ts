@@ -4,6 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { whyNoNamespaces } from '../../../../harness/runtime/netns/machine.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython } from '../../runtime/guest/python/running.ts';
@@ -52,6 +53,7 @@ export default {
 
 describe('sim with a submission', () => {
   const folder = temporaryFolder();
+  const seedCount = isLong ? '2' : '1';
 
   function sim(fields: object, client = adapter, ...flags: readonly string[]): Promise<CommandResult> {
     const manifest = {
@@ -64,7 +66,17 @@ describe('sim with a submission', () => {
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
     writeFileSync(join(folder(), 'store.txt'), store);
     writeFileSync(join(folder(), 'adapter.mjs'), client);
-    const seeds = ['--seeds', '2', '--seed', '1', '--time-limit', '1', '--faults', 'none', '--no-store'];
+    const seeds = [
+      '--seeds',
+      seedCount,
+      '--seed',
+      '1',
+      '--time-limit',
+      '1',
+      '--faults',
+      'none',
+      '--no-store',
+    ];
     return runCommand(['sim', '--submission', folder(), '--jobs', '1', ...seeds, ...flags]);
   }
 
@@ -127,7 +139,7 @@ describe('sim with a submission', () => {
 
   it('sees the log of a Python node grow', async function () {
     needs(this, missingPython());
-    const flags = ['--seeds', '2', '--seed', '1', '--faults', 'none', '--json'];
+    const flags = ['--seeds', seedCount, '--seed', '1', '--faults', 'none', '--json'];
     const { code, stdout } = await runCommand([
       'sim',
       '--submission',

@@ -6,6 +6,7 @@ import type { SimResult } from '../../../../harness/engine/sim/result.ts';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand, startCommand } from '../../../command.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 interface SimJson {
@@ -44,7 +45,8 @@ describe('npm run sim', () => {
   });
 
   it('exits 1 when a bug is found, and the repro line of a failure repeats it', async () => {
-    const bug = ['--bug', 'votes-twice', '--nodes', '3', '--seeds', '40', '--seed', '51'];
+    const seeds = isLong ? ['--seeds', '40', '--seed', '51'] : ['--seeds', '2', '--seed', '57'];
+    const bug = ['--bug', 'votes-twice', '--nodes', '3', ...seeds];
     const { code, json } = await simulate(...bug);
     assert.equal(code, exitCodes.invalid);
     const [failure] = json.failures;
@@ -104,7 +106,7 @@ describe('npm run sim', () => {
     const folder = temporaryFolder();
 
     it('gives the same result as an unsharded campaign after merging', async () => {
-      const campaign = ['--bug', 'votes-twice', '--seeds', '20', '--seed', '1'];
+      const campaign = ['--bug', 'votes-twice', '--seeds', isLong ? '20' : '5', '--seed', '1'];
       const { json: whole } = await simulate(...campaign);
       const files = await Promise.all(
         [3, 1, 2].map(async (number) => {

@@ -6,6 +6,7 @@ import { readScenario } from '../../../../harness/engine/sim/failureFolder.ts';
 import type { SimResult } from '../../../../harness/engine/sim/result.ts';
 import { mergeShards } from '../../../../harness/engine/sim/shards.ts';
 import { simulate, type SimOptions } from '../../../../harness/engine/sim/simulate.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../../runtime/guest/native/running.ts';
@@ -60,12 +61,13 @@ describe('falling back to the native guest', function () {
 
   it('records the guest in the command and the scenario of a failure', async () => {
     const options = echo('throw new RangeError(luck);', spawn);
-    const [found] = (await simulate({ ...options, shrink: true })).failures;
+    const [found] = (await simulate({ ...options, store: true, shrink: isLong })).failures;
     assert.match(found!.explanation, /RangeError: 0\.\d+\s+at .*echo\.cjs:4/);
     assert.match(found!.repro, / --native /);
     assert.equal(readScenario(found!.folder!).options.native, true);
     const [again] = (await simulate({ replay: found!.folder!, store: false })).failures;
-    assert.equal(again?.explanation, found!.shrunk!.explanation);
+    const stored = isLong ? found!.shrunk : found!.unshrunk;
+    assert.equal(again?.explanation, stored!.explanation);
   });
 
   it('gives both reasons if the native guest refuses too', () =>

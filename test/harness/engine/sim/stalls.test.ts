@@ -6,8 +6,10 @@ import { above, replace, type Edit } from '../../../../harness/grading/catalogue
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
 import { runPaths } from '../../../../harness/store/runFolder.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { englishWord, textOfPage } from '../../../english.ts';
+import { storedFailure } from '../../../failures/stored.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython } from '../../runtime/guest/python/running.ts';
 
@@ -30,7 +32,9 @@ describe('a Python Raft in virtual time', function () {
       'elif node.role == "follower" and time.monotonic() >',
     );
     const submission = raftWith(neverRetries, true);
-    const { failures } = await simulate({ ...rounds, seed: 3, submission, store: true, out: folder() });
+    // Shrinking would remove every operation, and with them the source lines of the report.
+    const search = { ...rounds, seed: 3, submission, shrink: false, out: folder() };
+    const { failures } = await storedFailure('candidate-never-retries', search);
     assert.equal(failures[0]?.kind, 'stall');
     assert.match(failures[0].explanation, /n\d: candidate, term \d+.*last write: 421/);
     assert.match(failures[0].explanation, /no more messages arrived/);
@@ -70,7 +74,7 @@ describe('a Python Raft in virtual time', function () {
         profile: 'crash',
         faults: 'restart-all',
         rules: '{"pace": {"failoverSeconds": 1}}',
-        store: true,
+        store: isLong,
         out: folder(),
       };
       const { failures, unknown } = await simulate(options);
@@ -79,6 +83,7 @@ describe('a Python Raft in virtual time', function () {
         kinds,
       );
       assert.equal(unknown, 1 - kinds.length);
+      if (!isLong) return;
       for (const { folder: replay } of failures)
         assert.equal((await simulate({ replay: replay!, store: false })).failures[0]?.kind, 'stall');
     });

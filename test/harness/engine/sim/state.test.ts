@@ -15,7 +15,9 @@ import { closeForkServers } from '../../../../harness/runtime/guest/python/langu
 import { ProgramSimulator } from '../../../../harness/runtime/guest/simulateProgram.ts';
 import { Trace } from '../../../../harness/runtime/sim/trace.ts';
 import { runCommand } from '../../../command.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { storedFailure } from '../../../failures/stored.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython, pythonWith } from '../../runtime/guest/python/running.ts';
 
@@ -77,8 +79,8 @@ describe('a program that serves its state', function () {
     const schedule = join(folder(), 'schedule.json');
     const kill = { fault: 'kill', atMs: 600, durationMs: 50, params: { target: 'leader' } };
     writeFileSync(schedule, JSON.stringify([kill, { ...kill, fault: 'pause', atMs: 800 }]));
-    const options = { ...quick, timeLimit: 1, submission: raft('forgets-term'), schedule, shrink: true, out };
-    const [failure] = (await simulate(options)).failures;
+    const options = { ...quick, timeLimit: 1, submission: raft('forgets-term'), schedule, out };
+    const [failure] = (await storedFailure('forgotten-term', options)).failures;
     assert.equal(failure?.kind, 'one-vote-per-term');
     assert.deepEqual([failure.shrunk?.faults, failure.shrunk?.nodes], [1, 3]);
     const results = JSON.parse(read(failure.folder, 'results.json')) as Results;
@@ -98,7 +100,7 @@ describe('a program that serves its state', function () {
 
   it('passes with harmless habits, and says what was checked', async () => {
     const submission = raft('placeholder,votes-for-leader,clears-vote');
-    const { failures, invariants } = await simulate({ ...quick, submission, seeds: 6 });
+    const { failures, invariants } = await simulate({ ...quick, submission, seeds: isLong ? 6 : 2 });
     assert.deepEqual([failures, invariants?.length], [[], 8]);
   });
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { openCampaign } from '../../../../harness/engine/sim/workers.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../runtime/guest/native/running.ts';
@@ -37,7 +38,12 @@ describe('a built-in database in virtual time', function () {
     assert.equal(safe.code, 0, safe.stdout + safe.stderr);
   });
 
-  it('finds and replays the write that a failover of Redis loses', async () => {
+  it('finds the write that a failover of Redis loses', async () => {
+    const lost = await withLeaderCutOff('--system redis --workload set --no-store');
+    assert.match(lost.stdout, /seed 1 \(partition\): no-lost-writes/, lost.stderr);
+  });
+
+  itLong('finds and replays the write that a failover of Redis loses', async () => {
     const lost = await withLeaderCutOff('--system redis --workload set --no-shrink');
     assert.match(lost.stdout, /Violates no-lost-writes/, lost.stderr);
     const replayed = await runCommand(['sim', '--replay', join(folder(), 'latest'), '--exact', '--no-store']);

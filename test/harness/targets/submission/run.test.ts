@@ -9,6 +9,7 @@ import type { Results } from '../../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { missingForFaketime } from '../../../../harness/runtime/process/faketime.ts';
 import { runCommand, startCommand } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
@@ -21,11 +22,6 @@ interface RunOutput {
 }
 
 const examples = 'test/submissions';
-
-/** Tests that search several seeds for a bug run only with the long tests. */
-const longTest = (title: string, test: Mocha.AsyncFunc): void => {
-  if (process.env['ORDEAL_LONG'] === 'yes') it(title, test);
-};
 
 describe('a run of a submission', () => {
   const folder = temporaryFolder();
@@ -96,7 +92,7 @@ describe('a run of a submission', () => {
     await assertCaught('quorum-python-wrong', ['non-linearizable'], '--faults', 'none', '--time-limit', '2');
   });
 
-  longTest(
+  itLong(
     'is valid under clock skew, and is caught if it orders writes by wall-clock time',
     async function () {
       needs(this, [...missingForFaketime(), ...missingProgram('python3')]);
@@ -112,7 +108,7 @@ describe('a run of a submission', () => {
     },
   );
 
-  longTest('in C is built and is valid, and is caught if it persists nothing', async function () {
+  itLong('in C is built and is valid, and is caught if it persists nothing', async function () {
     needs(this, missingProgram('cc'));
     const results = await assertValid('counter-c', '--time-limit', '3', '--seed', '1');
     assert.ok(existsSync(join(results.folder, 'nodes', 'n2', 'copy', 'counter')));
@@ -127,16 +123,13 @@ describe('a run of a submission', () => {
     );
   });
 
-  longTest(
-    'over gRPC is valid, and is caught losing writes if it accepts every incoming update',
-    async () => {
-      const results = await assertValid('eventual-grpc', '--time-limit', '4', '--seed', '1');
-      assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
-      assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other via the links');
-      const calm = ['--faults', 'none', '--time-limit', '2'];
-      await assertCaught('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
-    },
-  );
+  itLong('over gRPC is valid, and is caught losing writes if it accepts every incoming update', async () => {
+    const results = await assertValid('eventual-grpc', '--time-limit', '4', '--seed', '1');
+    assert.ok(results.faults['kill'] !== undefined && results.faults['partition'] !== undefined);
+    assert.ok((results.probes['messages-passed'] ?? 0) > 0, 'peers reach each other via the links');
+    const calm = ['--faults', 'none', '--time-limit', '2'];
+    await assertCaught('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
+  });
 
   it('over gRPC with a custom .proto maps operations to its methods', async () => {
     const proto = `syntax = "proto3"; package tienda;

@@ -8,6 +8,7 @@ import { readScenario, type ScenarioFile } from '../../../../../harness/engine/s
 import type { SimResult } from '../../../../../harness/engine/sim/result.ts';
 import { simulate } from '../../../../../harness/engine/sim/simulate.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
+import { storedFailure } from '../../../../failures/stored.ts';
 import { broken, fixed, onlyFaster, writeStore } from './store.ts';
 
 const oneSeed = { seed: 1, seeds: 1, jobs: 1, nodes: 3, timeLimit: 1, rate: 20 };
@@ -28,7 +29,7 @@ describe('replaying a store without conflict resolution', function () {
     submission = join(root, 'store');
     writeStore(submission, broken);
     const campaign = { ...oneSeed, submission, profile: 'slow', faults: 'none', guarantee: 'convergence' };
-    found = await simulate({ ...campaign, shrink: true, out: join(root, 'runs') });
+    found = await storedFailure('crossing-writes', { ...campaign, out: join(root, 'runs') });
     replay = found.failures[0]!.folder!;
   });
   after(() => rmSync(root, { recursive: true }));

@@ -10,6 +10,7 @@ import { planTrial, type Campaign } from '../../../../../harness/engine/sim/tria
 import { anyOf } from '../../../../../harness/contract/redundancy.ts';
 import { models } from '../../../../../nodes/index.ts';
 import { roundSentences } from '../../../../../reports/data/rounds.ts';
+import { isLong } from '../../../../depth.ts';
 import { withModel } from '../../../../nodes/withModel.ts';
 
 function subjectOf(given: Partial<CampaignOptions>) {
@@ -17,8 +18,8 @@ function subjectOf(given: Partial<CampaignOptions>) {
   return { campaign: campaignOf(options), options, simulate: simulatePlan };
 }
 
-function firstFailure(campaign: Campaign, seeds: number) {
-  for (let seed = 1; seed <= seeds; seed++) {
+function firstFailure(campaign: Campaign, lastSeed: number, firstSeed = 1) {
+  for (let seed = firstSeed; seed <= lastSeed; seed++) {
     const trial = runTrial(campaign, seed);
     if (trial.kind !== null || trial.unknown !== null) return trial;
   }
@@ -38,7 +39,7 @@ describe('rounds', () => {
   ];
   for (const flags of variants)
     it(`pass a correct system: ${JSON.stringify(flags)}`, () => {
-      assert.equal(firstFailure(subjectOf(flags).campaign, 8), undefined);
+      assert.equal(firstFailure(subjectOf(flags).campaign, isLong ? 8 : 3), undefined);
     });
 
   it('see many leaders, whatever the election timeout', () => {
@@ -53,16 +54,17 @@ describe('rounds', () => {
     }
   });
 
-  const deepBugs = [
-    'old-term-committed-by-count',
-    'read-confirmed-by-old-acks',
-    'read-before-own-term-commit',
-    'two-changes-at-once',
-    'members-changed-before-own-commit',
-  ];
-  for (const bug of deepBugs)
+  /** The first seed that shows each. The long run searches from seed 1. */
+  const deepBugs = {
+    'old-term-committed-by-count': 2,
+    'read-confirmed-by-old-acks': 1,
+    'read-before-own-term-commit': 9,
+    'two-changes-at-once': 34,
+    'members-changed-before-own-commit': 35,
+  };
+  for (const [bug, knownSeed] of Object.entries(deepBugs))
     it(`find ${bug}`, () => {
-      const found = firstFailure(subjectOf({ bug }).campaign, 150);
+      const found = firstFailure(subjectOf({ bug }).campaign, 150, isLong ? 1 : knownSeed);
       assert(found?.kind);
       assert.equal(runTrial(subjectOf({}).campaign, found.seed).kind, null);
     });
@@ -108,7 +110,7 @@ describe('rounds', () => {
     const honest = subjectOf({ model: 'quorum', nodes: 3, set: ['r=1', 'w=3'] });
 
     it('demand nothing of a majority', () => {
-      assert.equal(firstFailure(honest.campaign, 10), undefined);
+      assert.equal(firstFailure(honest.campaign, isLong ? 10 : 3), undefined);
     });
 
     it('find and shrink a stall if it claims that two are enough', async () => {

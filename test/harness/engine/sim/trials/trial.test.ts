@@ -48,8 +48,8 @@ describe('a trial', () => {
   for (const flaw of ['early-output', 'lossy-disk'] as const) {
     it(`detects lost data if the host breaks its laws: ${flaw}`, () => {
       const crashes = timedCampaignOf({ ...flags, profile: 'crash' });
-      const kinds = Array.from({ length: 30 }, (_, at) => runTrial({ ...crashes, flaw }, at).kind);
-      assert(kinds.some((kind) => kind !== null));
+      const tried = Array.from({ length: 30 }, (_, seed) => seed);
+      assert(tried.some((seed) => runTrial({ ...crashes, flaw }, seed).kind !== null));
     });
   }
 

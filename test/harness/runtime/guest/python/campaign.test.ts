@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { SimResult } from '../../../../../harness/engine/sim/result.ts';
+import { simulate } from '../../../../../harness/engine/sim/simulate.ts';
 import { runCommand, type CommandResult } from '../../../../command.ts';
+import { isLong } from '../../../../depth.ts';
 import { needs } from '../../../../programs.ts';
 import { missingPython, pythonWith, withFiles } from './running.ts';
 
@@ -61,6 +63,24 @@ describe('sim with a Python program', function () {
     });
   });
 
+  it('finds a wrong echo, shrinks the failure, and replays it', async function () {
+    needs(this, missingPython());
+    const source = `#!/usr/bin/env ${pythonWith()}${echo.replace('"missing"', '"type"')}`;
+    await withFiles({ 'program/echo.py': source }, async (out) => {
+      const program = {
+        maelstrom: join(out, 'program/echo.py'),
+        args: ['mistake'],
+        workload: 'echo',
+        nodes: 1,
+      };
+      const search = { ...program, seed: 1, seeds: 1, jobs: 1, timeLimit: 1, rate: 10, faults: 'none' };
+      const [found] = (await simulate({ ...search, shrink: true, out })).failures;
+      assert.equal(found?.shrunk?.operations, 1);
+      const [again] = (await simulate({ replay: found.folder!, store: false })).failures;
+      assert.equal(again?.explanation, found.shrunk.explanation);
+    });
+  });
+
   it('gives the same hash in a second process', async function () {
     needs(this, missingPython('flask'));
     const manifest = { name: 'store', model: 'eventual', run: [pythonWith('flask'), 'store.py', '{port}'] };
@@ -83,6 +103,7 @@ describe('sim with a Python program', function () {
       '1',
       '--no-store',
       '--json',
+      ...(isLong ? [] : ['--faults', 'none', '--time-limit', '1', '--nodes', '3']),
     ];
     const run = async (...more: string[]) =>
       JSON.parse((await runCommand([...flags, ...more])).stdout) as SimResult;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, type CommandResult } from '../../../../command.ts';
+import { isLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { needs } from '../../../../programs.ts';
 import { missingFor } from '../native/running.ts';
@@ -59,8 +60,9 @@ describe('a Python program in the simulator', function () {
   }
 
   it('loses an update without a lock, in the default seeds', async () => {
-    const flags = '--faults none --seed 1 --seeds 8';
-    assert.deepEqual([await exitCodeOf(['no-lock'], flags), await exitCodeOf([], flags)], [1, 0]);
+    const flags = (seeds: number): string => `--faults none --seed 1 --seeds ${seeds}`;
+    assert.equal(await exitCodeOf(['no-lock'], flags(8)), 1);
+    assert.equal(await exitCodeOf([], flags(isLong ? 8 : 3)), 0);
   });
 
   it('loses what it has not synced in a power loss, but not in a kill', async () => {

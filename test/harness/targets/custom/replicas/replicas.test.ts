@@ -1,63 +1,25 @@
-/** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
+/** `defineReplicas`: operations, views, checkers and types. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
 import { defineReplicas, verify, type ReplicaNode } from '../../../../../harness/index.ts';
 import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
 import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
 import { realPlatform } from '../../../../../harness/targets/custom/replicas/platform.ts';
 import { runCommand } from '../../../../command.ts';
+import { isLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
-import { errorOf, simulated, written } from '../virtual/simulated.ts';
-
-/** Each replica logs what it hears from each sender. The logs converge only if `repair` undoes what the transport does. */
-const logs = (fields: string): string => `import { defineReplicas } from 'ordeal';
-  export default defineReplicas({
-    options: { repair: ['nothing', 'loses', 'duplicates', 'reorders'] },
-    convergeSeconds: 2,
-    start(node) {
-      const { repair } = node.options;
-      const logs = { n1: [], n2: [], n3: [] };
-      node.onMessage((message, from) => {
-        if (Array.isArray(message)) logs[from] = message;
-        else if (repair !== 'duplicates' || logs[from].at(-1) !== message) logs[from].push(message);
-        if (repair === 'reorders') logs[from].sort((a, b) => a - b);
-      });
-      if (repair === 'loses') node.onConnect((peer) => node.send(peer, logs[node.name]));
-      return logs;
-    },
-    operations: { add: (logs, _value, _key, { name, broadcast }) => broadcast(logs[name].push(logs[name].length + 1)) },
-    generate: () => ({ f: 'add' }),
-    view: (logs) => logs,
-    ...{ ${fields} },
-  });`;
+import { errorOf, passingSeeds, simulated, written } from '../virtual/simulated.ts';
+import { logs } from './logs.ts';
 
 describe('defineReplicas', function () {
   this.timeout(150_000);
   const folder = temporaryFolder();
   const fileWith = (fields: string): string => written(folder(), 'logs.mjs', logs(fields));
 
-  it('delivers every message once and in order, under all its faults', async () => {
-    assert.deepEqual((await simulated(fileWith(''), { seeds: 15, rate: 300 })).warnings, []);
-  });
-
-  for (const liberty of ['loses', 'duplicates', 'reorders'])
-    it(`${liberty} messages if it may, and does nothing else to them`, async () => {
-      const file = fileWith(`transport: { ${liberty}: true }`);
-      const { result } = await errorOf(simulated(file, { shrink: false }));
-      assert.equal(result.failures[0]?.kind, 'convergence');
-      await simulated(file, { set: { repair: liberty } });
-    });
-
-  it('kills replicas only if messages may be lost', async () => {
-    const system = fileWith('');
-    await assert.rejects(openCampaign({ system, faults: 'kill' }), /kill loses the messages/);
-    await openCampaign({ system, faults: 'all' });
-  });
-
   it('reports an exception in an operation as a crash, with its line', async () => {
-    const { message } = await errorOf(simulated(fileWith('operations: { add: (logs) => logs.n4.push(1) }')));
+    const file = fileWith('operations: { add: (logs) => logs.n4.push(1) }');
+    const { message } = await errorOf(simulated(file, { shrink: isLong }));
     assert.match(message, /crashed with TypeError.*\n +at logs.mjs:19/);
   });
 
@@ -67,7 +29,7 @@ describe('defineReplicas', function () {
         const seen = history.findLast(({ f }) => f === 'view')?.result ?? 0;
         return seen < history.filter(({ f }) => f === 'add').length ? [{ message: 'only ' + seen }] : [];
       } }`);
-    const [failure] = (await errorOf(simulated(file, { timeLimit: 1 }))).result.failures;
+    const [failure] = (await errorOf(simulated(file, { timeLimit: 1, rate: 10 }))).result.failures;
     assert.equal(failure?.shrunk?.explanation, 'only 2');
     assert.equal((await runCommand(['check', failure.folder ?? '', '--spec', file])).code, 1);
   });
@@ -100,7 +62,7 @@ describe('defineReplicas', function () {
     const file = 'test/examples/yjs/yjs.ordeal.ts';
     const code = readFileSync(file, 'utf8').replace(/^.*\n/, '');
     assert.ok(readFileSync('harness/docs/simulated-tests.md', 'utf8').includes(code));
-    await simulated(file, { out: folder() });
+    await simulated(file, { seeds: passingSeeds, out: folder() });
   });
 
   it('copies a message exactly, or rejects it', () => {

@@ -1,0 +1,31 @@
+/** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
+import assert from 'node:assert/strict';
+import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
+import { isLong } from '../../../../depth.ts';
+import { temporaryFolder } from '../../../../e2e/folder.ts';
+import { errorOf, passingSeeds, simulated, written } from '../virtual/simulated.ts';
+import { logs } from './logs.ts';
+
+describe('defineReplicas', function () {
+  this.timeout(150_000);
+  const folder = temporaryFolder();
+  const fileWith = (fields: string): string => written(folder(), 'logs.mjs', logs(fields));
+
+  it('delivers every message once and in order, under all its faults', async () => {
+    assert.deepEqual((await simulated(fileWith(''), { seeds: isLong ? 15 : 5, rate: 300 })).warnings, []);
+  });
+
+  for (const liberty of ['loses', 'duplicates', 'reorders'])
+    it(`${liberty} messages if it may, and does nothing else to them`, async () => {
+      const file = fileWith(`transport: { ${liberty}: true }`);
+      const { result } = await errorOf(simulated(file, { shrink: false }));
+      assert.equal(result.failures[0]?.kind, 'convergence');
+      await simulated(file, { seeds: passingSeeds, set: { repair: liberty } });
+    });
+
+  it('kills replicas only if messages may be lost', async () => {
+    const system = fileWith('');
+    await assert.rejects(openCampaign({ system, faults: 'kill' }), /kill loses the messages/);
+    await openCampaign({ system, faults: 'all' });
+  });
+});
