@@ -1,0 +1,74 @@
+/** Whole gradings of a simulated Raft, for what a single node cannot show. */
+import assert from 'node:assert/strict';
+import { textIn } from '../../../../harness/contract/grading.ts';
+import { durable, item, labOf, raft, summary } from './lab.ts';
+
+describe('grading a cluster in virtual time', () => {
+  const { submit, graded } = labOf(raft);
+
+  it('partitions hard-coded ports without namespaces', async () => {
+    const source = raft.source.replace(
+      'const peers = ',
+      "const peers = ['47101', '47102', '47103'].filter((one) => one !== port) ?? ",
+    );
+    const manifest = {
+      ports: [47101, 47102, 47103],
+      run: ['node', 'node.mjs', '{id}', '{port}', '-', '{dataDir}'],
+    };
+    const local = source.replace(
+      "return submit({ op: 'get', key: path.slice('/get/'.length) });",
+      `
+      return role === 'leader' && values.has(path.slice(5)) ? [200, { value: values.get(path.slice(5)) }] : submit({ op: 'get', key: path.slice(5) });`,
+    );
+    const paths = [submit('fixed', { source, manifest }), submit('fixed-stale', { source: local, manifest })];
+    const { grades } = await graded(
+      { runtime: 'auto', items: [item('fresh', { tests: ['old-leader-reads'] })] },
+      paths,
+    );
+    assert.deepEqual(grades.flatMap(summary), ['fresh passed, sim held', 'fresh failed, sim violated']);
+  });
+
+  describe("with the nodes' state", () => {
+    const faults = item('faults', { random: { simulatedSeeds: 3, faults: [] } });
+    const state = { state: '/state' };
+
+    it('charges an invariant that breaks in an unrelated test to the random item', async () => {
+      const paths = [
+        submit('shows', { traits: 'forgets-term', manifest: state }),
+        submit('right', { manifest: state }),
+      ];
+      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, paths);
+      assert.deepEqual(grades.map(summary), [
+        ['durable passed, sim held', 'faults failed, sim violated'],
+        ['durable passed, sim held', 'faults passed, sim held'],
+      ]);
+      const [charged] = grades[0]?.items[1]?.trials ?? [];
+      assert.match(charged?.repeat ?? '', /--test forgets-after-kill/);
+      assert.match(
+        textIn(charged?.why ?? '', 'en'),
+        /breaks the invariant (election-safety|one-vote-per-term)/,
+      );
+    });
+
+    it('pays nothing for hiding the state, or a part of it, if the rubric requires it', async () => {
+      const without = (text: string, rest: string) => ({
+        source: raft.source.replace(text, rest),
+        traits: 'forgets-term',
+      });
+      const paths = [
+        submit('undeclared', { traits: 'forgets-term' }),
+        submit('hides', without("'/state'", "'/secret'")),
+        submit('hides-log', { source: raft.source.replace(', log: terms }', ' }') }),
+        submit('right'),
+      ];
+      const { grades } = await graded({ runtime: 'sim', ...state, items: [durable, faults] }, paths);
+      assert.deepEqual(
+        grades.map(({ score }) => score),
+        [1, 0, 0, 2],
+      );
+      const [, hides, hidesLog] = grades.map(({ items }) => textIn(items[1]?.why ?? '', 'en'));
+      assert.match(hides ?? '', /GET \/state returned no JSON object/);
+      assert.match(hidesLog ?? '', /GET \/state lacks a usable "log"/);
+    });
+  });
+});
