@@ -1,7 +1,8 @@
 /**
  * The commands in the documentation work. Every command line of the README is run, except the two set-up lines;
- * cluster runs are shortened with --time-limit and write to a temporary folder. The command lines of the other pages
- * are only planned, which catches every usage error.
+ * cluster runs are shortened with --time-limit and write to a temporary folder. Those that start a cluster or a
+ * benchmark are left to the long run, since e2e/ has runs like them. The command lines of all pages are planned, which
+ * catches every usage error.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -18,6 +19,7 @@ import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
 import { installProblem } from '../harness/targets/database/installed.ts';
+import { itLong } from './depth.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
 import { directedPage, directedReference } from './directedReference.ts';
@@ -74,8 +76,10 @@ describe('the README', () => {
   // This repeats the README's first command, and the package is tested separately.
   const first = 'npx ordeal jepsen --model raft';
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
-    it(line, async function () {
-      const args = argumentsOf(line);
+    const args = argumentsOf(line);
+    const isCostly = ['jepsen', 'bench', '--system'].some((word) => args.includes(word));
+    const test = isCostly ? itLong : it;
+    test(line, async function (this: Mocha.Context) {
       if (args.includes('--system')) needs(this, await missingFor(args[args.indexOf('--system') + 1] ?? ''));
       const result = await tryOut(args, folder());
       assert.match(String(result.code), expectedExit(args), result.stdout + result.stderr);
@@ -123,7 +127,7 @@ describe('the other pages', () => {
     assert.equal(readFileSync(directedPage, 'utf8'), directedReference());
   });
 
-  const shown = pages.flatMap((page) =>
+  const shown = ['README.md', ...pages].flatMap((page) =>
     commandsIn(readFileSync(page, 'utf8'))
       .filter(isCommand)
       .map((line) => ({ page, line })),
@@ -200,7 +204,7 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'grade') return runCommand([...args, '--dry-run', '--out', out]);
   const seeds = args.includes('--system') ? '1' : '10';
-  if (command === 'sim') return runCommand([...seeded, '--seeds', seeds, '--no-store']);
+  if (command === 'sim') return runCommand([...seeded, '--seeds', seeds, '--jobs', '1', '--no-store']);
   if (command === 'check' && args.some((word) => word.startsWith('runs/'))) return runThenCheck(args, out);
   if (command === 'node' || command === 'cluster') return startThenInterrupt(args, 'curl');
   return runCommand(args);

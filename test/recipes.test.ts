@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
+import { itLong } from './depth.ts';
 
 const recipes = readdirSync('test/recipes').map((name) => resolve('test/recipes', name));
 
@@ -27,7 +28,7 @@ describe('the recipe', () => {
       const [, script = '', args = ''] = /^npx ordeal (\w+) (.*)\n/.exec(readFileSync(recipe, 'utf8')) ?? [];
       const run = spawnSync(
         process.execPath,
-        ['harness/cli/start.js', script, ...args.split(' '), '--seed', '1'],
+        ['harness/cli/start.js', script, ...args.split(' '), '--seed', '1', '--jobs', '1'],
         {
           cwd: copy,
           encoding: 'utf8',
@@ -36,7 +37,7 @@ describe('the recipe', () => {
       assert.equal(run.status, 0, run.stdout + run.stderr);
     });
 
-  it('shows code that the compiler accepts', () => {
+  itLong('shows code that the compiler accepts', () => {
     const args = ['node_modules/typescript/bin/tsc', '--noEmit'];
     const { status, stdout } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
     assert.equal(status, 0, stdout);

@@ -113,6 +113,6 @@ describe("a command's arguments", () => {
     assert.match(changed.stderr, /omit --submission \S+ --seeds 9 --set sync=delta,/);
     // As flags, this bug and the stored type would be rejected.
     writeFileSync(file, stored.replace('decrements-in-same-map', 'lww-by-arrival'));
-    assert.match((await replay('--json')).stdout, /"failures": ?\[\]/);
+    assert.match((await replay('--json --jobs 1')).stdout, /"failures": ?\[\]/);
   });
 });

@@ -5,10 +5,14 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { verify } from '../../harness/engine/verify.ts';
 import { startCommand, type CommandResult, type RunningCommand } from '../command.ts';
+import { isLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { temporaryFolder } from './folder.ts';
 import { writeHookedTest } from './hookedTest.ts';
 import { processesWith } from './processes.ts';
+
+/** A hook that never returns. A loop would use a core until the deadline, so only some hooks loop in every run. */
+const hang = isLong ? 'spin()' : 'block()';
 
 describe('the deadlines of hooks', () => {
   const folder = temporaryFolder();
@@ -43,16 +47,16 @@ describe('the deadlines of hooks', () => {
     );
   });
 
-  it('names a generator that loops, also outside namespaces', async () => {
+  it('names a generator that hangs, also outside namespaces', async () => {
     await assertNamed(
-      await jepsen('test.generate = () => spin()', '--network', 'loopback'),
+      await jepsen(`test.generate = () => ${hang}`, '--network', 'loopback'),
       /your generate did/,
     );
   });
 
   it('names a checker of a run', async () => {
     await assertNamed(
-      await jepsen('test.checkers = { slow: () => spin() }'),
+      await jepsen(`test.checkers = { slow: () => ${hang} }`),
       /your checker slow did not return/,
     );
   });
@@ -87,9 +91,9 @@ describe('the deadlines of hooks', () => {
       'await new Promise(() => setInterval(() => {}, 99))',
       /your file .* did not finish/,
     ],
-    ['a top-level loop', 'spin()', /your file .*hooked\.mjs did not return/],
+    ['top-level code', hang, /your file .*hooked\.mjs did not return/],
     ['a loop of awaits', 'for (;;) await null', /your file .*hooked\.mjs did not return/],
-    ["a spec's step", 'test.spec.step = () => spin()', /your spec's step did not return/],
+    ["a spec's step", `test.spec.step = () => ${hang}`, /your spec's step did not return/],
     [
       'a synchronous command, which is killed,',
       "test.checkers = { waits: () => execSync('sleep 999; true', { cwd: import.meta.dirname }) }",

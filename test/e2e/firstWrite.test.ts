@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Op } from '../../harness/contract/event.ts';
 import { runTest } from '../../harness/engine/runTest.ts';
 import { simulate } from '../../harness/engine/sim/simulate.ts';
+import { isLong } from '../depth.ts';
 
 /** The first node takes the writes and copies them to the others. `MODE` selects a peculiarity. */
 const source = `
@@ -114,7 +115,11 @@ describe("a program's first write and hidden replicas", function () {
   });
 
   for (const [name, test] of Object.entries({ 'real processes': real, 'the simulator': simulated }))
-    for (const [mode, valid] of Object.entries({ correct: true, forgets: false, private: true }))
+    for (const [mode, valid] of Object.entries({
+      ...(isLong && { correct: true }),
+      forgets: false,
+      private: true,
+    }))
       it(`finds the ${mode} program behind a proxy ${valid ? 'valid' : 'diverged'} on ${name}`, async () => {
         const result = await test(program(mode, { proxy: { run } }));
         assert.equal(result.valid, valid, JSON.stringify(result));

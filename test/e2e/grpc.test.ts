@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand, startCommand } from '../command.ts';
+import { isLong, itLong } from '../depth.ts';
 import { temporaryFolder } from './folder.ts';
 import { eventually } from '../eventually.ts';
 
@@ -20,12 +21,13 @@ describe('over gRPC, end to end', () => {
     return { code, results: JSON.parse(stdout) as Printed };
   };
 
-  for (const [model, level] of [
-    ['raft', 'linearizable'],
-    ['eventual', 'convergence'],
+  for (const [model, level, test] of [
+    ['raft', 'linearizable', it],
+    ['eventual', 'convergence', itLong],
   ] as const)
-    it(`a correct ${model} is found valid under the default faults`, async () => {
-      const { code, results } = await jepsen('--model', model, '--time-limit', '5', '--seed', '3');
+    test(`a correct ${model} is found valid under the default faults`, async () => {
+      const size = isLong ? [] : ['--nodes', '3', '--rate', '50'];
+      const { code, results } = await jepsen('--model', model, ...size, '--time-limit', '5', '--seed', '3');
       assert.equal(code, 0, JSON.stringify([results.reasons, results.warnings]));
       assert.equal(results.checkers[level]?.valid, true);
       assert.ok(results.operations.ok > 10, `only ${results.operations.ok} acknowledged operations`);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { temporaryFolder } from './folder.ts';
 
 type Printed = Results & { readonly folder: string };
@@ -94,7 +95,7 @@ describe('jepsen, end to end', () => {
     assert.fail(`not found in four seeds: ${JSON.stringify(misses)}`);
   });
 
-  it('concurrent runs do not interfere', async () => {
+  itLong('concurrent runs do not interfere', async () => {
     const args = ['--time-limit', '2', '--faults', 'none', '--nodes', '3'];
     const both = await Promise.all([jepsen(...args, '--seed', '1'), jepsen(...args, '--seed', '1')]);
     assert.deepEqual(

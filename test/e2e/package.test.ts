@@ -20,6 +20,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
+import { itLong } from '../depth.ts';
 import { missingFor } from '../harness/runtime/guest/native/running.ts';
 import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
@@ -120,7 +121,7 @@ describe('the installed package', () => {
   });
 
   it('simulates, with the same outcome as the sources', () => {
-    const flags = ['sim', '--model', 'raft', '--seeds', '4', '--seed', '1', '--json'];
+    const flags = ['sim', '--model', 'raft', '--seeds', '4', '--seed', '1', '--jobs', '1', '--json'];
     const { hash } = JSON.parse(ordeal(...flags).stdout) as { readonly hash: string };
     const ofSources = execFileSync(process.execPath, ['harness/cli/start.js', ...flags], {
       encoding: 'utf8',
@@ -272,6 +273,11 @@ describe('the installed package', () => {
     );
   });
 
+  it("runs the examples of the library's manual, and has types", () => {
+    assertExamplesRun(project);
+    typecheck(project);
+  });
+
   it('rejects an old Node version in one line, with exit 255', () => {
     // Run it as a script, as Node versions without ES modules would.
     const entry = readFileSync(join(project, 'node_modules/ordeal/harness/cli/start.js'), 'utf8');
@@ -320,7 +326,7 @@ defineTest({ nodes: [], connect: () => 0, operations: { get: () => 0 }, generate
 describe('the library alone', () => {
   const folder = temporaryFolder();
 
-  it('is built, packed, runs on plain Node, has types, and depends on nothing', () => {
+  itLong('is built, packed, runs on plain Node, has types, and depends on nothing', () => {
     const project = folder();
     unpackInto(project);
     assert.deepEqual(readdirSync(join(project, 'node_modules', 'ordeal')).sort(), [
@@ -345,14 +351,7 @@ describe('the library alone', () => {
       /^# Using Ordeal as a library\n/,
     );
     assert.match(readFileSync(join(project, 'node_modules/ordeal/LICENSES.txt'), 'utf8'), /^ajv\n\nThe MIT/m);
-    cpSync('test/samples/stale-read.edn', join(project, 'history.edn'));
-    const [printed = '', ...others] = shown.map((program) => {
-      writeFileSync(join(project, 'shown.mjs'), program);
-      return execFileSync(process.execPath, ['shown.mjs'], { cwd: project, encoding: 'utf8' });
-    });
-    assert.deepEqual(others, ['', '']);
-    assert.match(printed, /^false\nread of x by process 1 .* returned null, but write 1 .* was acknowledged/);
-    assert.match(printed, /strongest that held: \S/);
+    assertExamplesRun(project);
     typecheck(project);
   });
 
@@ -370,6 +369,17 @@ function unpackInto(project: string): void {
   const target = join(project, 'node_modules', 'ordeal');
   mkdirSync(target, { recursive: true });
   execFileSync('tar', ['-xzf', join(project, tarball), '--strip-components=1', '-C', target]);
+}
+
+function assertExamplesRun(project: string): void {
+  cpSync('test/samples/stale-read.edn', join(project, 'history.edn'));
+  const [printed = '', ...others] = shown.map((program) => {
+    writeFileSync(join(project, 'shown.mjs'), program);
+    return execFileSync(process.execPath, ['shown.mjs'], { cwd: project, encoding: 'utf8' });
+  });
+  assert.deepEqual(others, ['', '']);
+  assert.match(printed, /^false\nread of x by process 1 .* returned null, but write 1 .* was acknowledged/);
+  assert.match(printed, /strongest that held: \S/);
 }
 
 function typecheck(project: string): void {

@@ -1,6 +1,7 @@
 /**
  * Follows the tutorial as a student would. The page is the only source of the code: the blocks of each language are applied,
- * in order, to the real hand-out, and its commands must print the verdicts that it quotes.
+ * in order, to the real hand-out, and its commands must print the verdicts that it quotes. Only the long run has the
+ * page's rate and number of seeds, shrinks the simulated failure, and tries the Python program before its last chapter.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { runCommand, type CommandResult } from '../command.ts';
+import { isLong } from '../depth.ts';
 import { missingProgram, needs } from '../programs.ts';
 import { applyBlock, applyPythonBlock, chapters, introduction, stepPattern } from './tutorialPage.ts';
 
@@ -17,12 +19,24 @@ function verdictIn(output: string): readonly string[] {
   return lines.map((line) => line.replaceAll(/[\d,]+(?= operations|×)/g, 'N'));
 }
 
+/** A command of the page, or its quoted output, with less work. */
+function lightened(block: string): string {
+  if (isLong) return block;
+  return block
+    .replace('--time-limit', '--rate 30 $&')
+    .replace('--seeds 4', '--seeds 1')
+    .replace('4 of 4 seeds', '1 of 1 seed')
+    .replace('4 seeds', '1 seed');
+}
+
 interface Path {
   readonly template: string;
   /** The language of its fenced blocks. */
   readonly fence: string;
   readonly file: string;
   readonly apply: (program: string, block: string) => string;
+  /** The chapters before this index only edit the program. */
+  readonly firstTried?: number;
   /** Added to the page's `sim` command. */
   readonly simFlags?: readonly string[];
   /** Leaves out what the page says may differ from its quoted output. */
@@ -32,15 +46,22 @@ interface Path {
 /** Shrinking does a fixed amount of work, which takes minutes on a busy machine. */
 const simSecondsMax = 500;
 
-const node: Path = { template: 'node', fence: 'js', file: 'node.mjs', apply: applyBlock };
+const node: Path = {
+  template: 'node',
+  fence: 'js',
+  file: 'node.mjs',
+  apply: applyBlock,
+  simFlags: isLong ? [] : ['--no-shrink', '--rate', '30', '--jobs', '1'],
+};
 const python: Path = {
   template: 'python',
   fence: 'python',
   file: 'node.py',
   apply: applyPythonBlock,
+  firstTried: isLong ? 0 : chapters.length - 1,
   // Shrinking takes up to a minute in Python, and only a stored failure gets a cause.
-  simFlags: ['--no-store'],
-  blur: (output) => output.replace(/^✗ \d+ (of \d+ seeds failed)[^]*/m, '✗ N $1'),
+  simFlags: ['--no-store', '--jobs', '1'],
+  blur: (output) => output.replace(/^✗ \d+ (of \d+ seeds? failed)[^]*/m, '✗ N $1'),
 };
 
 function follow({
@@ -48,6 +69,7 @@ function follow({
   fence,
   file: name,
   apply,
+  firstTried = 0,
   simFlags = [],
   blur = (output) => output,
 }: Path): void {
@@ -93,18 +115,20 @@ function follow({
     const setUp = new RegExp(`^npx .* --template ${template} .*`, 'm');
     const { code, stderr } = await run(setUp.exec(introduction)?.[0] ?? '');
     assert.equal(code, 0, stderr);
+    for (const [, language, block = ''] of chapters.slice(0, firstTried).join('').matchAll(stepPattern))
+      if (language === fence) edit(block);
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   // Each chapter builds on the program that the previous one left.
-  for (const chapter of chapters) {
+  for (const chapter of chapters.slice(firstTried)) {
     it(chapter.slice(0, chapter.indexOf('\n')), async () => {
       let command = '';
       for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {
         if (language === fence) edit(block);
         else if (language === node.fence || language === python.fence) continue;
-        else if (language === 'sh') command = block;
-        else if (language === 'text') await assertVerdict(command, block);
+        else if (language === 'sh') command = lightened(block);
+        else if (language === 'text') await assertVerdict(command, lightened(block));
         else {
           assert.equal(language, undefined, 'a block of an unknown kind');
           const { code, stdout, stderr } = await run(command);

@@ -9,6 +9,7 @@ import { processesWith } from '../../../e2e/processes.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 import { brokenPrograms, makeBrokenPrograms } from './brokenPrograms.ts';
 import { byText } from '../../../../harness/base/byText.ts';
+import { isLong } from '../../../depth.ts';
 
 const rubric = {
   title: 'It answers',
@@ -20,7 +21,7 @@ const namesWhere = (isMeant: (answer: string | undefined) => boolean): readonly 
 /** Each class includes a correct program, which must be unaffected. The second class runs only in the long tests. */
 const classes = {
   'that run badly': namesWhere((answer) => answer === undefined),
-  ...(process.env['ORDEAL_LONG'] !== undefined && {
+  ...(isLong && {
     'that answer badly': ['right', ...namesWhere((answer) => answer !== undefined)],
   }),
 };

@@ -6,12 +6,19 @@ import { join, resolve } from 'node:path';
 import type { Gradebook } from '../../../../harness/contract/grading.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { commandLine, runCommand } from '../../../command.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { assertSpanish } from '../spanish.ts';
 
 const program = 'test/submissions/quorum-node-forgets';
 const item = { id: 'durable', title: 'Recuerda', points: 1, tests: ['forgets-after-kill'] };
 const rules = { model: 'quorum', run: ['node', 'quorum.mjs', '{port}', '{peerUrls}'] };
+/** A node that is its own peer forgets too, and has no pace to measure first. */
+const alone = readFileSync(join(program, 'quorum.mjs'), 'utf8').replace(
+  'JSON.parse(peerUrls)',
+  "['http://127.0.0.1:' + port]",
+);
+const size = isLong ? {} : { nodes: 1 };
 
 /** The rubric, where the student keeps the program, and how the command starts. */
 const assignments = {
@@ -40,13 +47,14 @@ describe("a student's repeat command", () => {
   for (const [name, { rubric, path, start }] of Object.entries(assignments))
     it(`finds the violation again, in Spanish: ${name}`, async () => {
       writeFiles(at('teacher'), {
-        'rubric.json': JSON.stringify({ title: 'Tarea', ...rubric }),
+        'rubric.json': JSON.stringify({ title: 'Tarea', ...size, ...rubric }),
         'adapter.mjs': 'export default { setup() {} };\n',
       });
       const flags = ['--rubric', at('teacher/rubric.json'), '--language', 'es'];
       const handout = await runCommand(['grade', 'init', ...flags, '--out', at('mi tarea')]);
       assert.equal(handout.code, 0, handout.stderr);
       cpSync(program, at('mi tarea', path), { recursive: true });
+      if (!isLong) writeFiles(at('mi tarea', path), { 'quorum.mjs': alone });
       cpSync(at('mi tarea'), at('teacher/equipo-1'), { recursive: true });
 
       const out = at('teacher/grades');

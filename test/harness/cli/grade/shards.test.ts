@@ -27,7 +27,8 @@ describe('grading in three shards', () => {
     mkdirSync(at('class/empty'));
     const submissions = readdirSync(at('class')).map((name) => at(`class/${name}`));
     const items = [{ id: 'answers', title: 'It answers', points: 1, tests: ['write-and-read'] }];
-    writeFileSync(at('rubric.json'), JSON.stringify({ title: 'It answers', items }));
+    // Without a pace, a read of the constant would be repeated for a minute.
+    writeFileSync(at('rubric.json'), JSON.stringify({ title: 'It answers', pace: {}, items }));
     const flags = ['--rubric', at('rubric.json'), '--unsafe-no-sandbox'];
 
     const whole = await graded(...submissions, ...flags, '--out', at('whole'));

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { gradesSummary } from '../../../../harness/cli/grade/summary.ts';
 import { readGradebook } from '../../../../harness/grading/exports/gradeFolder.ts';
 import { startCommand } from '../../../command.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('grading programs that never run', () => {
@@ -21,7 +22,7 @@ describe('grading programs that never run', () => {
   const grade = (...words: readonly string[]) =>
     startCommand(['grade', ...words, '--out', at('out'), '--unsafe-no-sandbox', '--jobs', '1']).ended;
 
-  for (const runtime of ['process', 'sim'])
+  for (const runtime of isLong ? ['process', 'sim'] : ['process'])
     it(`withholds by cause what is not the student's fault, with runtime ${runtime}`, async () => {
       const items = [{ id: 'works', title: 'It works', points: 7, tests: ['write-and-read'] }];
       const run = ['python3', 'node.py', '{port}'];

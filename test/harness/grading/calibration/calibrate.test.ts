@@ -3,6 +3,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { calibrationJson, calibrationTables } from '../../../../harness/cli/grade/calibrationTables.ts';
 import { calibrate } from '../../../../harness/grading/calibration/calibrate.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
@@ -12,12 +13,13 @@ describe('calibrating a rubric file', () => {
   it('leaves out the bugs to which a test does not apply, such as set bugs under a counter test', async () => {
     const rubric = join(folder(), 'rubric.json');
     const item = { id: 'once', title: 'Once', points: 1, tests: ['counted-twice'] };
-    writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', items: [item] }));
+    const runtime = isLong ? 'process' : 'sim';
+    writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', runtime, items: [item] }));
     const { items, bugs } = await calibrate({
       rubric,
       runs: 0,
       styles: 0,
-      jobs: 2,
+      jobs: isLong ? 2 : 1,
       out: join(folder(), 'out'),
     });
     assert.deepEqual(items[0]?.catches, ['merge-adds']);

@@ -1,15 +1,37 @@
-/** A seeded sample of the catalogue's rule, in virtual time. ORDEAL_STYLE_SEED draws another. */
+/**
+ * The catalogue's rule in virtual time: a few mistakes against the tests that find them, and in the long run gradings of a
+ * seeded sample. ORDEAL_STYLE_SEED draws another.
+ */
 import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { whyNotGradable } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
+import { choose } from '../../../../harness/text/choice.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
+import { failureIn } from '../simulation/failureIn.ts';
 import { deductions, harmfulIn, isCaught, losesPoints, rubricOf } from './rule.ts';
 
 const seed = process.env['ORDEAL_STYLE_SEED'] ?? '1';
 const pairsPerModel = 1;
+
+/** `kind` is that of the failure in the mistake's own test. */
+const pinned: readonly (readonly [
+  model: string,
+  style: string | undefined,
+  mistake: string,
+  kind: string,
+])[] = [
+  ['causal', 'ten-updates-a-message', 'ignores-causes', 'ccv'],
+  ['crdt', undefined, 'one-total', 'no-lost-writes'],
+  ['crdt', 'gossip-30s', 'share-wraps', 'no-lost-writes'],
+  ['eventual', 'open-connections', 'wall-clock', 'no-lost-writes'],
+  ['leader-follower', 'first-node-starts', 'leader-reads-locally', 'linearizable'],
+  ['quorum', 'waits-for-all', 'version-wraps', 'linearizable'],
+  ['raft', 'forwards', 'votes-twice', 'linearizable'],
+];
 
 describe('a sample of styles against mistakes', () => {
   const folder = temporaryFolder();
@@ -19,7 +41,17 @@ describe('a sample of styles against mistakes', () => {
     needs(context, why === undefined ? [] : [why]);
   }
 
-  it('crdt: rare gossip does not spare a program the updates of a long life', async function () {
+  for (const [model, styleName, mistakeName, kind] of pinned)
+    it(`${model}: the test of ${mistakeName} finds it in the style ${styleName ?? 'base'}`, async function () {
+      const family = families.find((each) => each.model === model)!;
+      const style = styleName === undefined ? undefined : choose('style', family.styles, styleName);
+      const mistake = choose('mistake', family.mistakes, mistakeName);
+      const variant = { family, style, mistake };
+      needsMachineFor(this, variant);
+      assert.equal(await failureIn(writeVariant(variant, folder()), mistake.test!), kind);
+    });
+
+  itLong('crdt: rare gossip does not spare a program the updates of a long life', async function () {
     const family = families.find(({ model }) => model === 'crdt')!;
     const style = family.styles.find(({ name }) => name === 'gossip-30s')!;
     const mistake = family.mistakes.find(({ name }) => name === 'share-wraps')!;
@@ -29,7 +61,7 @@ describe('a sample of styles against mistakes', () => {
     assert.equal(await losesPoints({ family, style, mistake }, rubric), true);
   });
 
-  it('raft: followers that forward do not hide which node leads after an election', async function () {
+  itLong('raft: followers that forward do not hide which node leads after an election', async function () {
     const family = families.find(({ model }) => model === 'raft')!;
     const style = family.styles.find(({ name }) => name === 'forwards')!;
     const mistake = family.mistakes.find(({ name }) => name === 'votes-twice')!;
@@ -47,12 +79,12 @@ describe('a sample of styles against mistakes', () => {
       const mistaken = { ...correct, mistake };
       const test = mistake.test!;
 
-      it(`${family.model}: ${style.name} passes ${test}`, async function () {
+      itLong(`${family.model}: ${style.name} passes ${test}`, async function () {
         needsMachineFor(this, correct);
         assert.deepEqual(await deductions(correct, rubricOf(family, 'sim', [test])), []);
       });
 
-      it(`${family.model}: ${variantName(mistaken)} is caught`, async function () {
+      itLong(`${family.model}: ${variantName(mistaken)} is caught`, async function () {
         needsMachineFor(this, mistaken);
         assert.equal(await isCaught(mistaken, 'sim'), true);
       });

@@ -1,12 +1,14 @@
 /** Whole gradings of a simulated Raft, for what a single node cannot show. */
 import assert from 'node:assert/strict';
 import { textIn } from '../../../../harness/contract/grading.ts';
-import { durable, item, labOf, raft, summary } from './lab.ts';
+import { itLong } from '../../../depth.ts';
+import { durable, item } from '../items.ts';
+import { labOf, raft, summary } from './lab.ts';
 
 describe('grading a cluster in virtual time', () => {
   const { submit, graded } = labOf(raft);
 
-  it('partitions hard-coded ports without namespaces', async () => {
+  describe('with hard-coded ports, and without namespaces', () => {
     const source = raft.source.replace(
       'const peers = ',
       "const peers = ['47101', '47102', '47103'].filter((one) => one !== port) ?? ",
@@ -20,12 +22,22 @@ describe('grading a cluster in virtual time', () => {
       `
       return role === 'leader' && values.has(path.slice(5)) ? [200, { value: values.get(path.slice(5)) }] : submit({ op: 'get', key: path.slice(5) });`,
     );
-    const paths = [submit('fixed', { source, manifest }), submit('fixed-stale', { source: local, manifest })];
-    const { grades } = await graded(
-      { runtime: 'auto', items: [item('fresh', { tests: ['old-leader-reads'] })] },
-      paths,
-    );
-    assert.deepEqual(grades.flatMap(summary), ['fresh passed, sim held', 'fresh failed, sim violated']);
+
+    async function summaryOf(program: string): Promise<readonly string[]> {
+      const items = [item('fresh', { tests: ['old-leader-reads'] })];
+      const { grades } = await graded({ runtime: 'auto', items }, [
+        submit('fixed', { source: program, manifest }),
+      ]);
+      return grades.flatMap(summary);
+    }
+
+    it('partitions the nodes', async () => {
+      assert.deepEqual(await summaryOf(local), ['fresh failed, sim violated']);
+    });
+
+    itLong('passes a correct program', async () => {
+      assert.deepEqual(await summaryOf(source), ['fresh passed, sim held']);
+    });
   });
 
   describe("with the nodes' state", () => {
@@ -33,15 +45,9 @@ describe('grading a cluster in virtual time', () => {
     const state = { state: '/state' };
 
     it('charges an invariant that breaks in an unrelated test to the random item', async () => {
-      const paths = [
-        submit('shows', { traits: 'forgets-term', manifest: state }),
-        submit('right', { manifest: state }),
-      ];
-      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, paths);
-      assert.deepEqual(grades.map(summary), [
-        ['durable passed, sim held', 'faults failed, sim violated'],
-        ['durable passed, sim held', 'faults passed, sim held'],
-      ]);
+      const path = submit('shows', { traits: 'forgets-term', manifest: state });
+      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, [path]);
+      assert.deepEqual(summary(grades[0]), ['durable passed, sim held', 'faults failed, sim violated']);
       const [charged] = grades[0]?.items[1]?.trials ?? [];
       assert.match(charged?.repeat ?? '', /--test forgets-after-kill/);
       assert.match(
@@ -50,7 +56,13 @@ describe('grading a cluster in virtual time', () => {
       );
     });
 
-    it('pays nothing for hiding the state, or a part of it, if the rubric requires it', async () => {
+    itLong('charges a correct program nothing', async () => {
+      const path = submit('right', { manifest: state });
+      const { grades } = await graded({ runtime: 'sim', items: [durable, faults] }, [path]);
+      assert.deepEqual(summary(grades[0]), ['durable passed, sim held', 'faults passed, sim held']);
+    });
+
+    itLong('pays nothing for hiding the state, or a part of it, if the rubric requires it', async () => {
       const without = (text: string, rest: string) => ({
         source: raft.source.replace(text, rest),
         traits: 'forgets-term',

@@ -3,10 +3,14 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { GradedTrial, RuntimeChoice } from '../../../../harness/contract/grading.ts';
+import { gradeJobProgram } from '../../../../harness/build/processes.ts';
+import { textIn, type GradedTrial, type RuntimeChoice } from '../../../../harness/contract/grading.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
+import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
 import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
+import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../../runtime/guest/native/running.ts';
@@ -69,6 +73,14 @@ describe('grading a compiled program', () => {
     assert.match(trials[0]?.whyNotSimulated ?? '', why);
   }
 
+  /** Only the long run goes on to real processes. That step is the same for every reason. */
+  async function assertNotSimulated(path: string, why: RegExp): Promise<void> {
+    const { summary, trials } = await graded(path, { tests: ['count-and-read'] }, 'sim');
+    assert.equal(summary, 'withheld, sim undecided');
+    assert.match(textIn(trials[0]?.why ?? '', 'en'), why);
+    if (isLong) await assertPassesForReal(path, why);
+  }
+
   it('simulates it, and makes its real run at the full rate', async () => {
     const { summary, trials } = await graded(submit(), {
       ...durable,
@@ -84,29 +96,40 @@ describe('grading a compiled program', () => {
     assert.equal((await graded(path, durable)).summary, 'failed, sim violated');
   });
 
-  it('uses real processes for a call that is not simulated, or withholds the item if it may not', async () => {
-    const path = submit('inotify_init();');
-    await assertPassesForReal(path, /^sim does not support the system call inotify_init/);
-    assert.equal((await graded(path, durable, 'sim')).summary, 'withheld, sim undecided');
-  });
+  it('gives up simulating at a call that is not supported', () =>
+    assertNotSimulated(submit('inotify_init();'), /^sim does not support the system call inotify_init/));
 
-  it('uses real processes if it is compiled at each start', () => {
+  it('gives up simulating if it is compiled at each start', () => {
     const run = ['sh', '-c', `cc ${compilerArgs.join(' ')} && exec ./counter "$@"`, 'sh', ...args];
-    return assertPassesForReal(submit('', { build: undefined, run }), /running cc in a node/);
+    return assertNotSimulated(submit('', { build: undefined, run }), /running cc in a node/);
   });
 
-  it('uses real processes if it does not repeat', function () {
+  itLong('gives up simulating if it does not repeat', function () {
     needs(this, /\brdrand\b/.test(readFileSync('/proc/cpuinfo', 'utf8')) ? [] : ['a processor with RDRAND']);
     const path = submit('unsigned luck; __asm__ volatile("rdrand %0" : "=r"(luck)); usleep(luck % 100000);');
-    return assertPassesForReal(path, /^two runs of one seed differed/);
+    return assertNotSimulated(path, /^two runs of one seed differed/);
   });
 
-  it('uses real processes if it makes too many system calls', () => {
+  it('ends a run at its limit of system calls', async () => {
+    const submission = submit('', { build: undefined });
+    execFileSync('cc', compilerArgs, { cwd: submission });
+    const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
+    try {
+      const options = { submission, test: 'counted-twice', isolation: 'process' } as const;
+      const callLimit = { atStart: 100, perSecond: 0 };
+      const { isOverCallLimit, systemCalls } = await workers.add({ options, seed: 1, callLimit }).result();
+      assert(isOverCallLimit && systemCalls > 100, `${systemCalls} calls`);
+    } finally {
+      workers.close();
+    }
+  });
+
+  itLong('uses real processes if it makes too many system calls', () => {
     const path = submit('for (int i = 0; i < 100000; i++) i % 1000 ? close(-1) : usleep(1000);');
     return assertPassesForReal(path, /^real processes are much faster: a run made/);
   });
 
-  it('uses real processes if this machine cannot simulate it', async () => {
+  it('gives up simulating if this machine lacks the tools', async () => {
     const path = submit('', { build: undefined });
     execFileSync('cc', compilerArgs, { cwd: path });
     const tools = join(folder(), 'tools');
@@ -115,7 +138,7 @@ describe('grading a compiled program', () => {
     const { PATH } = process.env;
     process.env['PATH'] = `${tools}:${PATH}`;
     try {
-      await assertPassesForReal(path, /without the C headers/);
+      await assertNotSimulated(path, /without the C headers/);
     } finally {
       process.env['PATH'] = PATH;
     }

@@ -20,3 +20,10 @@ describe('the cost of a list of seeds', () => {
     assert.equal(whyGivenUp([40, 40, 40, 40, 40, 190]), '');
   });
 });
+
+describe('a run over the limit of system calls', () => {
+  it('ends its trial at once', () => {
+    const why = whyTooSlow([{ systemCalls: 300_000, isOverCallLimit: true }], 1);
+    assert.match(inEnglish(why ?? ''), /^real processes are much faster: a run made/);
+  });
+});

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { itLong } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../../runtime/guest/native/running.ts';
-import { durable, item, labOf, store, summary, type Variant } from './lab.ts';
+import { durable, item } from '../items.ts';
+import { labOf, store, summary, type Variant } from './lab.ts';
 
 describe('grading with a fallback', () => {
   const { submit, graded } = labOf(store);

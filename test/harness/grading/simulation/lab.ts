@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Rubric, RubricItem, SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import type { Rubric, SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { lineOf } from '../items.ts';
 
 interface Program {
   readonly source: string;
@@ -44,17 +45,8 @@ const singleNode: Program = {
 /** For decisions that need no replication. A single node has no heartbeats to simulate, and no pace to measure. */
 export const store: Program = isLong ? raft : singleNode;
 
-export function item(id: string, rest: Partial<RubricItem>): RubricItem {
-  return { id, title: id, points: 1, ...rest };
-}
-
-export const durable = item('durable', { tests: ['forgets-after-kill'] });
-
-/** For each item: its status, then the runtime and outcome of each trial. */
 export function summary(one: SubmissionGrade | undefined): readonly string[] {
-  return (one?.items ?? []).map(({ id, status, trials }) =>
-    [`${id} ${status}`, ...trials.map(({ runtime, outcome }) => `${runtime} ${outcome}`)].join(', '),
-  );
+  return (one?.items ?? []).map(lineOf);
 }
 
 /** Call it inside `describe`. */

@@ -4,8 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulate } from '../../../../harness/engine/sim/simulate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
-import { isLong, itLong } from '../../../depth.ts';
-import { durable, item, labOf, store, summary } from './lab.ts';
+import { itLong } from '../../../depth.ts';
+import { durable, item } from '../items.ts';
+import { labOf, store, summary } from './lab.ts';
 
 describe('grading in virtual time', () => {
   const { folder, submit, graded } = labOf(store);
@@ -28,25 +29,28 @@ describe('grading in virtual time', () => {
     );
   });
 
-  it('gives the same shrunk failure with any number of workers, and a command that replays it', async () => {
-    const path = submit('forgets', { traits: 'in-memory', manifest: { durable: false } });
+  const forgetful = { traits: 'in-memory', manifest: { durable: false } };
+
+  /** The trial of the first submission, under restarts. */
+  async function restarted(paths: readonly string[], jobs: number) {
     const items = [item('faults', { random: { simulatedSeeds: 10, faults: ['restart-all'] } })];
-    const twin = submit('remembers');
-    const [alone, together] = [
-      await graded({ runtime: 'sim', items }, [path]),
-      await graded({ runtime: 'sim', items }, [path, twin], isLong ? 8 : 2),
-    ];
+    const { out, grades } = await graded({ runtime: 'sim', items }, paths, jobs);
+    const { evidence = '', seconds: _, ...trial } = grades[0]?.items[0]?.trials[0] ?? assert.fail();
+    const replay = join(out, evidence);
+    return { grades, trial, replay, history: readFileSync(join(replay, 'history.jsonl'), 'utf8') };
+  }
+
+  itLong('gives the same shrunk failure with any number of workers', async () => {
+    const path = submit('forgets', forgetful);
+    const alone = await restarted([path], 1);
+    const together = await restarted([path, submit('remembers')], 8);
     assert.equal(together.grades[1]?.score, 1);
-    const [first, second] = [alone, together].map(({ out, grades }) => {
-      const { evidence = '', seconds: _, ...trial } = grades[0]?.items[0]?.trials[0] ?? assert.fail();
-      return {
-        trial,
-        history: readFileSync(join(out, evidence, 'history.jsonl'), 'utf8'),
-        replay: join(out, evidence),
-      };
-    });
-    assert(first !== undefined && second !== undefined);
-    assert.deepEqual([first.trial, first.history], [second.trial, second.history]);
+    assert.deepEqual([alone.trial, alone.history], [together.trial, together.history]);
+  });
+
+  it('shrinks a failure, and gives a command that replays it', async () => {
+    const path = submit('forgets', forgetful);
+    const first = await restarted([path], 1);
     assert.equal(first.trial.outcome, 'violated');
     assert(first.history.split('"invoke"').length < 20, 'it is shrunk');
 
@@ -59,7 +63,6 @@ describe('grading in virtual time', () => {
       ...store.rules,
       rules,
       jobs: 1,
-      shrink: isLong,
       seeds: 1,
       seed: Number(seed),
       profile,
@@ -70,13 +73,21 @@ describe('grading in virtual time', () => {
     assert.equal((await simulate({ replay: first.replay, jobs: 1, out: folder() })).valid, false);
   });
 
-  it('gives no points for seeds in which the program stops working', async () => {
-    const source = store.source.replace(
-      '  log.push({ ...command',
-      "  if (command.op !== 'get' && log.length > 12) return [503, {}];\n$&",
-    );
+  const quits = store.source.replace(
+    '  log.push({ ...command',
+    "  if (command.op !== 'get' && log.length > 12) return [503, {}];\n$&",
+  );
+
+  it('finds a stall in a program that stops working', async () => {
+    const submission = submit('quits', { source: quits });
+    const seeds = { seed: 1000, seeds: 3, timeLimit: 3, faults: 'pause', stopsAtFailure: true };
+    const { failures } = await simulate({ ...store.rules, ...seeds, submission, jobs: 1 });
+    assert.equal(failures[0]?.kind, 'stall');
+  });
+
+  itLong('gives no points for seeds in which the program stops working', async () => {
     const items = [item('faults', { random: { simulatedSeeds: 3, faults: ['pause'] } })];
-    const { grades } = await graded({ runtime: 'sim', items }, [submit('quits', { source })]);
+    const { grades } = await graded({ runtime: 'sim', items }, [submit('quits', { source: quits })]);
     assert.deepEqual(summary(grades[0]), ['faults vacuous, sim vacuous']);
   });
 

@@ -7,28 +7,36 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { feedbackOf } from '../../../../harness/grading/exports/feedback.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { commandIn } from '../../../../harness/text/commandIn.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { englishWord, textOfPage } from '../../../english.ts';
+import { store } from './lab.ts';
 
-const raft = readFileSync('test/harness/runtime/guest/programs/raft.mjs', 'utf8');
 const refusing = `import { createServer } from 'node:http';
 createServer((_, response) => response.writeHead(405).end('no')).listen(process.argv[3]);`;
 
 const students = {
   api: { source: refusing, manifest: {}, told: /esta ruta no acepta/ },
   arranque: { source: 'process.exit(3);', manifest: {}, told: /terminó con el código 3/ },
-  manifiesto: { source: raft, manifest: { nodes: '3', durabel: true }, told: /campo desconocido 'durabel'/ },
-  memoria: { source: raft, manifest: { env: { TRAITS: 'in-memory' } }, told: /ya había confirmado/ },
-  termino: {
-    source: raft,
-    manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
-    told: /son ambos líderes/,
+  manifiesto: {
+    source: store.source,
+    manifest: { nodes: '3', durabel: true },
+    told: /campo desconocido 'durabel'/,
   },
+  memoria: { source: store.source, manifest: { env: { TRAITS: 'in-memory' } }, told: /ya había confirmado/ },
+  ...(isLong && {
+    termino: {
+      source: store.source,
+      manifest: { env: { TRAITS: 'forgets-term' }, state: '/state' },
+      told: /son ambos líderes/,
+    },
+  }),
 };
 
 const rubric = {
   title: 'Práctica',
   model: 'raft',
+  ...store.rules,
   runtime: 'auto',
   items: [
     { id: 'arranca', title: 'Arranca', points: 1, tests: ['write-and-read'] },
@@ -42,7 +50,7 @@ function englishIn(text: string): readonly string[] {
     .replaceAll(/not found|not the leader|from: |^ *\d+ {2}.*/gm, '')
     .split('\n')
     .map((line) => line.trim());
-  return [...new Set(lines.filter((line) => englishWord.test(line) && !raft.includes(line)))];
+  return [...new Set(lines.filter((line) => englishWord.test(line) && !store.source.includes(line)))];
 }
 
 describe('a Spanish grading', () => {

@@ -1,0 +1,173 @@
+/** What a grading makes of the results of its runs. */
+import assert from 'node:assert/strict';
+import { ProgramError } from '../../../../harness/contract/exit.ts';
+import type { ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
+import { Refusal } from '../../../../harness/engine/refusal.ts';
+import { durable, item, lineOf } from '../items.ts';
+import { gradeWith, recorded, type RealResult, type Simulate } from './givenResults.ts';
+
+const correct = recorded('correct');
+const stale = recorded('stale');
+const refused: Simulate = ({ options }) => {
+  throw new Refusal('it watches files', {
+    feature: 'fs.watch',
+    command: '',
+    hasFallback: options.native !== true,
+  });
+};
+const costly: Simulate = (task) => ({ ...correct(task), isOverCallLimit: task.callLimit !== undefined });
+const staleOnlyOnce: Simulate = (task) => {
+  const finding = stale(task);
+  return task.storeIn === undefined ? finding : { ...finding, trial: { ...finding.trial, hash: 'another' } };
+};
+
+function natively(simulate: Simulate): Simulate {
+  return (task) => (task.options.native === true ? simulate(task) : refused(task));
+}
+
+function diesWith(error: string): Simulate {
+  return () => {
+    throw new ProgramError({ kind: 'start', explanation: `n1 exited with code 1\nError: ${error}` });
+  };
+}
+
+const held: RealResult = { outcome: 'held' };
+const violated: RealResult = { outcome: 'violated', why: 'a stale read' };
+const unresponsive: RealResult = {
+  outcome: 'broken',
+  problem: { kind: 'api', explanation: 'no such route' },
+};
+const notSetUp: RealResult = { outcome: 'undecided', why: 'no namespaces' };
+
+const starts = item('starts', { tests: ['write-and-read'] });
+const faults = item('faults', { random: { simulatedSeeds: 3, faults: ['pause'] } });
+const statuses = (grades: readonly ItemGrade[]): readonly string[] => grades.map(({ status }) => status);
+
+/** What every simulated run does, what every real run does, and the grade that follows. */
+type Row = readonly [title: string, simulate: Simulate, real: RealResult, line: string];
+
+function itGrades(only: RubricItem, rows: readonly Row[]): void {
+  for (const [title, simulate, real, line] of rows)
+    it(title, async () => {
+      const grades = await gradeWith({ items: [only] }, simulate, real);
+      assert.deepEqual(grades.map(lineOf), [`${only.id} ${line}`]);
+    });
+}
+
+describe('the grade of a directed test', () => {
+  itGrades(durable, [
+    ['is decided by the simulator', stale, held, 'failed, sim violated'],
+    ['can be lost in the native guest', natively(stale), held, 'failed, sim violated'],
+    ['can be earned for real after a refusal', refused, held, 'passed, process held'],
+    ['can be lost for real after a refusal', refused, violated, 'failed, process violated'],
+    ['is withheld if neither runtime can run it', refused, notSetUp, 'withheld, process undecided'],
+    ['is not lost by a failure that does not repeat', staleOnlyOnce, held, 'passed, process held'],
+    ['is left to real processes if they are much faster', costly, held, 'passed, process held'],
+    ['is simulated at any cost if they cannot be set up', costly, notSetUp, 'passed, sim held'],
+  ]);
+  itGrades({ ...durable, runtime: 'sim' }, [
+    ['is withheld after a refusal if it must be simulated', refused, held, 'withheld, sim undecided'],
+  ]);
+
+  it('names the native guest in a failure that was found there', async () => {
+    const [grade] = await gradeWith({ items: [durable] }, natively(stale));
+    const { whyNative, repeat } = grade!.trials[0]!;
+    assert.equal(whyNative, 'fs.watch');
+    assert.match(repeat, / --native /);
+  });
+
+  it('has the measured pace in its command, unless that is ordinary', async () => {
+    const [slow] = await gradeWith(
+      { items: [durable] },
+      recorded('correct', { pace: { failoverSeconds: 20 } }),
+    );
+    assert.match(slow!.trials[0]!.repeat, /--rules '\{"pace":\{"failoverSeconds":20\}\}'/);
+    const [ordinary] = await gradeWith({ items: [durable] }, correct);
+    assert.doesNotMatch(ordinary!.trials[0]!.repeat, /pace/);
+  });
+});
+
+describe("the grade of a program's start", () => {
+  itGrades(starts, [
+    ['is decided on real processes', stale, held, 'passed, process held'],
+    ['is simulated if they cannot be set up', correct, notSetUp, 'passed, sim held'],
+    [
+      'is withheld if only a simulation works',
+      correct,
+      unresponsive,
+      'withheld, sim held, process undecided',
+    ],
+    ['is lost if nothing works', diesWith('no settings'), unresponsive, 'broken, process broken'],
+  ]);
+  itGrades({ ...starts, runtime: 'sim' }, [
+    ['is lost by its own error in the simulator', diesWith('no settings'), held, 'broken, sim broken'],
+    [
+      'is withheld for a missing package',
+      diesWith("Cannot find package 'absent' imported from node.mjs"),
+      held,
+      'withheld, sim undecided',
+    ],
+  ]);
+});
+
+describe('the grade of random runs', () => {
+  itGrades(faults, [
+    ['needs the seeds and a real run', correct, held, 'passed, sim held, process held'],
+    ['can be lost in that run', correct, violated, 'failed, sim held, process violated'],
+    ['is lost by seeds in which the program stops working', recorded('stuck'), held, 'vacuous, sim vacuous'],
+    ['needs a full real run after a refusal', refused, held, 'passed, process held, process held'],
+    ['and after a fallback', natively(correct), held, 'passed, sim held, process held, process held'],
+  ]);
+
+  it('takes the points for durability once', async () => {
+    const random = { simulatedSeeds: 3, faults: ['restart-all', 'pause'] };
+    const items = [
+      durable,
+      item('spared', { random: { ...random, crashesRequire: ['durable'] } }),
+      item('not', { random }),
+    ];
+    const forgets: Simulate = (task) => {
+      const { test, faults: injected = '' } = task.options;
+      return test === 'forgets-after-kill' || injected.includes('restart-all') ? stale(task) : correct(task);
+    };
+    assert.deepEqual(statuses(await gradeWith({ items }, forgets)), ['failed', 'passed', 'failed']);
+  });
+
+  for (const [shown, invariants, status] of [
+    ['all', ['election-safety', 'one-vote-per-term', 'log-matching'], 'passed'],
+    ['a part', ['election-safety', 'one-vote-per-term'], 'failed'],
+    ['none', undefined, 'failed'],
+  ] as const)
+    it(`is ${status} with ${shown} of the state that the rubric requires`, async () => {
+      const grades = await gradeWith(
+        { state: '/state', items: [durable, faults] },
+        recorded('correct', invariants && { invariants }),
+      );
+      assert.deepEqual(statuses(grades), [status, status]);
+    });
+});
+
+describe('a program that stops serving', () => {
+  const safety = [item('reads', { tests: ['old-leader-reads'] }), item('lost', { tests: ['leader-lost'] })];
+
+  for (const outcome of ['vacuous', 'undecided'] as const)
+    it(`fails the item about availability, which blocks those that it leaves ${outcome}`, async () => {
+      const items = [...safety, durable, item('available', { tests: ['leader-away'] })];
+      const grades = await gradeWith({ runtime: 'sim', items }, (task) => {
+        const { test } = task.options;
+        if (test === 'forgets-after-kill') return correct(task);
+        return {
+          ...correct(task),
+          outcome: test === 'leader-away' ? 'violated' : outcome,
+          isUnavailable: true,
+        };
+      });
+      assert.deepEqual(statuses(grades), ['blocked', 'blocked', 'passed', 'failed']);
+      assert.equal(grades[0]!.blockedBy, 'available');
+    });
+
+  it('is reported at the first item that it prevents, if none is about availability', async () => {
+    const grades = await gradeWith({ items: safety }, recorded('stuck', { isUnavailable: true }));
+    assert.deepEqual(statuses(grades), ['vacuous', 'blocked']);
+  });
+});
