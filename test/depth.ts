@@ -2,11 +2,11 @@
  * How deep the tests go. `npm run test:long` runs every test file that imports this module once more, with
  * `ORDEAL_LONG` set. A full search thus stays beside the quick test that stands for it in CI.
  */
-import type { AsyncFunc, Func } from 'mocha';
+import type { Context } from 'mocha';
 
 export const isLong = process.env['ORDEAL_LONG'] !== undefined;
 
 /** A test that exists only in the long run. It is not skipped elsewhere, because in CI a skip is a failure. */
-export function itLong(title: string, body: Func | AsyncFunc): void {
+export function itLong(title: string, body: (this: Context) => unknown): void {
   if (isLong) it(title, body);
 }
