@@ -23,10 +23,12 @@ import { DurableFiles, type EndOfData } from './durableFiles.ts';
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
 
+/** All that `tableByPath` has made. */
+const tables: Map<string, unknown>[] = [];
 /** By the folder of a copy: its listing when it was made. */
-const freshListings = new Map<string, string>();
+const freshListings = tableByPath<string>();
 /** By the node's root. */
-const disks = new Map<string, DurableFiles | undefined>();
+const disks = tableByPath<DurableFiles | undefined>();
 /** The copy of each run's shared folder. Nodes with different scripts have different scratch folders, so the first one's is used. */
 const sharedCopies = new WeakMap<object, string>();
 
@@ -100,9 +102,16 @@ export class NodeFiles {
   }
 }
 
+/** For what outlasts a life, but not its program. The keys are paths in the program's scratch folder. */
+export function tableByPath<Value>(): Map<string, Value> {
+  const table = new Map<string, Value>();
+  tables.push(table);
+  return table;
+}
+
 /** For the scratch folder of a program that is closed. */
 export function forgetFilesIn(scratch: string): void {
-  for (const table of [freshListings, disks])
+  for (const table of tables)
     for (const path of table.keys()) if (path.startsWith(scratch + sep)) table.delete(path);
 }
 

@@ -1,7 +1,16 @@
 /** Temporary folders that do not outlive this process, however it ends. */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, mkdirSync, readFileSync, realpathSync, rmSync, statfsSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statfsSync,
+} from 'node:fs';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +30,9 @@ const folders = new Map<string, string>();
 
 /** This process has one for each use. */
 export function scratchFolder(use: string): string {
-  const folder = folders.get(use) ?? createScratch(use);
+  const known = folders.get(use);
+  if (known !== undefined && existsSync(known)) return known;
+  const folder = createScratch(use);
   folders.set(use, folder);
   return folder;
 }

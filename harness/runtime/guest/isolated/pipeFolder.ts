@@ -3,7 +3,7 @@
  * can open a pipe, but cannot put anything else in its place.
  */
 import { randomUUID } from 'node:crypto';
-import { chmodSync, mkdirSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePipes } from '../pipePair.ts';
 import { scratchFolder } from '../scratch.ts';
@@ -29,6 +29,7 @@ export class PipeFolder {
   }
 
   remove(): void {
+    if (!existsSync(this.path)) return;
     chmodSync(this.path, 0o700);
     rmSync(this.path, { recursive: true });
   }

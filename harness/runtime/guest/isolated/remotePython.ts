@@ -26,11 +26,15 @@ export class RemotePython implements PythonProcess {
   }
 
   start(): LifePaths | undefined {
+    if (this.hosted.hasEnded) return undefined;
     let paths: unknown;
     const pipes = PipePair.offer(this.pipesPath, () => {
       paths = this.hosted.call(['fork', this.pipesPath]);
     });
-    if (this.hosted.hasEnded) return void pipes.close();
+    if (this.hosted.hasEnded) {
+      pipes.close();
+      return undefined;
+    }
     this.pipes = pipes;
     return this.guard(() => {
       const greeting = pipes.receive();
@@ -76,7 +80,8 @@ export class RemotePython implements PythonProcess {
     try {
       return this.host.guard(wait);
     } catch (error) {
-      return void this.hosted.fail(error);
+      this.hosted.fail(error);
+      return undefined;
     }
   }
 }

@@ -1,10 +1,11 @@
 /** Any Linux program, at the boundary of its system calls. See README.md. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { orElse } from '../../../base/orElse.ts';
 import { message } from '../../../contract/messages/index.ts';
 import { findProgram } from '../../netns/systemPath.ts';
-import { Unsupported, type Language } from '../machine.ts';
-import { isLeftOut, isSharedFolder } from '../nodeFiles.ts';
+import { Unsupported, type Guest, type Language, type Machine } from '../machine.ts';
+import { forgetFilesIn, isLeftOut, isSharedFolder } from '../nodeFiles.ts';
 import { binaries, type Binaries } from './binaries.ts';
 import { isBuildTool, refuseBuildTool } from './buildTools.ts';
 import { commonVariables, searchedFolders } from './environment.ts';
@@ -39,8 +40,14 @@ export const native: Language = {
       ...Object.values(variables).flatMap((value) => value.split(':')),
     ]);
     const files = { scratch, folder: realpathSync(copied), packages: packageFoldersIn(copied), uncovered };
-    return (machine) =>
+    const create = (machine: Machine): Guest =>
       new NativeGuest(machine, { ...installed, ...files, variables, isFolderGuessed, runsInPlace });
+    const close = (): void => {
+      forgetFilesIn(scratch);
+      // What a node has made read-only is removed when this process ends.
+      orElse(() => rmSync(scratch, { recursive: true }), undefined);
+    };
+    return Object.assign(create, { close });
   },
 };
 

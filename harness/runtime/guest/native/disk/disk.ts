@@ -2,7 +2,7 @@
 import { lstatSync, mkdirSync, statSync, type BigIntStats } from 'node:fs';
 import { join } from 'node:path';
 import type { Machine } from '../../machine.ts';
-import { NodeFiles } from '../../nodeFiles.ts';
+import { NodeFiles, tableByPath } from '../../nodeFiles.ts';
 import { dataDirectory } from '../../virtualProcess.ts';
 import { longs } from '../bytes.ts';
 import { OpenFile, readable, writable } from '../descriptors/openFile.ts';
@@ -46,7 +46,7 @@ class Inodes {
 }
 
 /** By the node's root. They outlast its incarnations. */
-const inodesOfNodes = new Map<string, Inodes>();
+const inodesOfNodes = tableByPath<Inodes>();
 const inodesOfSharedFolders = new WeakMap<object, Inodes>();
 
 export class Disk {

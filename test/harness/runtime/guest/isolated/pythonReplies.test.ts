@@ -150,6 +150,12 @@ print(os.path.exists(path), libc.unlink(path), libc.chmod(path, 0), os.access(os
       assert.deepEqual(await withProgram({ isolation, nodes: 2 }, (run) => run(code)), plain);
   });
 
+  it('leave out the output that nobody reads, except for last words', () =>
+    withProgram({ isUnread: true }, async (run) => {
+      const { failure } = await run('for _ in range(150): print("x" * 2 ** 20)\nsys.exit("no port")');
+      assert.equal(failure?.explanation, 'n1 exited with code 1\n  no port');
+    }));
+
   it('leave no pipe, file or process once the program is closed', async function () {
     needsSandbox(this);
     const scratch = scratchFolder('pipes');

@@ -15,6 +15,8 @@ export interface Program {
   readonly isolation: Isolation | undefined;
   readonly env?: Readonly<Record<string, string>>;
   readonly nodes?: number;
+  /** Nobody reads its output, as in a search. */
+  readonly isUnread?: boolean;
 }
 
 export interface Outcome {
@@ -44,7 +46,12 @@ export async function withSimulator<T>(program: Program, use: (run: Run) => Prom
     return await use(async (given = '') => {
       stdin = given;
       const trace = new Trace();
-      const setup = { run: { on: () => [] }, personality: quietPersonality, limitMs: 1000, trace };
+      const setup = {
+        run: { on: () => [] },
+        personality: quietPersonality,
+        limitMs: 1000,
+        ...(program.isUnread !== true && { trace }),
+      };
       const { failure, hash } = await simulator.simulate(config, nodes, { ...setup, prng: createPrng(1) });
       const texts = trace.recorded().logs.map(({ text }) => text);
       return { printed: texts.join(''), failure, hash };
