@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { above, imports, replace } from '../../../harness/grading/catalogue/edits.ts';
 import { writeVariant, type Variant } from '../../../harness/grading/catalogue/variant.ts';
 import { runCommand } from '../../command.ts';
+import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { playVariant, variantOf } from './variants.ts';
@@ -30,11 +31,16 @@ describe("a program's mistake", () => {
     ['never-repaired', 'quorum', 'never-repairs'],
     ['cas-at-once', 'raft', 'compares-before-the-log'],
   ] as const;
-  for (const [test, model, mistake] of found)
-    it(`fails ${test}, which the correct program passes`, async () => {
+  for (const [test, model, mistake] of found) {
+    it(`fails ${test}`, async () => {
       assert.equal(await fails(variantOf(model, mistake), test), true);
+    });
+
+    // In CI, directedTests.test.ts shows that the reference models pass.
+    itLong(`is needed to fail ${test}`, async () => {
       assert.equal(await fails(variantOf(model), test), false);
     });
+  }
 
   it('is no missing repair if repair is slow, but write-back is no hinted handoff', async () => {
     assert.equal(await fails(variantOf('quorum', 'gossip-10s', 'no-write-back'), 'never-repaired'), false);

@@ -1,6 +1,7 @@
 /** The tests of Raft's rules find one-line mistakes in a Python Raft, whose messages and timeouts they do not know. */
 import assert from 'node:assert/strict';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
+import { isLong } from '../../depth.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { playVariant, variantOf } from './variants.ts';
 
@@ -29,7 +30,7 @@ describe("the tests of Raft's rules", () => {
     });
 
   // directedTests.test.ts plays all of them on the reference Raft, in which pre-vote keeps these situations from arising.
-  for (const test of ['vote-forgotten', 'late-votes', 'older-log-campaigns'])
+  for (const test of isLong ? ['vote-forgotten', 'late-votes', 'older-log-campaigns'] : ['late-votes'])
     it(`${test} passes a correct program`, async () => {
       const { failures, unknown, vacuous } = await playVariant(test, {
         ...variantOf('raft'),

@@ -24,9 +24,10 @@ import { simulate } from '../../../harness/runtime/sim/simulation.ts';
 import type { Trace } from '../../../harness/runtime/sim/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
+import { isLong } from '../../depth.ts';
 
 /** directedTests.test.ts plays every test on each of its models, without a bug, with these seeds. */
-export const passingSeeds = [1, 2, 3, 4, 5];
+export const passingSeeds = isLong ? [1, 2, 3, 4, 5] : [1, 2];
 
 export interface Played {
   readonly results: Results;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { sessionLimits } from '../../../harness/engine/sim/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import { models } from '../../../nodes/index.ts';
+import { isLong } from '../../depth.ts';
 import { assertRepeatable, randomSession } from './randomSession.ts';
 
 const seeds = [1, 2, 3, 4, 5, 6];
@@ -23,11 +24,11 @@ describe('a session that floods the network', () => {
 describe('a random session', () => {
   for (const model of models) {
     it(`of ${model.name} never violates its claim, and is the same however it is played`, async () => {
-      const played = seeds.map((seed) => randomSession(model, seed));
+      const played = (isLong ? seeds : seeds.slice(0, 3)).map((seed) => randomSession(model, seed));
       for (const { verdict, setup } of played)
         assert(verdict.valid !== false && verdict.isFinal, JSON.stringify([setup, verdict.results.reasons]));
       assert(played.some(({ verdict }) => verdict.valid === true));
-      for (const playground of played.slice(0, 2)) await assertRepeatable(playground);
+      for (const playground of played.slice(0, isLong ? 2 : 1)) await assertRepeatable(playground);
     });
   }
 
