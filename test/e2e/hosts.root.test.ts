@@ -10,6 +10,9 @@ import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { missingProgram, needs } from '../programs.ts';
 import { startLab, type HostLab } from './hostLab.ts';
 
+/** One look at the hosts starts some twenty processes. */
+const pollMsMax = 1000;
+
 const entry = (fault: string, node: string, atMs: number, durationMs: number) => ({
   fault,
   params: { nodes: [node] },
@@ -78,6 +81,7 @@ describe('a cluster on other hosts', () => {
     eventually(
       () => `${lab.faults().join()} is ${expected.join()}`,
       () => lab.faults().join() === expected.join(),
+      pollMsMax,
     );
   const heal = () => lab.ordeal(['heal', lab.writeTest()]).ended;
   const isClean = () =>

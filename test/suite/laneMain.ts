@@ -13,6 +13,10 @@ const timeoutMs = 600_000;
 /** How long handles may stay open after the last test. */
 const exitTimeoutMs = 30_000;
 
+// Node 20 parses these certificates at every start, which can treble its cost. Only the checks use the network.
+const environmentOfChecks = { ...process.env };
+delete process.env['NODE_EXTRA_CA_CERTS'];
+
 let usesSystem = false;
 for (const channel of ['child_process', 'net.client.socket', 'net.server.socket', 'udp.socket']) {
   subscribe(channel, () => {
@@ -22,7 +26,7 @@ for (const channel of ['child_process', 'net.client.socket', 'net.server.socket'
 
 /** A check's output is shown only when it fails. */
 function runCheck(script: string): Outcome {
-  const options = { shell: true, encoding: 'utf8', maxBuffer: Infinity } as const;
+  const options = { shell: true, env: environmentOfChecks, encoding: 'utf8', maxBuffer: Infinity } as const;
   const { status, stdout, stderr } = spawnSync(`npm run --silent ${script}`, options);
   if (status === 0) return { passed: 1, skipped: 0, failures: [], usesSystem: true };
   return wholeFailure(`${script}\n${stdout}${stderr}`);
