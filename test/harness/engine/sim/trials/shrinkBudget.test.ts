@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { nodeIds } from '../../../../../harness/base/ids.ts';
 import { recordSeed } from '../../../../../harness/engine/sim/trials/scenario.ts';
 import { shrink } from '../../../../../harness/engine/sim/trials/shrink.ts';
 import { simulatePlan } from '../../../../../harness/engine/sim/trials/trial.ts';
@@ -11,7 +12,7 @@ async function scenariosRun(patience: number): Promise<readonly string[]> {
   const run: string[] = [];
   await shrink(
     { scenario: scenarioOf(history), history },
-    { sizes: [], entrances: () => ['n1'], isRoaming: false, keepsFinalReads: false },
+    { sizes: [], entrances: nodeIds, isRoaming: false, keepsFinalReads: false },
     (scenario) => {
       run.push(JSON.stringify(scenario));
       return Promise.resolve({ hasFailed: run.length === 3, history, steps: 1 });
