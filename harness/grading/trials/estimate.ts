@@ -12,29 +12,30 @@ export interface SimulationSpeed {
 
 /** CPU seconds of one simulated run. */
 const simulatedSeconds: Readonly<Record<SimulatedLanguage, Record<'test' | 'sweep' | 'seed', number>>> = {
-  Python: { test: 0.7, sweep: 3, seed: 0.8 },
+  Python: { test: 0.5, sweep: 1.5, seed: 0.7 },
   JavaScript: { test: 0.3, sweep: 1, seed: 0.5 },
   Java: { test: 3, sweep: 12, seed: 3 },
-  Linux: { test: 0.5, sweep: 3, seed: 0.6 },
+  Linux: { test: 0.4, sweep: 1.5, seed: 0.6 },
 };
 
 /** A longer directed test costs more in proportion. */
 const stepsPerTest = 50;
 
 /** The share of a real run's time that is not spent simulating as well. */
-const realShare = 0.25;
-/** The workers, and a sandbox for each node. */
-const simulatorStartSeconds = 4;
+const realShare = { light: 0.25, fullRate: 0.5 };
+/** A sandbox for each node, and the run that checks whether the program works. */
+const simulatorStartSeconds = 2;
 
 export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: SimulationSpeed = {}): number {
   const { runtimes, needsBoth = false, seeds, seconds } = trial;
-  if (language === undefined || runtimes[0] !== 'sim') return seconds;
+  if (language === undefined) return seconds;
+  if (runtimes[0] !== 'sim') return trial.isLight === true ? seconds * realShare.light : seconds;
   const costs = simulatedSeconds[language];
   const steps = directedTestNamed(trial.name)?.steps ?? [];
   const isSweep = steps.some((step) => 'sweep' in step);
   const testSeconds = isSweep ? costs.sweep : costs.test * Math.max(1, steps.length / stepsPerTest);
   const cpuSeconds = seeds === undefined ? testSeconds : seeds.count * costs.seed;
-  const realSeconds = hasOwnGuest(language) ? seconds * realShare : seconds;
+  const realSeconds = seconds * (hasOwnGuest(language) ? realShare.light : realShare.fullRate);
   return cpuSeconds / workers + (needsBoth ? realSeconds : 0);
 }
 
