@@ -48,6 +48,8 @@ static int timer(clockid_t clock, int flags, struct timespec due) {
     int64_t ms = (now() - since) / 1000000; \
     if (result != (expected) || ms < 49) printf("%s: %d after %d ms\\n", #what, result, (int)ms); \
   } while (0)
+// The deadline is set after the measurement has begun. Otherwise a pre-emption would shorten the wait.
+#define WAITS_UNTIL_DUE(clock, what, expected) WAITS((due = in(clock, 50), what), expected)
 int main(void) {
   struct timespec due, short_time = {0, 50000000};
   pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -69,27 +71,19 @@ int main(void) {
   WAITS(clock_nanosleep(CLOCK_MONOTONIC, 0, &short_time, NULL), 0);
   for (int round = 0; round < 2; round++) {
     clockid_t clock = round == 0 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
-    due = in(clock, 50);
-    WAITS(clock_nanosleep(clock, TIMER_ABSTIME, &due, NULL), 0);
-    due = in(clock, 50);
-    WAITS(pthread_cond_timedwait(round == 0 ? &monotonic : &wall, &mutex, &due), 110);
+    WAITS_UNTIL_DUE(clock, clock_nanosleep(clock, TIMER_ABSTIME, &due, NULL), 0);
+    WAITS_UNTIL_DUE(clock, pthread_cond_timedwait(round == 0 ? &monotonic : &wall, &mutex, &due), 110);
     WAITS(timer(clock, 0, short_time), 0);
     WAITS(timer(clock, TFD_TIMER_ABSTIME, in(clock, 50)), 0);
   }
-  due = in(CLOCK_REALTIME, 50);
-  WAITS(sem_timedwait(&semaphore, &due), -1);
-  due = in(CLOCK_REALTIME, 50);
-  WAITS(pthread_mutex_timedlock(&mutex, &due), 110);
-  due = in(CLOCK_REALTIME, 50);
-  WAITS(mtx_timedlock(&plain, &due), thrd_timedout);
-  due = in(CLOCK_REALTIME, 50);
-  WAITS(cnd_timedwait(&news, &plain, &due), thrd_timedout);
+  WAITS_UNTIL_DUE(CLOCK_REALTIME, sem_timedwait(&semaphore, &due), -1);
+  WAITS_UNTIL_DUE(CLOCK_REALTIME, pthread_mutex_timedlock(&mutex, &due), 110);
+  WAITS_UNTIL_DUE(CLOCK_REALTIME, mtx_timedlock(&plain, &due), thrd_timedout);
+  WAITS_UNTIL_DUE(CLOCK_REALTIME, cnd_timedwait(&news, &plain, &due), thrd_timedout);
   for (int round = 0; round < 2; round++) {
     clockid_t clock = round == 0 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
-    due = in(clock, 50);
-    WAITS(pthread_cond_clockwait(&wall, &mutex, clock, &due), 110);
-    due = in(clock, 50);
-    WAITS(sem_clockwait(&semaphore, clock, &due), -1);
+    WAITS_UNTIL_DUE(clock, pthread_cond_clockwait(&wall, &mutex, clock, &due), 110);
+    WAITS_UNTIL_DUE(clock, sem_clockwait(&semaphore, clock, &due), -1);
   }
   printf("at %lld\\n", (long long)time(NULL));
 }
