@@ -73,7 +73,9 @@ async function replay(scenario: Scenario, search: Search): Promise<SimResult> {
   try {
     writeFileSync(scenarioPath(folder), JSON.stringify(file));
     if (schedule !== undefined) copyFileSync(schedule, originalSchedulePath(folder));
-    return await simulate({ ...search, replay: folder });
+    // Without that field, the result is summarised like that of a search.
+    const { replay: _, ...result } = await simulate({ ...search, replay: folder });
+    return result;
   } finally {
     rmSync(folder, { recursive: true });
   }
