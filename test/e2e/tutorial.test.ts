@@ -51,7 +51,7 @@ const node: Path = {
   fence: 'js',
   file: 'node.mjs',
   apply: applyBlock,
-  simFlags: isLong ? [] : ['--no-shrink', '--rate', '30', '--jobs', '1'],
+  simFlags: isLong ? [] : ['--no-shrink', '--jobs', '1'],
 };
 const python: Path = {
   template: 'python',

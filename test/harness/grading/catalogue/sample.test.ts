@@ -8,7 +8,7 @@ import { whyNotGradable } from '../../../../harness/grading/calibration/gradeSty
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
 import { choose } from '../../../../harness/text/choice.ts';
-import { itLong } from '../../../depth.ts';
+import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { failureIn } from '../simulation/failureIn.ts';
@@ -17,7 +17,7 @@ import { deductions, harmfulIn, isCaught, losesPoints, rubricOf } from './rule.t
 const seed = process.env['ORDEAL_STYLE_SEED'] ?? '1';
 const pairsPerModel = 1;
 
-/** `kind` is that of the failure in the mistake's own test. */
+/** `kind` is that of the failure in the mistake's own test. No pace is measured, so the style must have an ordinary one. */
 const pinned: readonly (readonly [
   model: string,
   style: string | undefined,
@@ -26,7 +26,6 @@ const pinned: readonly (readonly [
 ])[] = [
   ['causal', 'ten-updates-a-message', 'ignores-causes', 'ccv'],
   ['crdt', undefined, 'one-total', 'no-lost-writes'],
-  ['crdt', 'gossip-30s', 'share-wraps', 'no-lost-writes'],
   ['eventual', 'open-connections', 'wall-clock', 'no-lost-writes'],
   ['leader-follower', 'first-node-starts', 'leader-reads-locally', 'linearizable'],
   ['quorum', 'waits-for-all', 'version-wraps', 'linearizable'],
@@ -49,15 +48,17 @@ describe('a sample of styles against mistakes', () => {
       const variant = { family, style, mistake };
       needsMachineFor(this, variant);
       assert.equal(await failureIn(writeVariant(variant, folder()), mistake.test!), kind);
+      if (isLong)
+        assert.equal(await failureIn(writeVariant({ family, style }, folder()), mistake.test!), undefined);
     });
 
-  itLong('crdt: rare gossip does not spare a program the updates of a long life', async function () {
+  it('crdt: rare gossip does not spare a program the updates of a long life', async function () {
     const family = families.find(({ model }) => model === 'crdt')!;
     const style = family.styles.find(({ name }) => name === 'gossip-30s')!;
     const mistake = family.mistakes.find(({ name }) => name === 'share-wraps')!;
     const rubric = rubricOf(family, 'sim', ['many-additions']);
     needsMachineFor(this, { family, style });
-    assert.deepEqual(await deductions({ family, style }, rubric), []);
+    if (isLong) assert.deepEqual(await deductions({ family, style }, rubric), []);
     assert.equal(await losesPoints({ family, style, mistake }, rubric), true);
   });
 
