@@ -68,7 +68,7 @@ export type { Results } from './contract/results.ts';
 export type { EventInput, HistoryInput } from './history/eventInput.ts';
 export type { OperationInput } from './history/operationInput.ts';
 export { MalformedHistory, type Op, type Operation, type OpType, type Process } from './contract/event.ts';
-export { check, readHistory, type ReadOptions } from './engine/check/library.ts';
+export { check, readHistory, type ReadOptions } from './check/library.ts';
 export {
   defineSpec,
   determinised,

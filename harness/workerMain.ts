@@ -24,7 +24,7 @@ const stop = new AbortController();
 /** A run in namespaces needs a second worker. This one stays on the host's network to run builds for it. */
 async function serve({ settings: given, launcher, isIsolated, trial }: RunRequest): Promise<WorkerResult> {
   if (trial !== undefined && 'campaign' in trial)
-    return (await import('./engine/sim/libraryCampaign.ts')).libraryCampaign(
+    return (await import('./campaign/libraryCampaign.ts')).libraryCampaign(
       trial.campaign,
       launcher,
       stop.signal,

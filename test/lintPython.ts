@@ -5,7 +5,7 @@ import { missingProgram } from './programs.ts';
 
 /** The modules that mypy checks in each folder. */
 const folders = {
-  'harness/runtime/guest/python': ['main.py', 'ordeal_guest'],
+  'harness/guests/python': ['main.py', 'ordeal_guest'],
   'harness/grading/catalogue/programs': ['.'],
 };
 

@@ -51,7 +51,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/verdict': [...modules('base', 'contract', 'text', 'specs', 'history', 'checkers')],
   'harness/index.ts': [
     ...modules('base', 'contract', 'text', 'specs', 'history', 'checkers', 'verdict'),
-    'harness/engine/check/library.ts',
+    'harness/check/library.ts',
     'harness/engine/runTest.ts',
     'harness/engine/verify.ts',
     'harness/engine/simulateTest.ts',
@@ -107,33 +107,24 @@ const mayImport: Record<string, readonly string[]> = {
     'workloads/index.ts',
   ],
   'harness/build': ['nodes/', ...modules('base', 'contract', 'text'), 'node:', 'esbuild', 'ajv', 'tsx', 'zx'],
-  'harness/runtime': [
-    'nodes/',
-    ...modules(
-      'base',
-      'contract',
-      'text',
-      'latency',
-      'faults',
-      'checkers',
-      'generator',
-      'client',
-      'run',
-      'results',
-      'build',
-    ),
-    'node:',
-    '@babel/parser',
-    '@grpc/proto-loader',
-    'esbuild',
-    'protobufjs',
-  ],
-  'harness/runtime/wire': [
+  'harness/wire': [
     'nodes/host/',
     ...modules('base', 'contract', 'text'),
     'node:',
     '@grpc/proto-loader',
     'protobufjs',
+  ],
+  'harness/simulator': ['nodes/kernel/', ...modules('base', 'contract', 'latency')],
+  'harness/runtime': [
+    'nodes/host/',
+    ...modules('base', 'contract', 'text', 'latency', 'faults', 'run', 'build', 'wire', 'simulator'),
+    'node:',
+  ],
+  'harness/guests': [
+    ...modules('base', 'contract', 'text', 'faults', 'run', 'build', 'wire', 'simulator', 'runtime'),
+    'node:',
+    '@babel/parser',
+    'esbuild',
   ],
   'harness/targets': [
     'nodes/',
@@ -152,7 +143,7 @@ const mayImport: Record<string, readonly string[]> = {
       'build',
       'runtime',
     ),
-    ...modules('specs', 'verdict'),
+    ...modules('specs', 'verdict', 'wire', 'simulator', 'guests'),
     'workloads/',
     'node:',
     'ioredis',
@@ -175,14 +166,33 @@ const mayImport: Record<string, readonly string[]> = {
       'verdict',
       'generator',
     ),
-    ...modules('client', 'run', 'results', 'store', 'directed', 'build', 'runtime', 'targets'),
+    ...modules('client', 'run', 'results', 'store', 'directed', 'build'),
+    ...modules('wire', 'runtime', 'guests', 'targets'),
     'workloads/',
+    'reports/',
+    'node:',
+  ],
+  'harness/check': [
+    'nodes/index.ts',
+    ...modules('base', 'contract', 'text', 'specs', 'history', 'checkers', 'verdict', 'generator'),
+    ...modules('results', 'store', 'directed', 'runtime', 'targets', 'engine'),
+    'workloads/index.ts',
+    'reports/',
+    'node:',
+  ],
+  'harness/campaign': [
+    'nodes/',
+    ...modules('base', 'contract', 'text', 'latency', 'faults', 'checkers', 'verdict', 'generator'),
+    ...modules('client', 'run', 'results', 'store', 'directed', 'build'),
+    ...modules('simulator', 'guests', 'targets', 'engine'),
+    'workloads/index.ts',
     'reports/',
     'node:',
   ],
   'harness/init': [
     'nodes/index.ts',
-    ...modules('base', 'contract', 'text', 'client', 'run', 'store', 'runtime', 'targets', 'engine'),
+    ...modules('base', 'contract', 'text', 'client', 'run', 'store'),
+    ...modules('wire', 'runtime', 'guests', 'targets', 'engine'),
     'node:',
     'yaml',
   ],
@@ -212,7 +222,7 @@ const mayImport: Record<string, readonly string[]> = {
       'directed',
       'build',
     ),
-    ...modules('verdict', 'runtime', 'targets', 'engine'),
+    ...modules('verdict', 'simulator', 'runtime', 'guests', 'targets', 'engine', 'check', 'campaign'),
     'workloads/index.ts',
     'reports/',
     'node:',
@@ -234,9 +244,11 @@ const mayImport: Record<string, readonly string[]> = {
       'results',
       'store',
       'build',
+      'simulator',
       'runtime',
       'targets',
       'engine',
+      'campaign',
     ),
     'reports/bench/',
     'reports/data/format.ts',
@@ -254,8 +266,8 @@ const mayImport: Record<string, readonly string[]> = {
       'checkers',
       'verdict',
       'results',
-      'runtime/sim',
-      'engine',
+      'simulator',
+      'campaign',
     ),
     'harness/targets/modelOptions.ts',
     'workloads/index.ts',
@@ -263,6 +275,15 @@ const mayImport: Record<string, readonly string[]> = {
     'preact',
   ],
   'harness/playground/page.ts': [...modules('contract', 'build', 'playground'), 'reports/', 'node:fs'],
+  'harness/selfbench': [
+    'nodes/kernel/model.ts',
+    'nodes/index.ts',
+    ...modules('base', 'contract', 'text', 'specs', 'history', 'checkers', 'verdict', 'generator'),
+    ...modules('run', 'store', 'build', 'runtime', 'targets', 'engine', 'check', 'campaign', 'bench'),
+    'reports/data/format.ts',
+    'node:',
+    'autocannon',
+  ],
   'harness/cli': ['nodes/', 'harness/', 'workloads/', 'reports/', 'node:', 'commander'],
 };
 
@@ -302,7 +323,7 @@ function cyclesOf(imports: ReadonlyMap<string, readonly string[]>): readonly str
 
 /** The code that may use files, sockets, processes and clocks. */
 const doesIo =
-  /^(nodes\/host|harness\/(runtime\/(?!sim)[^/]+|targets|engine(?!\/sim\/(?:trials|session))|init|store|bench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
+  /^(nodes\/host|harness\/(wire|runtime\/[^/]+|guests|targets|engine|check|campaign(?!\/(?:trials|session))|init|store|bench|selfbench|playground\/browser|build|cli))\/|^harness\/(workerMain|runtime\/platform|client\/timers|latency\/file|playground\/page|history\/historyWriter)\.ts$|^harness\/grading\/(gradeSubmission|submissions\/(contentHash|missingPackages)|trials\/runTrial|trials\/explanations|simulation\/\w+)\.ts$/;
 const pure = files.filter((file) => !doesIo.test(file));
 
 describe('the tree is tidy', () => {

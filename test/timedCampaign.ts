@@ -1,5 +1,5 @@
-import { campaignOf, type CampaignOptions } from '../harness/engine/sim/campaign.ts';
-import type { Campaign } from '../harness/engine/sim/trials/trialPlan.ts';
+import { campaignOf, type CampaignOptions } from '../harness/campaign/campaign.ts';
+import type { Campaign } from '../harness/campaign/trials/trialPlan.ts';
 
 /** A campaign whose seeds all have a schedule and a steady load, for tests that rely on those. */
 export function timedCampaignOf(options: CampaignOptions): Campaign {

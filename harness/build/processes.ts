@@ -41,12 +41,12 @@ export const jobFlags: readonly string[] = [
 
 /** The path of a simulator job's program. Compiled on its own, it runs 10% faster than as part of the CLI. */
 export function simJobProgram(name: 'simMain' | 'programMain'): Promise<string> {
-  return jobProgram(`harness/engine/sim/${name}`);
+  return jobProgram(`harness/campaign/${name}`);
 }
 
 /** The path of a program that isolates a simulated submission. */
 export function guestProgram(name: 'hostMain' | 'wardenMain'): Promise<string> {
-  const program = guestPrograms.get(name) ?? jobProgram(`harness/runtime/guest/isolated/${name}`);
+  const program = guestPrograms.get(name) ?? jobProgram(`harness/guests/isolated/${name}`);
   guestPrograms.set(name, program);
   return program;
 }
@@ -61,7 +61,7 @@ export function benchJobProgram(): Promise<string> {
 
 /** The path of the program that times the search for planted bugs. */
 export function searchJobProgram(): Promise<string> {
-  return jobProgram('harness/bench/self/firstFailure/searchMain');
+  return jobProgram('harness/selfbench/firstFailure/searchMain');
 }
 
 /** The path of the program that runs the trials of a grading in virtual time. */

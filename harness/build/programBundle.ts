@@ -25,7 +25,7 @@ const lazyPackages: Readonly<Record<string, string>> = {
 const assets = [
   'harness/runtime/process/monotonic.c',
   'harness/runtime/hosts/host.bash',
-  'harness/bench/self/maelstromNode.mjs',
+  'harness/selfbench/maelstromNode.mjs',
   ...readdirSync(join(root, 'harness/runtime/power'))
     .filter((name) => /\.[ch]$/.test(name))
     .map((name) => `harness/runtime/power/${name}`),
@@ -42,13 +42,13 @@ export async function bundlePrograms(folder: string): Promise<Metafile[]> {
       'workerMain',
       'targets/custom/replicas/replicaMain',
       'targets/database/simulatedDatabases',
-      'engine/sim/simMain',
-      'engine/sim/programMain',
-      'runtime/guest/isolated/hostMain',
-      'runtime/guest/isolated/wardenMain',
+      'campaign/simMain',
+      'campaign/programMain',
+      'guests/isolated/hostMain',
+      'guests/isolated/wardenMain',
       'grading/simulation/gradeSimMain',
       'bench/simulated/benchSimMain',
-      'bench/self/firstFailure/searchMain',
+      'selfbench/firstFailure/searchMain',
     ].map((name) => `harness/${name}.ts`),
     entryNames: '[name]',
     // The package never compiles at run time.

@@ -3,7 +3,7 @@ import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { installation } from '../runtime/guest/native/installation.ts';
+import { installation } from '../guests/native/installation.ts';
 import { compileUnplug } from '../runtime/power/unplug.ts';
 import { faketimeLibrary } from '../runtime/process/faketime.ts';
 import { freePort } from '../runtime/process/freePort.ts';

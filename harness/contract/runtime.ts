@@ -1,7 +1,7 @@
 /**
  * The interface between a run and its runtime. A run (harness/run/runner.ts) is a state machine without I/O, like a
  * protocol core: it consumes reports from the runtime and emits commands. Real processes (harness/runtime/process)
- * and the simulator (harness/runtime/sim) execute the same commands.
+ * and the simulator (harness/simulator) execute the same commands.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { WireResponse, WireRequest } from './wire.ts';

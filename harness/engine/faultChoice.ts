@@ -8,7 +8,7 @@ import type { DeclaredFault } from '../contract/schedule.ts';
 import type { OptionValues, System } from '../contract/system.ts';
 import { customFault } from '../faults/custom.ts';
 import { faultNamed, faults as builtInFaults, faultsDefault, survivedBy } from '../faults/index.ts';
-import { Unsupported } from '../runtime/guest/machine.ts';
+import { Unsupported } from '../guests/machine.ts';
 import { choose } from '../text/choice.ts';
 
 /** The part of a `SystemUnderTest` that faults depend on. */

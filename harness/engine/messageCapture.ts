@@ -7,7 +7,7 @@ import type { Results } from '../contract/results.ts';
 import { createCaptureFile, hasRoomFor, type CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { excerptOf } from '../runtime/process/capture/excerpt.ts';
-import type { Protocol } from '../runtime/wire/decoding.ts';
+import type { Protocol } from '../wire/decoding.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { distanceIn } from './messageFocus.ts';
 import type { Plan } from './plan.ts';
@@ -75,5 +75,5 @@ export class MessageCapture {
 }
 
 async function anyGrpc(): Promise<readonly Protocol[]> {
-  return [(await import('../runtime/wire/grpcDecoding.ts')).grpcProtocol()];
+  return [(await import('../wire/grpcDecoding.ts')).grpcProtocol()];
 }

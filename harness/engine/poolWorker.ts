@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { jobFlags } from '../build/processes.ts';
 import { projectFile } from '../build/projectFile.ts';
 import { HarnessError } from '../contract/exit.ts';
-import { smallHeapFlags } from '../runtime/guest/javascript/heap.ts';
+import { smallHeapFlags } from '../guests/javascript/heap.ts';
 import { serializeError, type SerializedError } from './workerProtocol.ts';
 
 export interface PoolWorker<Task, Result> {

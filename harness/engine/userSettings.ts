@@ -1,4 +1,4 @@
-/** Checks that a run on real processes will test what its settings say. sim/userOptions.ts does so for campaigns. */
+/** Checks that a run on real processes will test what its settings say. campaign/userOptions.ts does so for campaigns. */
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { withBugNeeds } from './bugNeeds.ts';

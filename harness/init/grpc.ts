@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import type { ApiOperation } from '../contract/apiProfile.ts';
 import { isKeyName, isValueName } from '../run/preflight/guesses.ts';
-import { kvMethods } from '../runtime/wire/grpcMethods.ts';
-import { readProto, type ProtoMethods } from '../runtime/wire/protoFile.ts';
+import { kvMethods } from '../wire/grpcMethods.ts';
+import { readProto, type ProtoMethods } from '../wire/protoFile.ts';
 import { notForClients, readVerb, writeVerb } from './candidates.ts';
 import type { Project } from './project.ts';
 

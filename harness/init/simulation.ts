@@ -1,10 +1,10 @@
 /** Tells whether the simulator accepts the commands of a manifest. Runs none of the program's code. */
 import { resolve } from 'node:path';
 import type { Manifest } from '../contract/submission.ts';
-import { launchOf } from '../runtime/guest/languages.ts';
-import { Unsupported, UnsupportedInLanguage } from '../runtime/guest/machine.ts';
-import { missingForNative } from '../runtime/guest/native/installation.ts';
-import { unwrapped } from '../runtime/guest/wrappers.ts';
+import { launchOf } from '../guests/languages.ts';
+import { Unsupported, UnsupportedInLanguage } from '../guests/machine.ts';
+import { missingForNative } from '../guests/native/installation.ts';
+import { unwrapped } from '../guests/wrappers.ts';
 
 export function simulationNotes(folder: string, manifest: Manifest): readonly string[] {
   const { run, proxy, processes = [{}, { ...proxy }] } = manifest;

@@ -10,9 +10,9 @@ import {
 } from '../../nodes/kernel/display.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Language } from '../contract/language.ts';
-import type { Link } from '../engine/sim/session/cuts.ts';
-import type { SessionRun } from '../engine/sim/session/sessionRun.ts';
-import type { Flight } from '../runtime/sim/flights.ts';
+import type { Link } from '../campaign/session/cuts.ts';
+import type { SessionRun } from '../campaign/session/sessionRun.ts';
+import type { Flight } from '../simulator/flights.ts';
 
 export interface NodeView extends NodeLook {
   readonly id: NodeId;

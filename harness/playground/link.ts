@@ -2,8 +2,8 @@
 import { fieldsOf } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
-import { parseSession } from '../engine/sim/session/parse.ts';
-import type { Session } from '../engine/sim/session/session.ts';
+import { parseSession } from '../campaign/session/parse.ts';
+import type { Session } from '../campaign/session/session.ts';
 
 const version = 1;
 /** Both leave room for the largest session. */

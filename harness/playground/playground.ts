@@ -10,8 +10,8 @@ import {
   type Session,
   type Setup,
   type TimedMove,
-} from '../engine/sim/session/session.ts';
-import { readyUs, SessionRun } from '../engine/sim/session/sessionRun.ts';
+} from '../campaign/session/session.ts';
+import { readyUs, SessionRun } from '../campaign/session/sessionRun.ts';
 import { clusterViewOf, Displays, type ClusterView } from './clusterView.ts';
 import { LiveCheck, type LiveVerdict } from './verdict.ts';
 

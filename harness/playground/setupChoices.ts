@@ -4,9 +4,9 @@ import { orElse } from '../base/orElse.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { defaultOptions, generalOptions } from '../contract/options.ts';
 import type { BugSpec, OptionSpec, OptionValues } from '../contract/system.ts';
-import { sessionWorkloads } from '../engine/sim/session/requests.ts';
-import { unavailableOptions, type Setup } from '../engine/sim/session/session.ts';
-import { SessionRun } from '../engine/sim/session/sessionRun.ts';
+import { sessionWorkloads } from '../campaign/session/requests.ts';
+import { unavailableOptions, type Setup } from '../campaign/session/session.ts';
+import { SessionRun } from '../campaign/session/sessionRun.ts';
 import { modelIn, optionName } from '../targets/modelOptions.ts';
 
 /** The options that decide a model's guarantee. The others are folded away. */

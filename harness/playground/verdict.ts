@@ -9,13 +9,13 @@ import { nodeBudget } from '../checkers/budget.ts';
 import type { Explanation } from '../contract/explanation.ts';
 import type { Results } from '../contract/results.ts';
 import type { Validity } from '../contract/verdict.ts';
-import type { Session } from '../engine/sim/session/session.ts';
-import { replaySession, SessionRun } from '../engine/sim/session/sessionRun.ts';
-import { Trace } from '../runtime/sim/trace.ts';
-import { asPlayed } from '../engine/sim/session/storedSession.ts';
+import type { Session } from '../campaign/session/session.ts';
+import { replaySession, SessionRun } from '../campaign/session/sessionRun.ts';
+import { Trace } from '../simulator/trace.ts';
+import { asPlayed } from '../campaign/session/storedSession.ts';
 import { judge } from '../results/judge.ts';
 import type { Recorded } from '../contract/recorded.ts';
-import type { TrialPlan } from '../engine/sim/trials/trialPlan.ts';
+import type { TrialPlan } from '../campaign/trials/trialPlan.ts';
 
 export interface LiveVerdict {
   readonly valid: Validity;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Op } from '../../harness/contract/event.ts';
 import { runTest } from '../../harness/engine/runTest.ts';
-import { simulate } from '../../harness/engine/sim/simulate.ts';
+import { simulate } from '../../harness/campaign/simulate.ts';
 import { isLong } from '../depth.ts';
 
 /** The first node takes the writes and copies them to the others. `MODE` selects a peculiarity. */

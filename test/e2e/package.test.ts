@@ -21,7 +21,7 @@ import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
 import { itLong } from '../depth.ts';
-import { missingFor } from '../harness/runtime/guest/native/running.ts';
+import { missingFor } from '../harness/guests/native/running.ts';
 import { needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 

@@ -11,11 +11,11 @@ import {
   readScenario,
   scenarioPath,
   type ScenarioFile,
-} from '../../harness/engine/sim/failureFolder.ts';
-import type { SimResult } from '../../harness/engine/sim/result.ts';
-import { simulate, type SimOptions } from '../../harness/engine/sim/simulate.ts';
-import type { Scenario } from '../../harness/engine/sim/trials/scenario.ts';
-import { openCampaign } from '../../harness/engine/sim/workers.ts';
+} from '../../harness/campaign/failureFolder.ts';
+import type { SimResult } from '../../harness/campaign/result.ts';
+import { simulate, type SimOptions } from '../../harness/campaign/simulate.ts';
+import type { Scenario } from '../../harness/campaign/trials/scenario.ts';
+import { openCampaign } from '../../harness/campaign/workers.ts';
 import { isLong } from '../depth.ts';
 import { isBeingRegenerated, pathOf } from './names.ts';
 

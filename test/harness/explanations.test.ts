@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describeFile } from '../../harness/cli/check/report.ts';
-import { checkFile } from '../../harness/engine/check/checkFile.ts';
-import type { CheckFileOptions } from '../../harness/engine/check/options.ts';
-import { reportWriter } from '../../harness/engine/check/writeReport.ts';
+import { checkFile } from '../../harness/check/checkFile.ts';
+import type { CheckFileOptions } from '../../harness/check/options.ts';
+import { reportWriter } from '../../harness/check/writeReport.ts';
 
 describe('the explanations of check', () => {
   let folder = '';

@@ -1,6 +1,6 @@
 /** Programs in the native guest give the same campaign, whichever worker runs a seed and whatever it ran before. */
 import { availableParallelism } from 'node:os';
-import { nativeCases, type SimCase } from '../../harness/bench/self/simCases.ts';
+import { nativeCases, type SimCase } from '../../harness/selfbench/simCases.ts';
 import { missingProgram } from '../programs.ts';
 import { simulate } from './runs.ts';
 import type { Unit } from './unit.ts';

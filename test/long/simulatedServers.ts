@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SimFailure, SimResult } from '../../harness/engine/sim/result.ts';
+import type { SimFailure, SimResult } from '../../harness/campaign/result.ts';
 import { npmRun } from '../command.ts';
 import { missingProgram } from '../programs.ts';
 import { simulate } from './runs.ts';

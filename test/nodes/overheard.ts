@@ -1,6 +1,6 @@
 /** Captures the messages of simulated runs, for every model across workloads, options and fault profiles. */
 import assert from 'node:assert/strict';
-import { prepareCampaign, runTrial } from '../../harness/engine/sim/trials/trial.ts';
+import { prepareCampaign, runTrial } from '../../harness/campaign/trials/trial.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 import type { Effects, Protocol } from '../../nodes/kernel/protocol.ts';
 import { withModel } from './withModel.ts';

@@ -1,6 +1,6 @@
 /** Every planted bug is revealed by a pinned seed or a scenario, and each pinned run is clean without its bug. */
 import assert from 'node:assert/strict';
-import { runTrial, type Trial } from '../../harness/engine/sim/trials/trial.ts';
+import { runTrial, type Trial } from '../../harness/campaign/trials/trial.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { timedCampaignOf } from '../timedCampaign.ts';

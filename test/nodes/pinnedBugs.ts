@@ -1,5 +1,5 @@
 /** The seeds that reveal the planted bugs. The other bugs of Raft have scripted scenarios, in raft/bugs. */
-import type { CampaignOptions } from '../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../harness/campaign/campaign.ts';
 
 interface Finding {
   readonly seed: number;

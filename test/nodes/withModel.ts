@@ -1,4 +1,4 @@
-import type { Campaign } from '../../harness/engine/sim/trials/trialPlan.ts';
+import type { Campaign } from '../../harness/campaign/trials/trialPlan.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 
 /** The same campaign on an altered model. */

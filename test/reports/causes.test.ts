@@ -3,17 +3,17 @@
  * makes the same check for every bug that a directed test exposes.
  */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
-import type { SimResult } from '../../harness/engine/sim/result.ts';
-import { judgeTrial, simulatePlan } from '../../harness/engine/sim/trials/trial.ts';
-import { planTrial } from '../../harness/engine/sim/trials/trialPlan.ts';
-import { withoutInvariants } from '../../harness/runtime/sim/invariants.ts';
-import { Trace } from '../../harness/runtime/sim/trace.ts';
+import { campaignOf } from '../../harness/campaign/campaign.ts';
+import type { SimResult } from '../../harness/campaign/result.ts';
+import { judgeTrial, simulatePlan } from '../../harness/campaign/trials/trial.ts';
+import { planTrial } from '../../harness/campaign/trials/trialPlan.ts';
+import { withoutInvariants } from '../../harness/simulator/invariants.ts';
+import { Trace } from '../../harness/simulator/trace.ts';
 import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
 import { runCommand } from '../command.ts';
 import { temporaryFolder } from '../e2e/folder.ts';
-import { missingPython } from '../harness/runtime/guest/python/running.ts';
+import { missingPython } from '../harness/guests/python/running.ts';
 import { needs } from '../programs.ts';
 import { assertNoFalseCause } from './acceptableCauses.ts';
 

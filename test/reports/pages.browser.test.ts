@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { nodeId } from '../../harness/base/ids.ts';
-import type { Session } from '../../harness/engine/sim/session/session.ts';
+import type { Session } from '../../harness/campaign/session/session.ts';
 import { encodeSession } from '../../harness/playground/link.ts';
 import { playgroundPage } from '../../harness/playground/page.ts';
 import { Playground } from '../../harness/playground/playground.ts';

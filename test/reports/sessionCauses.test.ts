@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Move } from '../../harness/engine/sim/session/session.ts';
+import type { Move } from '../../harness/campaign/session/session.ts';
 import { lessons, recordLesson } from '../../harness/playground/lessons/index.ts';
 import { n1, n2, n3 } from '../../harness/playground/lessons/stage.ts';
 import { Playground } from '../../harness/playground/playground.ts';

@@ -1,8 +1,8 @@
 /** Simulates replicas that sync every five seconds, as student programs often do. */
 import assert from 'node:assert/strict';
-import { runTrial, type Trial } from '../../harness/engine/sim/trials/trial.ts';
+import { runTrial, type Trial } from '../../harness/campaign/trials/trial.ts';
 import { eventual } from '../../nodes/eventual/model.ts';
-import { campaignOf } from '../../harness/engine/sim/campaign.ts';
+import { campaignOf } from '../../harness/campaign/campaign.ts';
 import { withModel } from '../nodes/withModel.ts';
 
 /** Node invariants are disabled, so bugs must be found from the client history alone. */

@@ -5,14 +5,14 @@
 import { createHash } from 'node:crypto';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
-import type { ScenarioFile } from '../../engine/sim/failureFolder.ts';
-import { referenceSubject, shrinkSeed, type SimSubject } from '../../engine/sim/serve.ts';
-import { planScenario, type Scenario } from '../../engine/sim/trials/scenario.ts';
-import { runTrial, simulatePlan, trialOf } from '../../engine/sim/trials/trial.ts';
+import type { ScenarioFile } from '../../campaign/failureFolder.ts';
+import { referenceSubject, shrinkSeed, type SimSubject } from '../../campaign/serve.ts';
+import { planScenario, type Scenario } from '../../campaign/trials/scenario.ts';
+import { runTrial, simulatePlan, trialOf } from '../../campaign/trials/trial.ts';
 import { verdictFlags } from '../simulated/verdict.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { claimsLinearizable } from '../verdicts.ts';
-import { scriptMs, scriptsFor, type Script } from '../../engine/sim/trials/quorumScripts.ts';
+import { scriptMs, scriptsFor, type Script } from '../../campaign/trials/quorumScripts.ts';
 import { stepsOf } from './steps.ts';
 
 /** With this profile and seed, clocks agree, and messages and disks take well under a millisecond. */

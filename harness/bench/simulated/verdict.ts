@@ -1,12 +1,12 @@
 /** Checks a system's claimed guarantee, and linearizability, by simulated runs with faults, as `npm run sim` does. */
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { BenchVerdict } from '../../contract/bench.ts';
-import { campaignOf, simReproLine, type CampaignOptions } from '../../engine/sim/campaign.ts';
-import { runTrial } from '../../engine/sim/trials/trial.ts';
+import { campaignOf, simReproLine, type CampaignOptions } from '../../campaign/campaign.ts';
+import { runTrial } from '../../campaign/trials/trial.ts';
 import { longEffort } from '../plan/effort.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { verdictBy, type LevelVerdict } from '../verdicts.ts';
-import { Tally, validityOf } from '../../engine/sim/trials/tally.ts';
+import { Tally, validityOf } from '../../campaign/trials/tally.ts';
 
 const timeLimitSeconds = 8;
 

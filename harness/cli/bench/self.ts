@@ -1,25 +1,25 @@
 /** The commands that benchmark Ordeal itself. Each loads its measuring code only when it runs. */
 import { Command, Option } from 'commander';
 import { plural, aligned } from '../../../reports/data/format.ts';
-import type { RoundRequest } from '../../bench/self/checkers/benchCase.ts';
-import type { CheckersSettings } from '../../bench/self/checkers/benchCheckers.ts';
-import { benchCases } from '../../bench/self/checkers/cases.ts';
-import { measure } from '../../bench/self/checkers/round.ts';
-import { describeGrowth, describeOutputCost, duration, tableOf } from '../../bench/self/checkers/table.ts';
-import type { FirstFailureSettings } from '../../bench/self/firstFailure/benchFirstFailure.ts';
-import { bugRow, firstFailureLines } from '../../bench/self/firstFailure/table.ts';
-import type { HarnessRound, HarnessSettings } from '../../bench/self/harness.ts';
-import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../bench/self/maelstrom.ts';
-import type { PorcupineRound, PorcupineSettings } from '../../bench/self/porcupine.ts';
-import type { SimBenchSummary } from '../../bench/self/sim.ts';
+import type { RoundRequest } from '../../selfbench/checkers/benchCase.ts';
+import type { CheckersSettings } from '../../selfbench/checkers/benchCheckers.ts';
+import { benchCases } from '../../selfbench/checkers/cases.ts';
+import { measure } from '../../selfbench/checkers/round.ts';
+import { describeGrowth, describeOutputCost, duration, tableOf } from '../../selfbench/checkers/table.ts';
+import type { FirstFailureSettings } from '../../selfbench/firstFailure/benchFirstFailure.ts';
+import { bugRow, firstFailureLines } from '../../selfbench/firstFailure/table.ts';
+import type { HarnessRound, HarnessSettings } from '../../selfbench/harness.ts';
+import type { MaelstromBenchSettings, MaelstromBenchSummary } from '../../selfbench/maelstrom.ts';
+import type { PorcupineRound, PorcupineSettings } from '../../selfbench/porcupine.ts';
+import type { SimBenchSummary } from '../../selfbench/sim.ts';
 import {
   libraryCase,
   nativeCases,
   programCase,
   referenceCase,
   type SimCase,
-} from '../../bench/self/simCases.ts';
-import type { Times } from '../../bench/self/timedProcess.ts';
+} from '../../selfbench/simCases.ts';
+import type { Times } from '../../selfbench/timedProcess.ts';
 import { searchJobProgram } from '../../build/processes.ts';
 import { exitCodes, HarnessError, Interrupted, UsageError } from '../../contract/exit.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
@@ -77,7 +77,7 @@ export function benchCheckersCommand(): Command {
     )
     .addHelpText('after', `\nCases:\n${caseLines.join('\n')}`)
     .action(async ({ json, ...flags }: Flags<CheckersSettings, 'only' | 'rounds' | 'histories'>) => {
-      const { benchCheckers } = await import('../../bench/self/checkers/benchCheckers.ts');
+      const { benchCheckers } = await import('../../selfbench/checkers/benchCheckers.ts');
       const summary = await interruptibly((signal) =>
         benchCheckers({
           ...flags,
@@ -128,7 +128,7 @@ export function benchHarnessCommand(): Command {
     .option('--seconds <n>', 'length of a run, including one second of warm-up', wholeNumber(2, 600), 5)
     .option('--connections <n>', 'concurrent clients', wholeNumber(1, 1000), 10)
     .action(async ({ json, ...flags }: Flags<HarnessSettings, 'rounds' | 'seconds' | 'connections'>) => {
-      const { benchHarness } = await import('../../bench/self/harness.ts');
+      const { benchHarness } = await import('../../selfbench/harness.ts');
       const summary = await interruptibly((signal) => benchHarness({ ...flags, signal, onRound }));
       print(json, summary, [
         `the harness reaches ${summary.ratio.toFixed(2)} times autocannon's throughput (median of ${plural(flags.rounds, 'round')}; target ${summary.ratioAim})`,
@@ -151,7 +151,7 @@ export function benchMaelstromCommand(): Command {
     .option('--latency <ms>', 'delay test: network latency', wholeNumber(1, 1000), 100)
     .option('--rate <n>', 'delay test: broadcasts per second', wholeNumber(1, 1000), 100)
     .action(async ({ json, latency: latencyMs, ...flags }: MaelstromFlags) => {
-      const { benchMaelstrom } = await import('../../bench/self/maelstrom.ts');
+      const { benchMaelstrom } = await import('../../selfbench/maelstrom.ts');
       const summary = await interruptibly((signal) => benchMaelstrom({ ...flags, latencyMs, signal }));
       print(json, summary, maelstromLines(summary));
     });
@@ -190,7 +190,7 @@ export function benchPorcupineCommand(): Command {
         logs: readonly string[],
         { json, ...flags }: Flags<PorcupineSettings, 'rounds' | 'explain'>,
       ) => {
-        const { benchPorcupine } = await import('../../bench/self/porcupine.ts');
+        const { benchPorcupine } = await import('../../selfbench/porcupine.ts');
         const check = ownCommand('check');
         const summary = await interruptibly((signal) =>
           benchPorcupine({ ...flags, check, peer, logs, signal, onRound }),
@@ -261,7 +261,7 @@ export function benchSimCommand(): Command {
       if (given.firstFailure) return printFirstFailures(given, command);
       const timed = simCaseOf(given, flags);
       const { json, seeds = timed.seeds, rounds } = given;
-      const { benchSim } = await import('../../bench/self/sim.ts');
+      const { benchSim } = await import('../../selfbench/sim.ts');
       const commands = { sim: ownCommand('sim'), jepsen: ownCommand('jepsen') };
       const summary = await interruptibly((signal) =>
         benchSim({ ...commands, timed, seeds, rounds, signal, onRound }),
@@ -309,7 +309,7 @@ async function printFirstFailures({ json, budget, ...flags }: SearchFlags, comma
   const omit = [...unused.map((name) => `--${name}`), ...command.args];
   if (omit.length > 0)
     throw new UsageError(`--first-failure runs reference models until they fail: omit ${omit.join(' ')}`);
-  const { benchFirstFailure } = await import('../../bench/self/firstFailure/benchFirstFailure.ts');
+  const { benchFirstFailure } = await import('../../selfbench/firstFailure/benchFirstFailure.ts');
   const summary = await interruptibly((signal) =>
     benchFirstFailure({
       ...flags,

@@ -1,4 +1,4 @@
-/** The `check` command: flags, output and exit code. The work is done by engine/check. */
+/** The `check` command: flags, output and exit code. The work is done in harness/check. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
@@ -9,9 +9,9 @@ import { exitCodes, messageOf, UsageError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, message, phraseIn, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import { worst } from '../../contract/verdict.ts';
-import { checkFile } from '../../engine/check/checkFile.ts';
-import type { CheckedFile, CheckRow } from '../../engine/check/evaluate.ts';
-import { defaultBudgetSeconds, type CheckFileOptions } from '../../engine/check/options.ts';
+import { checkFile } from '../../check/checkFile.ts';
+import type { CheckedFile, CheckRow } from '../../check/evaluate.ts';
+import { defaultBudgetSeconds, type CheckFileOptions } from '../../check/options.ts';
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
@@ -138,7 +138,7 @@ function rejectionOf(path: string, error: UsageError): Phrase {
 async function withSpecFile(flags: Flags): Promise<Flags> {
   const { spec = '', ...others } = flags;
   if (!/[./]/.test(spec)) return flags;
-  const { loadSpecFile } = await import('../../engine/check/specFile.ts');
+  const { loadSpecFile } = await import('../../check/specFile.ts');
   return { ...others, ownChecks: await loadSpecFile(spec, flags.budget) };
 }
 

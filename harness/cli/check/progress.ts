@@ -1,6 +1,6 @@
 /** Progress lines for files that take more than two seconds. */
 import type { Language } from '../../contract/language.ts';
-import type { CheckProgress } from '../../engine/check/options.ts';
+import type { CheckProgress } from '../../check/options.ts';
 import { checkWords } from './words.ts';
 
 const firstAfterMs = 2_000;

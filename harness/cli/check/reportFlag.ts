@@ -3,7 +3,7 @@ import { UsageError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { message } from '../../contract/messages/index.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
-import type { CheckedFile } from '../../engine/check/evaluate.ts';
+import type { CheckedFile } from '../../check/evaluate.ts';
 import { spelled } from '../spelling.ts';
 
 /** Returns the function that writes the report, to be called after the verdict is printed. */
@@ -13,7 +13,7 @@ export async function createReportWriter(
   language: Language,
 ): Promise<(checked: CheckedFile) => void> {
   if (histories !== 1) throw new UsageError(message('cli.one-file', { flag: '--report', files: histories }));
-  const { reportWriter } = await import('../../engine/check/writeReport.ts');
+  const { reportWriter } = await import('../../check/writeReport.ts');
   return reportWriter(
     target,
     `${spelled('npm run check --')} ${shellCommand(process.argv.slice(3))}`,

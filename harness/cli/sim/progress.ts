@@ -2,7 +2,7 @@
 import { legible } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
-import type { SimOptions, SimProgress } from '../../engine/sim/simulate.ts';
+import type { SimOptions, SimProgress } from '../../campaign/simulate.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
 import { simWords } from './words.ts';

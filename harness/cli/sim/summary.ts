@@ -12,7 +12,7 @@ import {
   type ShrunkFailure,
   type SimFailure,
   type SimResult,
-} from '../../engine/sim/result.ts';
+} from '../../campaign/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';

@@ -1,6 +1,6 @@
 /** Says what a replay tried, and how each part ended. */
 import type { Language } from '../../contract/language.ts';
-import type { Replay, ReplayStage } from '../../engine/sim/result.ts';
+import type { Replay, ReplayStage } from '../../campaign/result.ts';
 import { simWords } from './words.ts';
 
 /** For a replay with a verdict. */

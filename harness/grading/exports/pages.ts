@@ -11,7 +11,7 @@ import { withRepro } from '../../../reports/panels/verdict.tsx';
 import type { Gradebook, GradedTrial, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';
-import { readHistory } from '../../engine/check/library.ts';
+import { readHistory } from '../../check/library.ts';
 import { readConfig, runPaths, writeAtomically } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
 

@@ -5,7 +5,7 @@
 import { textIn } from '../../contract/grading.ts';
 import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
-import { Tally } from '../../engine/sim/trials/tally.ts';
+import { Tally } from '../../campaign/trials/tally.ts';
 import type { SimFinding } from '../simulation/tasks.ts';
 
 type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial' | 'coded'>;

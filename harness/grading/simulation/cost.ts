@@ -3,7 +3,7 @@
  * the choice of runtime does not depend on the machine's load. A core simulates roughly 10,000 calls a second.
  */
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import type { CallLimit } from '../../runtime/sim/simulation.ts';
+import type { CallLimit } from '../../simulator/simulation.ts';
 import type { SimFinding } from './tasks.ts';
 
 /** Four times the duration of a real run, which takes about five seconds more than a simulated one takes virtual time. */

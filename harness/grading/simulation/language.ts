@@ -2,10 +2,10 @@
 import { basename } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { isNamesakeOfNode } from '../../runtime/guest/javascript/command.ts';
-import { isBuildTool } from '../../runtime/guest/native/buildTools.ts';
-import { missingForNative } from '../../runtime/guest/native/installation.ts';
-import { unwrapped } from '../../runtime/guest/wrappers.ts';
+import { isNamesakeOfNode } from '../../guests/javascript/command.ts';
+import { isBuildTool } from '../../guests/native/buildTools.ts';
+import { missingForNative } from '../../guests/native/installation.ts';
+import { unwrapped } from '../../guests/wrappers.ts';
 
 type Interpreted = 'Python' | 'JavaScript';
 /** `Linux` is any other executable or script. Java is simulated in the same way, but takes longer. */

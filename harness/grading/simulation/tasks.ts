@@ -1,11 +1,11 @@
 /** What the grader asks of its simulation workers, and what they answer. */
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
-import type { CampaignOptions } from '../../engine/sim/campaign.ts';
-import { judgeTrial, trialOf, type Trial } from '../../engine/sim/trials/trial.ts';
-import type { TrialPlan } from '../../engine/sim/trials/trialPlan.ts';
+import type { CampaignOptions } from '../../campaign/campaign.ts';
+import { judgeTrial, trialOf, type Trial } from '../../campaign/trials/trial.ts';
+import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
 import type { WorkerPool } from '../../engine/workerPool.ts';
-import type { CallLimit, Simulated } from '../../runtime/sim/simulation.ts';
+import type { CallLimit, Simulated } from '../../simulator/simulation.ts';
 import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */

@@ -3,7 +3,7 @@ import type { OptionValues } from '../../contract/system.ts';
 import type { ProgramRules, Rubric, RubricItem, Runtime, RuntimeChoice } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { TrialOptions } from './trialOptions.ts';
-import type { SeedRange } from '../../engine/sim/result.ts';
+import type { SeedRange } from '../../campaign/result.ts';
 
 export interface PlannedTrial {
   /** Unique within its item. */

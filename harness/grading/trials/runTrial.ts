@@ -21,7 +21,7 @@ import { messageLogVariable } from '../../engine/messageCapture.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
-import { readHistory } from '../../engine/check/library.ts';
+import { readHistory } from '../../check/library.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';

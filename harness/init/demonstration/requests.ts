@@ -9,8 +9,8 @@ import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Candidates, Request } from '../../contract/initTrial.ts';
 import type { WireMethod } from '../../contract/wire.ts';
-import { headEnd, parseHead } from '../../runtime/wire/httpHead.ts';
-import { readChunks } from '../../runtime/wire/responseParser.ts';
+import { headEnd, parseHead } from '../../wire/httpHead.ts';
+import { readChunks } from '../../wire/responseParser.ts';
 import { unique } from '../candidates.ts';
 
 export interface Usage {

@@ -9,7 +9,7 @@ import {
   type LinkMove,
   type Move,
   type RequestMove,
-} from '../../engine/sim/session/session.ts';
+} from '../../campaign/session/session.ts';
 import type { ClusterView, MessageView } from '../clusterView.ts';
 import { Button, SteadySelect } from './controls.tsx';
 import type { Player, PlayerProps } from './player.ts';

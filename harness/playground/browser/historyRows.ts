@@ -6,7 +6,7 @@ import { fieldsOf } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ByLanguage, Language } from '../../contract/language.ts';
 import { decodeError } from '../../contract/operationError.ts';
-import type { RequestMove, TimedMove } from '../../engine/sim/session/session.ts';
+import type { RequestMove, TimedMove } from '../../campaign/session/session.ts';
 import type { Playground } from '../playground.ts';
 import type { Violation } from '../verdict.ts';
 import type { Words } from './words.ts';

@@ -2,9 +2,9 @@
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import type { Language } from '../../contract/language.ts';
 import { errorIn } from '../../contract/messages/index.ts';
-import type { Move, RequestMove, Session, Setup } from '../../engine/sim/session/session.ts';
-import { readyUs } from '../../engine/sim/session/sessionRun.ts';
-import { parseSession } from '../../engine/sim/session/parse.ts';
+import type { Move, RequestMove, Session, Setup } from '../../campaign/session/session.ts';
+import { readyUs } from '../../campaign/session/sessionRun.ts';
+import { parseSession } from '../../campaign/session/parse.ts';
 import { recordLesson } from '../lessons/index.ts';
 import type { Lesson, RecordedLesson } from '../lessons/lesson.ts';
 import { Playground } from '../playground.ts';

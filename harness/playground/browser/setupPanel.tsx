@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { models } from '../../../nodes/index.ts';
 import { capitalised } from '../../../reports/data/format.ts';
 import type { OptionSpec } from '../../contract/system.ts';
-import { sessionLimits } from '../../engine/sim/session/session.ts';
+import { sessionLimits } from '../../campaign/session/session.ts';
 import { modelTexts } from '../modelTexts.ts';
 import {
   choicesFor,

@@ -1,7 +1,7 @@
 /** The controls of time. */
 import type { JSX } from 'preact';
 import { VerdictIcon } from '../../../reports/panels/validity.tsx';
-import { readyUs } from '../../engine/sim/session/sessionRun.ts';
+import { readyUs } from '../../campaign/session/sessionRun.ts';
 import { Button, SteadySelect } from './controls.tsx';
 import { seconds } from './historyPanel.tsx';
 import { slowdowns, type PlayerProps } from './player.ts';

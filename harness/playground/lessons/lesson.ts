@@ -1,6 +1,6 @@
 /** A lesson is a session that a script plays, in steps that each have a text. It is shown twice: as it goes wrong, and fixed. */
 import type { ByLanguage } from '../../contract/language.ts';
-import type { Session, Setup } from '../../engine/sim/session/session.ts';
+import type { Session, Setup } from '../../campaign/session/session.ts';
 
 /** Plain text, in which `backticks` mark code. */
 export type Text = ByLanguage<string>;

@@ -3,7 +3,7 @@ import { nodeId, type NodeId } from '../../base/ids.ts';
 import { fieldsOf, type Json } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import type { RaftState } from '../../contract/trace.ts';
-import { sessionLimits, type Move, type NodeMove, type Setup } from '../../engine/sim/session/session.ts';
+import { sessionLimits, type Move, type NodeMove, type Setup } from '../../campaign/session/session.ts';
 import type { MessageView } from '../clusterView.ts';
 import { Playground } from '../playground.ts';
 import type { Lesson, RecordedLesson, Text } from './lesson.ts';

@@ -12,7 +12,7 @@ export async function clientOf(
   if (transportOf(options) === 'http') return new HttpClient();
   const [{ GrpcClient }, { protoMethods, kvMethods }] = await Promise.all([
     import('./grpcClient.ts'),
-    import('../wire/grpcMethods.ts'),
+    import('../../wire/grpcMethods.ts'),
   ]);
   return new GrpcClient(proto === undefined ? kvMethods() : protoMethods(proto.folder, proto.file));
 }

@@ -19,8 +19,8 @@ import {
   type GrpcMethod,
   type GrpcMethods,
   type Headers,
-} from '../wire/grpcCall.ts';
-import { responseBytesMax } from '../wire/responseParser.ts';
+} from '../../wire/grpcCall.ts';
+import { responseBytesMax } from '../../wire/responseParser.ts';
 import { HttpClient } from './httpClient.ts';
 import type { ClientProtocol } from './capture/clientCapture.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';

@@ -16,7 +16,7 @@ import { message } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { exactText, parseResponse } from '../../text/exactJson.ts';
 import type { RawResponse, WireOutcome } from '../../contract/runtime.ts';
-import { ResponseParser, type ParsedResponse } from '../wire/responseParser.ts';
+import { ResponseParser, type ParsedResponse } from '../../wire/responseParser.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
 /** How long a connection must stay open after a response to prove keep-alive, allowing for a busy machine. */

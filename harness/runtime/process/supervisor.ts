@@ -14,7 +14,7 @@ import { CaptureWriter } from './capture/captureFile.ts';
 import type { WritePredicate } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';
 import { RealTime } from './links/realTime.ts';
-import { MessageGate } from '../messageGate.ts';
+import { MessageGate } from '../../simulator/messageGate.ts';
 import { Journal } from '../switchboard/journal.ts';
 import { attachProcess } from '../switchboard/pipes.ts';
 import { Switchboard } from '../switchboard/switchboard.ts';

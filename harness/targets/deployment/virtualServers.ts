@@ -3,10 +3,10 @@ import type { RunConfig } from '../../contract/config.ts';
 import { message, phraseOfError } from '../../contract/messages/index.ts';
 import { faultNamed } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
-import { Unsupported, UnsupportedInLanguage } from '../../runtime/guest/machine.ts';
-import { native } from '../../runtime/guest/native/language.ts';
-import { nodeLaunchOf } from '../../runtime/guest/nodeLaunch.ts';
-import type { VirtualProgram } from '../../runtime/guest/transport.ts';
+import { Unsupported, UnsupportedInLanguage } from '../../guests/machine.ts';
+import { native } from '../../guests/native/language.ts';
+import { nodeLaunchOf } from '../../guests/nodeLaunch.ts';
+import type { VirtualProgram } from '../../guests/transport.ts';
 import type { Deployment, Role } from './deployment.ts';
 import { virtualDeployment } from './virtual.ts';
 

@@ -7,16 +7,11 @@ import type { Prng } from '../../base/prng.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
-import type {
-  GuestProcess,
-  GuestTransport,
-  TransportParts,
-  VirtualProgram,
-} from '../../runtime/guest/transport.ts';
+import type { GuestProcess, GuestTransport, TransportParts, VirtualProgram } from '../../guests/transport.ts';
 import { lineReader, type Order } from '../../runtime/process/supervisor/control.ts';
 import type { SupervisorClient } from '../../runtime/process/supervisorClient.ts';
-import { sampleUs } from '../../runtime/sim/latency.ts';
-import type { SimNetwork } from '../../runtime/sim/network.ts';
+import { sampleUs } from '../../simulator/latency.ts';
+import type { SimNetwork } from '../../simulator/network.ts';
 import { Switchboard } from '../../runtime/switchboard/switchboard.ts';
 import { firstNumber } from './asSystem.ts';
 import { MaelstromNodes, problemsIn } from './maelstromNodes.ts';

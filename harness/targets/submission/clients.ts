@@ -10,7 +10,7 @@ import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
-import { readProto } from '../../runtime/wire/protoFile.ts';
+import { readProto } from '../../wire/protoFile.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { adapterClient, adapterNodes, type AdapterClient } from './adapterClient.ts';
 import { proxiesOf } from './asModel.ts';

@@ -9,8 +9,8 @@ import type { Action, ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import { isPhrase, message, phrase, phraseOfError, type Phrase } from '../../contract/messages/index.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { ProtoError, readProto, type ProtoMethods } from '../../runtime/wire/protoFile.ts';
-import { encodeMessage, fieldNamed, EncodingError } from '../../runtime/wire/protoMessages.ts';
+import { ProtoError, readProto, type ProtoMethods } from '../../wire/protoFile.ts';
+import { encodeMessage, fieldNamed, EncodingError } from '../../wire/protoMessages.ts';
 import { effectiveProfile } from './api.ts';
 
 /** Sample values for the fields of actions. */

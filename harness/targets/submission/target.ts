@@ -28,7 +28,7 @@ import { leaderNumber } from './placeholders.ts';
 import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
 import { adapterFile, requireSandboxable } from './trust.ts';
-import type { Isolation } from '../../runtime/guest/transport.ts';
+import type { Isolation } from '../../guests/transport.ts';
 
 /** Loads the adapter, if the manifest names one and the settings allow it. Throws UsageError. */
 export async function openSubmissionTarget(

@@ -1,9 +1,9 @@
 /** A submission in virtual time. */
 import type { Submission } from '../../contract/submission.ts';
-import { grpcProtocol } from '../../runtime/wire/grpcDecoding.ts';
-import { grpcDialect } from '../../runtime/guest/grpc/dialect.ts';
-import type { Dialect } from '../../runtime/guest/sockets/socketTransport.ts';
-import type { Isolation, VirtualProgram } from '../../runtime/guest/transport.ts';
+import { grpcProtocol } from '../../wire/grpcDecoding.ts';
+import { grpcDialect } from '../../guests/grpc/dialect.ts';
+import type { Dialect } from '../../guests/sockets/socketTransport.ts';
+import type { Isolation, VirtualProgram } from '../../guests/transport.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { virtualDeployment } from '../deployment/virtual.ts';
 import { submissionDeployment } from './deployment.ts';

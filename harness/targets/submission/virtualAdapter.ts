@@ -4,13 +4,13 @@ import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { messageOf } from '../../contract/exit.ts';
 import type { Submission } from '../../contract/submission.ts';
-import { VirtualGrpcClient } from '../../runtime/guest/grpc/grpcClient.ts';
-import type { LibraryGuest } from '../../runtime/guest/javascript/libraryGuest.ts';
-import type { Machine } from '../../runtime/guest/machine.ts';
-import { mountOf } from '../../runtime/guest/nodeFolders.ts';
-import type { ClientGuest, VirtualProgram } from '../../runtime/guest/transport.ts';
-import type { GrpcMethods } from '../../runtime/wire/grpcCall.ts';
-import { protoMethods } from '../../runtime/wire/grpcMethods.ts';
+import { VirtualGrpcClient } from '../../guests/grpc/grpcClient.ts';
+import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
+import type { Machine } from '../../guests/machine.ts';
+import { mountOf } from '../../guests/nodeFolders.ts';
+import type { ClientGuest, VirtualProgram } from '../../guests/transport.ts';
+import type { GrpcMethods } from '../../wire/grpcCall.ts';
+import { protoMethods } from '../../wire/grpcMethods.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { placesOf, timersOf } from '../deployment/virtual.ts';
@@ -25,7 +25,7 @@ export function virtualAdapter(submission: Submission): Pick<VirtualProgram, 'lo
   const { proto } = submission.manifest;
   return {
     async loadClient() {
-      const { loadLibrary } = await import('../../runtime/guest/javascript/libraryGuest.ts');
+      const { loadLibrary } = await import('../../guests/javascript/libraryGuest.ts');
       const create = await loadLibrary(file);
       const methods = proto === undefined ? undefined : protoMethods(protoFolder(submission), proto);
       return (machine, config) => clientOf(create(machine), machine, { submission, config, methods });

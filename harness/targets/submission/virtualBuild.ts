@@ -1,6 +1,6 @@
 /** Runs a submission's `build` for the simulator. It is a real process, with the same environment as in a real run. */
 import { join } from 'node:path';
-import type { Isolation, VirtualProgram } from '../../runtime/guest/transport.ts';
+import type { Isolation, VirtualProgram } from '../../guests/transport.ts';
 import { build, type BuildOptions } from './build.ts';
 
 /** Empty if the submission has no `build`. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { SimResult } from '../../../harness/engine/sim/result.ts';
+import type { SimResult } from '../../../harness/campaign/result.ts';
 import { startCommand, type CommandResult } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { assertSpanish } from './spanish.ts';

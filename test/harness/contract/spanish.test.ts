@@ -165,7 +165,7 @@ describe('the translation of harness messages', () => {
   });
 
   it("knows each refusal in the guests' sources that is more than a name", () => {
-    const folder = 'harness/runtime/guest';
+    const folder = 'harness/guests';
     const sources = readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\.(py|ts)$/.test(file))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8'));

@@ -1,9 +1,9 @@
 /** Directed tests on a Python Raft that does not say who leads, or says it wrongly. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { simulateTests, type TestResult } from '../../../harness/engine/sim/simulateTests.ts';
+import { simulateTests, type TestResult } from '../../../harness/campaign/simulateTests.ts';
 import { needs } from '../../programs.ts';
-import { missingPython, pythonWith, withFiles } from '../runtime/guest/python/running.ts';
+import { missingPython, pythonWith, withFiles } from '../guests/python/running.ts';
 
 type Edit = readonly [from: string, to: string];
 

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
 import { plantableBugs } from '../../../nodes/kernel/processConfig.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
-import { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { Trace } from '../../../harness/simulator/trace.ts';
 import { assertNoFalseCause } from '../../reports/acceptableCauses.ts';
 import { passingSeeds, play, type Played, type PlayOptions } from './simulated.ts';
 

@@ -10,7 +10,7 @@ import { clientProfileOf } from '../../../harness/client/profiles/index.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
-import { withoutInvariants } from '../../../harness/runtime/sim/invariants.ts';
+import { withoutInvariants } from '../../../harness/simulator/invariants.ts';
 import {
   directedRun,
   withExpectations,
@@ -19,9 +19,9 @@ import {
 } from '../../../harness/directed/index.ts';
 import { neededOptions } from '../../../harness/directed/applicable.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
-import { quietPersonality } from '../../../harness/runtime/sim/personality.ts';
-import { simulate } from '../../../harness/runtime/sim/simulation.ts';
-import type { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { quietPersonality } from '../../../harness/simulator/personality.ts';
+import { simulate } from '../../../harness/simulator/simulation.ts';
+import type { Trace } from '../../../harness/simulator/trace.ts';
 import { implies } from '../../../harness/verdict/levels.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
 import { isLong } from '../../depth.ts';

@@ -1,6 +1,6 @@
 /** Directed tests on the catalogue's Python programs, in virtual time. */
 import assert from 'node:assert/strict';
-import { simulateTests, type TestResult } from '../../../harness/engine/sim/simulateTests.ts';
+import { simulateTests, type TestResult } from '../../../harness/campaign/simulateTests.ts';
 import type { Edit } from '../../../harness/grading/catalogue/edits.ts';
 import { families } from '../../../harness/grading/catalogue/index.ts';
 import { writeVariant, type Variant } from '../../../harness/grading/catalogue/variant.ts';

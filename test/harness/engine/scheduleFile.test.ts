@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { readSchedule } from '../../../harness/engine/scheduleFile.ts';
-import { campaignOf, simReproLine } from '../../../harness/engine/sim/campaign.ts';
+import { campaignOf, simReproLine } from '../../../harness/campaign/campaign.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { reproLine, runDefaults } from '../../../harness/results/repro.ts';
-import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { simResultOf } from '../../../harness/engine/sim/result.ts';
-import { storeFirstFinding } from '../../../harness/engine/sim/findings.ts';
-import { Tally } from '../../../harness/engine/sim/trials/tally.ts';
-import { trialOf } from '../../../harness/engine/sim/trials/trial.ts';
-import { Workers } from '../../../harness/engine/sim/workers.ts';
+import { simResultOf } from '../../../harness/campaign/result.ts';
+import { storeFirstFinding } from '../../../harness/campaign/findings.ts';
+import { Tally } from '../../../harness/campaign/trials/tally.ts';
+import { trialOf } from '../../../harness/campaign/trials/trial.ts';
+import { Workers } from '../../../harness/campaign/workers.ts';
 import { runInPool, WorkerLost, WorkerPool } from '../../../harness/engine/workerPool.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { english } from '../../english.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { operationsOf, type Op } from '../../../harness/contract/event.ts';
 import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { simulatePlan } from '../../../harness/engine/sim/trials/trial.ts';
-import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { SparedKeys } from '../../../harness/generator/sparedKeys.ts';
 import { writesIn } from '../../../harness/generator/writes.ts';
 import { register } from '../../../workloads/register.ts';

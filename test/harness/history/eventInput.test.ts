@@ -1,7 +1,7 @@
 /** Histories passed as data: which events are accepted or rejected, and which values are equal. */
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
-import { check } from '../../../harness/engine/check/library.ts';
+import { check } from '../../../harness/check/library.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import type { EventInput, HistoryInput } from '../../../harness/history/eventInput.ts';
 import { MalformedHistory, type Op } from '../../../harness/contract/event.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { settingsOf } from '../../../harness/engine/options.ts';
-import { simReproLine, withDefaults } from '../../../harness/engine/sim/campaign.ts';
+import { simReproLine, withDefaults } from '../../../harness/campaign/campaign.ts';
 import { networkInFile, withoutFile } from '../../../harness/latency/file.ts';
 import { legsBetween, networkNamed } from '../../../harness/latency/networks.ts';
 import { sampleUs } from '../../../harness/latency/sample.ts';

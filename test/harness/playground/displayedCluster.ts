@@ -1,6 +1,6 @@
 /** The clusters that the tests of displays look at. */
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
-import type { Setup } from '../../../harness/engine/sim/session/session.ts';
+import type { Setup } from '../../../harness/campaign/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 
 export const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { localized } from '../../../harness/contract/messages/index.ts';
-import { parseSession } from '../../../harness/engine/sim/session/parse.ts';
-import type { Setup } from '../../../harness/engine/sim/session/session.ts';
+import { parseSession } from '../../../harness/campaign/session/parse.ts';
+import type { Setup } from '../../../harness/campaign/session/session.ts';
 import { lessons, recordLesson } from '../../../harness/playground/lessons/index.ts';
 import type { RecordedLesson } from '../../../harness/playground/lessons/lesson.ts';
 import { n1, Stage } from '../../../harness/playground/lessons/stage.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { deflateSync } from 'node:zlib';
 import { createPrng } from '../../../harness/base/prng.ts';
-import { sessionLimits, type TimedMove } from '../../../harness/engine/sim/session/session.ts';
+import { sessionLimits, type TimedMove } from '../../../harness/campaign/session/session.ts';
 import { decodeSession, encodeSession } from '../../../harness/playground/link.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 

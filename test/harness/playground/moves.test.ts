@@ -1,7 +1,7 @@
 /** Each kind of move is shown by two sessions that differ only in that move. */
 import assert from 'node:assert/strict';
 import type { NodeId } from '../../../harness/base/ids.ts';
-import { sessionLimits, type Move, type Setup } from '../../../harness/engine/sim/session/session.ts';
+import { sessionLimits, type Move, type Setup } from '../../../harness/campaign/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import { assertRepeatable } from './randomSession.ts';
 

@@ -3,7 +3,7 @@ import { generalOptions } from '../../../harness/contract/options.ts';
 import assert from 'node:assert/strict';
 import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { sessionWorkloads } from '../../../harness/engine/sim/session/requests.ts';
+import { sessionWorkloads } from '../../../harness/campaign/session/requests.ts';
 import {
   linkMoveKinds,
   messageMoveKinds,
@@ -14,8 +14,8 @@ import {
   unavailableOptions,
   type Move,
   type Setup,
-} from '../../../harness/engine/sim/session/session.ts';
-import { replaySession } from '../../../harness/engine/sim/session/sessionRun.ts';
+} from '../../../harness/campaign/session/session.ts';
+import { replaySession } from '../../../harness/campaign/session/sessionRun.ts';
 import { decodeSession, encodeSession } from '../../../harness/playground/link.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import type { System } from '../../../harness/contract/system.ts';

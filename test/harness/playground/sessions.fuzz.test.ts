@@ -1,6 +1,6 @@
 /** Random sessions of every model. */
 import assert from 'node:assert/strict';
-import { sessionLimits } from '../../../harness/engine/sim/session/session.ts';
+import { sessionLimits } from '../../../harness/campaign/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import { models } from '../../../nodes/index.ts';
 import { isLong } from '../../depth.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Setup } from '../../../harness/engine/sim/session/session.ts';
+import type { Setup } from '../../../harness/campaign/session/session.ts';
 import { Playground } from '../../../harness/playground/playground.ts';
 import {
   choicesFor,

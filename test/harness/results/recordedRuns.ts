@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import type { Recorded } from '../../../harness/contract/recorded.ts';
 import type { InternalFailure, Problem, Results } from '../../../harness/contract/results.ts';
-import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { planTrial, type TrialPlan } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { planTrial, type TrialPlan } from '../../../harness/campaign/trials/trialPlan.ts';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import { judge, type JudgedPlan } from '../../../harness/results/judge.ts';
-import type { Simulated } from '../../../harness/runtime/sim/simulation.ts';
+import type { Simulated } from '../../../harness/simulator/simulation.ts';
 import { event, fault, heal, historyOf, read, times, write, type Step } from './evidence/runs.ts';
 
 export const options = withDefaults({ model: 'raft', workload: 'register', nodes: 3, faults: 'partition' });

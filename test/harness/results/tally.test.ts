@@ -1,10 +1,10 @@
 /** How the results of seeds add up to the verdict of a campaign. */
 import assert from 'node:assert/strict';
-import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { Tally, validityOf, type Summary } from '../../../harness/engine/sim/trials/tally.ts';
-import { trialOf, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
+import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { Tally, validityOf, type Summary } from '../../../harness/campaign/trials/tally.ts';
+import { trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
-import type { Simulated } from '../../../harness/runtime/sim/simulation.ts';
+import type { Simulated } from '../../../harness/simulator/simulation.ts';
 import { english } from '../../english.ts';
 import { runs, sampled, seedPlan } from './recordedRuns.ts';
 

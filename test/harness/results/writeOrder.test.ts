@@ -4,9 +4,9 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import { unlimited } from '../../../harness/checkers/budget.ts';
 import type { Claim } from '../../../harness/contract/claim.ts';
 import type { Results } from '../../../harness/contract/results.ts';
-import { check } from '../../../harness/engine/check/library.ts';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { check } from '../../../harness/check/library.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
 import { parseDrawing } from '../checkers/notation.ts';
 

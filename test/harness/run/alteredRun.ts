@@ -14,8 +14,8 @@ import type { Workload } from '../../../harness/generator/workload.ts';
 import { checkRun } from '../../../harness/results/checkRun.ts';
 import { Runner } from '../../../harness/run/runner.ts';
 import type { RunnerOptions } from '../../../harness/run/runnerOptions.ts';
-import { quietPersonality } from '../../../harness/runtime/sim/personality.ts';
-import { simulate } from '../../../harness/runtime/sim/simulation.ts';
+import { quietPersonality } from '../../../harness/simulator/personality.ts';
+import { simulate } from '../../../harness/simulator/simulation.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { defaultConfig } from './defaultConfig.ts';
 

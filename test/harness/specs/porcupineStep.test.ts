@@ -1,7 +1,7 @@
 /** Steps that return a verdict instead of a state. */
 import assert from 'node:assert/strict';
 import { defineSpec, type SpecDefinition } from '../../../harness/specs/define.ts';
-import { check } from '../../../harness/engine/check/library.ts';
+import { check } from '../../../harness/check/library.ts';
 import type { Json } from '../../../harness/base/json.ts';
 
 /** The result for a put of `written` followed by a get of `read`. */

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { check } from '../../../harness/engine/check/library.ts';
+import { check } from '../../../harness/check/library.ts';
 import { CheckError, type CheckOptions } from '../../../harness/verdict/check.ts';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import type { EventInput } from '../../../harness/history/eventInput.ts';
-import { readHistory } from '../../../harness/engine/check/library.ts';
+import { readHistory } from '../../../harness/check/library.ts';
 import { type Op } from '../../../harness/contract/event.ts';
 import { specs } from '../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../harness/specs/spec.ts';

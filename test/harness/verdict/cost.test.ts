@@ -1,11 +1,11 @@
 /** The cost of each level in search nodes, which is the same on every machine. */
 import assert from 'node:assert/strict';
-import { withCorruptedRead } from '../../../harness/bench/self/checkers/corruptRead.ts';
-import { idHistory } from '../../../harness/bench/self/checkers/idHistory.ts';
-import { registerHistory } from '../../../harness/bench/self/checkers/registerHistory.ts';
-import { untimedTransactions } from '../../../harness/bench/self/checkers/untimedTransactions.ts';
+import { withCorruptedRead } from '../../../harness/selfbench/checkers/corruptRead.ts';
+import { idHistory } from '../../../harness/selfbench/checkers/idHistory.ts';
+import { registerHistory } from '../../../harness/selfbench/checkers/registerHistory.ts';
+import { untimedTransactions } from '../../../harness/selfbench/checkers/untimedTransactions.ts';
 import { History } from '../../../harness/history/columns/history.ts';
-import { check } from '../../../harness/engine/check/library.ts';
+import { check } from '../../../harness/check/library.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 
 /** The nodes that it takes to prove a level. */

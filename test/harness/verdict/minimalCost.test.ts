@@ -1,8 +1,8 @@
 /** What the explanation of a violation costs, counted in the operations that it checks again. */
 import assert from 'node:assert/strict';
-import { withCorruptedRead, withStaleList } from '../../../harness/bench/self/checkers/corruptRead.ts';
-import { listAppendHistory } from '../../../harness/bench/self/checkers/listAppendHistory.ts';
-import { registerHistory } from '../../../harness/bench/self/checkers/registerHistory.ts';
+import { withCorruptedRead, withStaleList } from '../../../harness/selfbench/checkers/corruptRead.ts';
+import { listAppendHistory } from '../../../harness/selfbench/checkers/listAppendHistory.ts';
+import { registerHistory } from '../../../harness/selfbench/checkers/registerHistory.ts';
 import { unlimited } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
 import type { History } from '../../../harness/history/columns/history.ts';

@@ -1,7 +1,7 @@
 /** The simulator refutes the guarantees that causal does not claim. Its planted bugs are in ../pinnedBugs.ts. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { runTrial } from '../../../harness/campaign/trials/trial.ts';
 import { rulesOf } from '../../../nodes/causal/bugs.ts';
 
 describe('planted bugs of causal', () => {

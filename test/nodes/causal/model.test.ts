@@ -1,6 +1,6 @@
 /** The model's claims, and simulated clusters under faults. */
 import assert from 'node:assert/strict';
-import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import { runTrial } from '../../../harness/campaign/trials/trial.ts';
 import { causal } from '../../../nodes/causal/model.ts';
 import { models } from '../../../nodes/index.ts';
 import { defaultOptions } from '../../../harness/contract/options.ts';

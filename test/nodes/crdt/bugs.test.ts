@@ -1,7 +1,7 @@
 /** The simulator refutes the guarantees that crdt does not claim. Its planted bugs are in ../pinnedBugs.ts. */
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { runTrial, type Trial } from '../../../harness/campaign/trials/trial.ts';
 
 describe('planted bugs of crdt', () => {
   it('reject an unknown name', () => {

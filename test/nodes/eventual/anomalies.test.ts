@@ -3,12 +3,12 @@
  * one node, although they are not claimed.
  */
 import assert from 'node:assert/strict';
-import { runTrial } from '../../../harness/engine/sim/trials/trial.ts';
-import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import { runTrial } from '../../../harness/campaign/trials/trial.ts';
+import type { Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
-import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
+import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { withModel } from '../withModel.ts';
 import { timedCampaignOf } from '../../timedCampaign.ts';
 

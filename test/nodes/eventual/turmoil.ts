@@ -7,10 +7,10 @@
  * - all nodes end with the same state, which covers every acknowledged write;
  * - no final value had been seen by the client of another write.
  */
-import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
-import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
-import { quietPersonality, type Personality } from '../../../harness/runtime/sim/personality.ts';
-import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
+import { SimCluster } from '../../../harness/simulator/cluster.ts';
+import { watchInvariants } from '../../../harness/simulator/invariants.ts';
+import { quietPersonality, type Personality } from '../../../harness/simulator/personality.ts';
+import { Scheduler } from '../../../harness/simulator/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/runtime.ts';
 import { textOfClock, type Clock } from '../../../nodes/eventual/clock.ts';
 import { eventual } from '../../../nodes/eventual/model.ts';

@@ -2,9 +2,9 @@
  * The simulator refutes the guarantees that leader-follower does not claim. Its planted bugs are in ../pinnedBugs.ts.
  */
 import assert from 'node:assert/strict';
-import type { CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
-import type { Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
+import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { runTrial, type Trial } from '../../../harness/campaign/trials/trial.ts';
+import type { Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
 import { timedCampaignOf } from '../../timedCampaign.ts';
 
 const failover = 'failover=highest-log';

@@ -1,7 +1,7 @@
 /** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
-import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
-import { simulatePlan, judgeTrial } from '../../../harness/engine/sim/trials/trial.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { simulatePlan, judgeTrial } from '../../../harness/campaign/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';

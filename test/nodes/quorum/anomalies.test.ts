@@ -3,8 +3,8 @@
  * typical anomaly within a few seeds. Checked against their own claim, the same runs pass.
  */
 import assert from 'node:assert/strict';
-import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, type Trial } from '../../../harness/engine/sim/trials/trial.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { runTrial, type Trial } from '../../../harness/campaign/trials/trial.ts';
 
 interface Anomaly {
   readonly what: string;

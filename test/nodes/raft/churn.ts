@@ -2,10 +2,10 @@
  * A simulated cluster with constant membership changes, while clients append and read, leadership is transferred, and
  * nodes crash, pause and are partitioned. Unlike in stepper.ts, disks and messages have latency.
  */
-import { SimCluster } from '../../../harness/runtime/sim/cluster.ts';
-import { watchInvariants } from '../../../harness/runtime/sim/invariants.ts';
-import type { Personality } from '../../../harness/runtime/sim/personality.ts';
-import { Scheduler } from '../../../harness/runtime/sim/scheduler.ts';
+import { SimCluster } from '../../../harness/simulator/cluster.ts';
+import { watchInvariants } from '../../../harness/simulator/invariants.ts';
+import type { Personality } from '../../../harness/simulator/personality.ts';
+import { Scheduler } from '../../../harness/simulator/scheduler.ts';
 import { openLink, type LinkRule, type WireOutcome } from '../../../harness/contract/runtime.ts';
 import { nodeId, type NodeId } from '../../../harness/base/ids.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { campaignOf } from '../../../harness/engine/sim/campaign.ts';
-import { simulatePlan } from '../../../harness/engine/sim/trials/trial.ts';
-import { planTrial } from '../../../harness/engine/sim/trials/trialPlan.ts';
-import { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { Trace } from '../../../harness/simulator/trace.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 
 describe('the decisions that a Raft node logs', () => {

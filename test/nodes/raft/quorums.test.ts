@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { OptionValues } from '../../../harness/contract/system.ts';
-import { campaignOf, type CampaignOptions } from '../../../harness/engine/sim/campaign.ts';
-import { runTrial, simulatePlan } from '../../../harness/engine/sim/trials/trial.ts';
-import { planTest, planTrial, type Campaign } from '../../../harness/engine/sim/trials/trialPlan.ts';
-import { Trace } from '../../../harness/runtime/sim/trace.ts';
+import { campaignOf, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { planTest, planTrial, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
+import { Trace } from '../../../harness/simulator/trace.ts';
 import { raft } from '../../../nodes/raft/model.ts';
 
 const sized = (options: OptionValues, nodes: number): OptionValues => raft.sized?.(options, nodes) ?? {};

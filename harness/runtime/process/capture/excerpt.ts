@@ -5,7 +5,7 @@
 import type { Json } from '../../../base/json.ts';
 import { orElse } from '../../../base/orElse.ts';
 import type { MessageRecord, Span } from '../../../contract/messageRecord.ts';
-import { isWhole, withoutUserInfo } from '../../wire/decoding.ts';
+import { isWhole, withoutUserInfo } from '../../../wire/decoding.ts';
 import { withoutMiddle } from '../../switchboard/journal.ts';
 import type { CaptureFile } from './captureFile.ts';
 import { replay, type CapturedMessage, type Decoding } from './replay.ts';

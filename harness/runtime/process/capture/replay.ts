@@ -8,9 +8,9 @@ import {
   undecoded,
   type Decoder,
   type Protocol,
-} from '../../wire/decoding.ts';
-import { headEnd } from '../../wire/httpHead.ts';
-import { Reassembly } from '../../wire/reassembly.ts';
+} from '../../../wire/decoding.ts';
+import { headEnd } from '../../../wire/httpHead.ts';
+import { Reassembly } from '../../../wire/reassembly.ts';
 import { contentAt, entriesOf, type CaptureFile, type Entry, type Extent, type Fate } from './captureFile.ts';
 
 export interface CapturedMessage {

@@ -10,13 +10,13 @@ import type { NodeId } from '../../../base/ids.ts';
 import type { Prng } from '../../../base/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/runtime.ts';
-import type { MessageGate } from '../../messageGate.ts';
-import { SimNetwork, type OnFault } from '../../sim/network.ts';
-import { quietPersonality } from '../../sim/personality.ts';
+import type { MessageGate } from '../../../simulator/messageGate.ts';
+import { SimNetwork, type OnFault } from '../../../simulator/network.ts';
+import { quietPersonality } from '../../../simulator/personality.ts';
 import type { CaptureWriter } from '../capture/captureFile.ts';
 import { PeerSender, messagesIn } from './peerSender.ts';
-import type { Frame } from '../../wire/frameParser.ts';
-import { headEnd } from '../../wire/httpHead.ts';
+import type { Frame } from '../../../wire/frameParser.ts';
+import { headEnd } from '../../../wire/httpHead.ts';
 import type { RealTime } from './realTime.ts';
 
 /** Whether a message makes its receiver store data (nodes/kernel/model.ts). */

@@ -8,7 +8,7 @@ import type { Prng } from '../../../base/prng.ts';
 import type { Leg, Legs } from '../../../contract/latency.ts';
 import { openLink, type LinkRule } from '../../../contract/runtime.ts';
 import { sampleUs } from '../../../latency/sample.ts';
-import type { MessageGate } from '../../messageGate.ts';
+import type { MessageGate } from '../../../simulator/messageGate.ts';
 import type { CaptureWriter, Fate } from '../capture/captureFile.ts';
 import type { RealTime } from './realTime.ts';
 

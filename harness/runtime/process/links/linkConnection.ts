@@ -8,7 +8,7 @@
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
 import type { Fate, Sender } from '../capture/captureFile.ts';
-import { responseParser, requestParser, type Frame, type FrameParser } from '../../wire/frameParser.ts';
+import { responseParser, requestParser, type Frame, type FrameParser } from '../../../wire/frameParser.ts';
 import type { DirectedLink } from './link.ts';
 import { MessageStream, type FrameItem, type Item } from './messageStream.ts';
 

@@ -7,7 +7,7 @@ import { createPrng, type Prng } from '../../../base/prng.ts';
 import type { NetworkLatency } from '../../../contract/latency.ts';
 import type { LinkRule } from '../../../contract/runtime.ts';
 import { legsBetween } from '../../../latency/networks.ts';
-import type { MessageGate } from '../../messageGate.ts';
+import type { MessageGate } from '../../../simulator/messageGate.ts';
 import { tcpSockets } from '../../platform.ts';
 import type { CaptureWriter } from '../capture/captureFile.ts';
 import { Datagrams, type WritePredicate } from './datagrams.ts';

@@ -6,8 +6,8 @@
 import { closesConnections, type DirectedLink, type RuleWatcher } from './link.ts';
 import type { MessageLabel } from '../../../contract/breakpoint.ts';
 import type { Leg } from '../../../contract/latency.ts';
-import type { MessageGate } from '../../messageGate.ts';
-import type { Frame } from '../../wire/frameParser.ts';
+import type { MessageGate } from '../../../simulator/messageGate.ts';
+import type { Frame } from '../../../wire/frameParser.ts';
 
 /** Messages, followed by an orderly end or a broken connection. */
 export type Item = FrameItem | { readonly kind: 'end' | 'break' };

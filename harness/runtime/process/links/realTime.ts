@@ -3,7 +3,7 @@
  * exact mode the last two milliseconds are slept in 0.1 ms steps, with the event loop running in between.
  * That costs a few percent of a core, where spinning would cost all of it.
  */
-import { Scheduler } from '../../sim/scheduler.ts';
+import { Scheduler } from '../../../simulator/scheduler.ts';
 
 /** How late a timer typically fires. */
 const lateMs = 1.2;

@@ -4,15 +4,15 @@ import { simulatedDatabasesModule } from '../../../build/processes.ts';
 import type { RunConfig } from '../../../contract/config.ts';
 import { ProgramError } from '../../../contract/exit.ts';
 import { message } from '../../../contract/messages/index.ts';
-import type { Environment } from '../../../runtime/guest/javascript/environment.ts';
+import type { Environment } from '../../../guests/javascript/environment.ts';
 import {
   loadCompanion,
   loadLibrary,
   loadServed,
   type LibraryGuest,
-} from '../../../runtime/guest/javascript/libraryGuest.ts';
-import { Unsupported, type Guest, type Machine } from '../../../runtime/guest/machine.ts';
-import type { ClientGuest } from '../../../runtime/guest/transport.ts';
+} from '../../../guests/javascript/libraryGuest.ts';
+import { Unsupported, type Guest, type Machine } from '../../../guests/machine.ts';
+import type { ClientGuest } from '../../../guests/transport.ts';
 import { importUserModule } from '../../../runtime/userModule.ts';
 import type { Server } from '../../database/deployment.ts';
 import { builtInCopy } from '../../database/virtual.ts';

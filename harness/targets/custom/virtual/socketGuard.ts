@@ -6,7 +6,7 @@ import { Socket as DatagramSocket } from 'node:dgram';
 import { Server, Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { message } from '../../../contract/messages/index.ts';
-import { Unsupported } from '../../../runtime/guest/machine.ts';
+import { Unsupported } from '../../../guests/machine.ts';
 import { isInUserCode } from '../../../runtime/userCode.ts';
 
 /** Every other way to use the network, such as `fetch` or TLS, calls one of these. */

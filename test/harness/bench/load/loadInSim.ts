@@ -2,8 +2,8 @@
 import { LoadRun } from '../../../../harness/bench/load/loadRun.ts';
 import type { LoadPlan, Probe, TimedOperation } from '../../../../harness/bench/load/loadPlan.ts';
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
-import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
-import { simulate, type Simulated } from '../../../../harness/runtime/sim/simulation.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { simulate, type Simulated } from '../../../../harness/simulator/simulation.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { OptionValues } from '../../../../harness/contract/system.ts';
 import { defaultOptions } from '../../../../harness/contract/options.ts';

@@ -8,8 +8,8 @@ import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
 import type { Action } from '../../../../harness/contract/action.ts';
 import { rosterOf } from '../../../../harness/contract/roster.ts';
 import type { ClusterAction, Command, Report } from '../../../../harness/contract/runtime.ts';
-import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
-import { simulate } from '../../../../harness/runtime/sim/simulation.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { simulate } from '../../../../harness/simulator/simulation.ts';
 
 type Step =
   | { readonly send: Action; readonly to: NodeId }

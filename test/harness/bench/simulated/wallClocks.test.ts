@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { loadOf, simulateLoad } from '../../../../harness/bench/simulated/simulateLoad.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
-import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
+import { campaignOf } from '../../../../harness/campaign/campaign.ts';
+import { runTrial } from '../../../../harness/campaign/trials/trial.ts';
 import { systemNamed } from './systems.ts';
 
 interface Completed extends Op {

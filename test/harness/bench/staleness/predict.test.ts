@@ -10,8 +10,8 @@ import { predict, type QuorumSystem } from '../../../../harness/bench/staleness/
 import { apiProfileOf } from '../../../../harness/client/profiles/index.ts';
 import type { Distribution } from '../../../../harness/contract/latency.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
-import { quietPersonality } from '../../../../harness/runtime/sim/personality.ts';
-import { simulate } from '../../../../harness/runtime/sim/simulation.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { simulate } from '../../../../harness/simulator/simulation.ts';
 import { models } from '../../../../nodes/index.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { defaultOptions } from '../../../../harness/contract/options.ts';

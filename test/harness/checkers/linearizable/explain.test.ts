@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { registerHistory } from '../../../../harness/bench/self/checkers/registerHistory.ts';
-import { withCorruptedRead } from '../../../../harness/bench/self/checkers/corruptRead.ts';
+import { registerHistory } from '../../../../harness/selfbench/checkers/registerHistory.ts';
+import { withCorruptedRead } from '../../../../harness/selfbench/checkers/corruptRead.ts';
 import { nodeBudget, unlimited } from '../../../../harness/checkers/budget.ts';
 import type { Budget } from '../../../../harness/checkers/checker.ts';
 import { explanationShare } from '../../../../harness/checkers/linearizable/effort.ts';

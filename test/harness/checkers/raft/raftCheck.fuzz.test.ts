@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import type { NodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { NodeState, RaftState } from '../../../../harness/contract/trace.ts';
-import { simulatePlan } from '../../../../harness/engine/sim/trials/trial.ts';
-import { planTrial } from '../../../../harness/engine/sim/trials/trialPlan.ts';
+import { simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
+import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { invariantNames } from '../../../../harness/checkers/raft/finding.ts';
 import { RaftCheck, type RaftVerdict } from '../../../../harness/checkers/raft/raftCheck.ts';
-import { Trace } from '../../../../harness/runtime/sim/trace.ts';
+import { Trace } from '../../../../harness/simulator/trace.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 describe('the check, on the states of the simulated reference model', () => {

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import type { CheckRow } from '../../../../harness/engine/check/evaluate.ts';
+import type { CheckRow } from '../../../../harness/check/evaluate.ts';
 import { startCommand, type CommandResult } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { parseDrawing } from '../../checkers/notation.ts';

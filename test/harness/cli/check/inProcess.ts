@@ -4,9 +4,9 @@ import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
-import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
-import * as library from '../../../../harness/engine/check/library.ts';
-import type { CheckRow } from '../../../../harness/engine/check/evaluate.ts';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
+import * as library from '../../../../harness/check/library.ts';
+import type { CheckRow } from '../../../../harness/check/evaluate.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
 
 export interface Checked {

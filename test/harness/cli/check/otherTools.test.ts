@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { fileIn } from './inProcess.ts';
 

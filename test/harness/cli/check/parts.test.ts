@@ -4,7 +4,7 @@ import { deadlineBudget } from '../../../../harness/checkers/budget.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
 import { sampleHistories } from '../../../../harness/cli/check/catalogues.ts';
 import { progressPrinter } from '../../../../harness/cli/check/progress.ts';
-import { inferSpecs } from '../../../../harness/engine/check/inferSpec.ts';
+import { inferSpecs } from '../../../../harness/check/inferSpec.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { historyFormats } from '../../../../harness/history/formats/index.ts';
 import { specs } from '../../../../harness/specs/index.ts';

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
-import type { CheckFileOptions } from '../../../../harness/engine/check/options.ts';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
+import type { CheckFileOptions } from '../../../../harness/check/options.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { fileIn } from './inProcess.ts';
 

@@ -3,15 +3,15 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../../../harness/base/orElse.ts';
-import type { SimResult } from '../../../../harness/engine/sim/result.ts';
+import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { runCommand, startCommand } from '../../../command.ts';
 import { itLong } from '../../../depth.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { eventually } from '../../../eventually.ts';
 import { storedFailure } from '../../../failures/stored.ts';
 import { needs } from '../../../programs.ts';
-import { missingFor, withMain } from '../../runtime/guest/native/running.ts';
-import { withFiles } from '../../runtime/guest/python/running.ts';
+import { missingFor, withMain } from '../../guests/native/running.ts';
+import { withFiles } from '../../guests/python/running.ts';
 
 const flags = ['--seed', '1', '--jobs', '1'];
 

@@ -7,7 +7,7 @@ import { runCommand, type CommandResult } from '../../../command.ts';
 import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
-import { missingPython } from '../../runtime/guest/python/running.ts';
+import { missingPython } from '../../guests/python/running.ts';
 
 /** A line protocol over TCP. Every node forwards to the first, unless it is told to read from its own memory. */
 const store = `

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../../../harness/base/ids.ts';
-import type { SimResult } from '../../../../harness/engine/sim/result.ts';
+import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { Playground } from '../../../../harness/playground/playground.ts';
 import { scenarioFileOf } from '../../../../harness/playground/scenarioFile.ts';
 import { models } from '../../../../nodes/index.ts';

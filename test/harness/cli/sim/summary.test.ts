@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { campaignSummary } from '../../../../harness/cli/sim/summary.ts';
-import { simResultOf } from '../../../../harness/engine/sim/result.ts';
+import { simResultOf } from '../../../../harness/campaign/result.ts';
 
 describe('the summary of a campaign', () => {
   const summary = {

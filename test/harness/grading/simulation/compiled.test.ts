@@ -13,7 +13,7 @@ import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
 import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
-import { missingFor } from '../../runtime/guest/native/running.ts';
+import { missingFor } from '../../guests/native/running.ts';
 
 const counter = readFileSync('test/submissions/counter-c/counter.c', 'utf8');
 const compilerArgs = ['-o', 'counter', 'counter.c', '-pthread'];

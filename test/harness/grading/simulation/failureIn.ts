@@ -1,4 +1,4 @@
-import { simulateTests } from '../../../../harness/engine/sim/simulateTests.ts';
+import { simulateTests } from '../../../../harness/campaign/simulateTests.ts';
 
 /**
  * The kind of failure that one simulated directed test finds in a submission, if any. Unlike a grading, this measures no

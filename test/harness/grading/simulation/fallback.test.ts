@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { itLong } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
-import { missingFor } from '../../runtime/guest/native/running.ts';
+import { missingFor } from '../../guests/native/running.ts';
 import { durable, item } from '../items.ts';
 import { labOf, store, summary, type Variant } from './lab.ts';
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { gradeJobProgram } from '../../../../harness/build/processes.ts';
 import { startWorker, type PoolWorker } from '../../../../harness/engine/poolWorker.ts';
 import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
-import type { Isolation } from '../../../../harness/runtime/guest/transport.ts';
+import type { Isolation } from '../../../../harness/guests/transport.ts';
 import { allProcesses, readProc } from '../../../../harness/runtime/platform.ts';
 import { isAlive, processTreeOf } from '../../../../harness/runtime/process/supervisor/processGroup.ts';
 import { eventually } from '../../../eventually.ts';

@@ -37,7 +37,7 @@ interface Lab {
   ) => Promise<Grading>;
 }
 
-export const raft: Program = { source: readFileSync('test/harness/runtime/guest/programs/raft.mjs', 'utf8') };
+export const raft: Program = { source: readFileSync('test/harness/guests/programs/raft.mjs', 'utf8') };
 const singleNode: Program = {
   source: readFileSync('test/harness/grading/simulation/store.mjs', 'utf8'),
   rules: { nodes: 1 },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { simulate } from '../../../../harness/engine/sim/simulate.ts';
+import { simulate } from '../../../../harness/campaign/simulate.ts';
 import { grade } from '../../../../harness/grading/grade.ts';
 import { itLong } from '../../../depth.ts';
 import { durable, item } from '../items.ts';

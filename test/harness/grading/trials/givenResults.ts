@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradedTrial, ItemGrade, Rubric } from '../../../../harness/contract/grading.ts';
-import { withDefaults } from '../../../../harness/engine/sim/campaign.ts';
+import { withDefaults } from '../../../../harness/campaign/campaign.ts';
 import { stageTeacherFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { findingOf, type SimFinding, type SimTask } from '../../../../harness/grading/simulation/tasks.ts';
 import { Journal } from '../../../../harness/grading/trials/journal.ts';

@@ -10,7 +10,7 @@ import { trialsOf } from '../../../../harness/grading/trials/plan.ts';
 import { planItem, type ItemPlan } from '../../../../harness/grading/trials/planItem.ts';
 import { combineOptions } from '../../../../harness/grading/trials/trialOptions.ts';
 import { models } from '../../../../nodes/index.ts';
-import { missingForNative } from '../../../../harness/runtime/guest/native/installation.ts';
+import { missingForNative } from '../../../../harness/guests/native/installation.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 describe('the plan of an item', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { check } from '../../../../harness/engine/check/library.ts';
+import { check } from '../../../../harness/check/library.ts';
 import { readEdn } from '../../../../harness/history/formats/edn.ts';
 import type { HistoryRead } from '../../../../harness/history/formats/format.ts';
 import { HistoryFileError } from '../../../../harness/history/historyWriter.ts';

@@ -1,6 +1,6 @@
 /** `check` on Kafka transactions: the anomalies that Jepsen's kafka workload forbids, and those that it allows. */
 import assert from 'node:assert/strict';
-import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import type { Draw } from '../../checkers/randomHistory.ts';
 import { fileIn } from '../../cli/check/inProcess.ts';

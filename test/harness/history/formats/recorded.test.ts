@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { check } from '../../../../harness/engine/check/library.ts';
+import { check } from '../../../../harness/check/library.ts';
 import { readHistoryFile, recognisedFormat } from '../../../../harness/history/formats/index.ts';
 
 const root = process.env['ORDEAL_HISTORIES'];

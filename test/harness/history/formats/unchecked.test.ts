@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkFile } from '../../../../harness/engine/check/checkFile.ts';
-import { reportWriter } from '../../../../harness/engine/check/writeReport.ts';
+import { checkFile } from '../../../../harness/check/checkFile.ts';
+import { reportWriter } from '../../../../harness/check/writeReport.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { fileIn } from '../../cli/check/inProcess.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import type { CampaignOptions } from '../../../../harness/engine/sim/campaign.ts';
-import { Tally, validityOf, type Summary } from '../../../../harness/engine/sim/trials/tally.ts';
-import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
+import type { CampaignOptions } from '../../../../harness/campaign/campaign.ts';
+import { Tally, validityOf, type Summary } from '../../../../harness/campaign/trials/tally.ts';
+import { runTrial } from '../../../../harness/campaign/trials/trial.ts';
 import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from '../../../../harness/base/json.ts';
 import type { Validity } from '../../../../harness/contract/verdict.ts';
-import { check } from '../../../../harness/engine/check/library.ts';
+import { check } from '../../../../harness/check/library.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check as checkCommand } from '../../cli/check/inProcess.ts';
 import { call, gapsIn, historyOf, read, resultsOf, times, write, type Step } from './runs.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
-import { campaignOf } from '../../../../harness/engine/sim/campaign.ts';
-import { planTrial } from '../../../../harness/engine/sim/trials/trialPlan.ts';
+import { campaignOf } from '../../../../harness/campaign/campaign.ts';
+import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { claimsProgress } from '../../../../harness/run/progress/claimedProgress.ts';
 
 describe('the progress that three nodes claim', () => {

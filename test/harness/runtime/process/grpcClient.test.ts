@@ -10,7 +10,7 @@ import {
 } from 'node:http2';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { GrpcClient } from '../../../../harness/runtime/process/grpcClient.ts';
-import { kvMethods } from '../../../../harness/runtime/wire/grpcMethods.ts';
+import { kvMethods } from '../../../../harness/wire/grpcMethods.ts';
 import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { keyValueProfile } from '../../../../harness/client/profiles/keyValue.ts';
 import { overGrpc } from '../../../../harness/client/profiles/grpc.ts';
@@ -19,7 +19,7 @@ import { loadService } from '../../../../nodes/host/kvProto.ts';
 import { rpcPath } from '../../../../harness/contract/transport.ts';
 import type { WireRequest } from '../../../../harness/contract/wire.ts';
 import type { Endpoint, NodeClient } from '../../../../harness/runtime/process/nodeClient.ts';
-import { onRealSockets } from '../guest/grpc/onRealSockets.ts';
+import { onRealSockets } from '../../guests/grpc/onRealSockets.ts';
 
 const { Read, Write } = loadService();
 const write: WireRequest = { method: 'POST', path: rpcPath('Write'), body: { key: 'k', value: 1 } };

@@ -1,12 +1,12 @@
 /** The built-in databases in virtual time. test/long/simulatedServers.ts shrinks their failures, and runs more seeds. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { openCampaign } from '../../../../harness/engine/sim/workers.ts';
+import { openCampaign } from '../../../../harness/campaign/workers.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
 import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
-import { missingFor } from '../../runtime/guest/native/running.ts';
+import { missingFor } from '../../guests/native/running.ts';
 import { simulated, written } from '../custom/virtual/simulated.ts';
 
 /** A fixed fault and many operations, so that the verdicts do not depend on the timing of one build of a server. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { chmodSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseCommand } from '../../../../harness/runtime/guest/javascript/command.ts';
+import { parseCommand } from '../../../../harness/guests/javascript/command.ts';
 import { commandFor } from '../../../../harness/targets/maelstrom/scripts.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 

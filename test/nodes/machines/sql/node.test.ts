@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { processProgram } from '../../../../harness/build/processes.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
-import { runTrial } from '../../../../harness/engine/sim/trials/trial.ts';
+import { runTrial } from '../../../../harness/campaign/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../../nodes/host/node.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { OptionsError } from '../../../../harness/contract/options.ts';

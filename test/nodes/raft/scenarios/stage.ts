@@ -11,9 +11,9 @@ import { english } from '../../../english.ts';
 import { describeMessage, describeResponse } from '../describe.ts';
 import type { Message, Request, Response, Status } from '../../../../nodes/raft/messages.ts';
 import { raft } from '../../../../nodes/raft/model.ts';
-import { SimHost } from '../../../../harness/runtime/sim/host.ts';
-import { watchInvariants } from '../../../../harness/runtime/sim/invariants.ts';
-import { Scheduler } from '../../../../harness/runtime/sim/scheduler.ts';
+import { SimHost } from '../../../../harness/simulator/host.ts';
+import { watchInvariants } from '../../../../harness/simulator/invariants.ts';
+import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
 
 interface Envelope {
   readonly from: NodeId;

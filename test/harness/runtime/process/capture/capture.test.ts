@@ -7,8 +7,8 @@ import { fieldsOf, type Json } from '../../../../../harness/base/json.ts';
 import type { NetworkLatency } from '../../../../../harness/contract/latency.ts';
 import type { MessageRecord, Span } from '../../../../../harness/contract/messageRecord.ts';
 import { schemaProblems } from '../../../../../harness/contract/schemas/validate.ts';
-import { grpcProtocol } from '../../../../../harness/runtime/wire/grpcDecoding.ts';
-import { encodeFrame, preface } from '../../../../../harness/runtime/wire/http2Frames.ts';
+import { grpcProtocol } from '../../../../../harness/wire/grpcDecoding.ts';
+import { encodeFrame, preface } from '../../../../../harness/wire/http2Frames.ts';
 import {
   captureNowNs,
   CaptureWriter,
@@ -17,7 +17,7 @@ import {
 } from '../../../../../harness/runtime/process/capture/captureFile.ts';
 import { ClientCapture } from '../../../../../harness/runtime/process/capture/clientCapture.ts';
 import { excerptOf, type ExcerptOptions } from '../../../../../harness/runtime/process/capture/excerpt.ts';
-import { framed } from '../../../../../harness/runtime/wire/grpcCall.ts';
+import { framed } from '../../../../../harness/wire/grpcCall.ts';
 import { eventually } from '../../../../eventually.ts';
 import { a, b, httpRequest, httpResponse, LinkBench, RecordingServer } from '../links/linkBench.ts';
 

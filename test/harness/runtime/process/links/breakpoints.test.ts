@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { createPrng } from '../../../../../harness/base/prng.ts';
 import type { Boundary, ObservedMessage } from '../../../../../harness/contract/breakpoint.ts';
-import { MessageGate } from '../../../../../harness/runtime/messageGate.ts';
+import { MessageGate } from '../../../../../harness/simulator/messageGate.ts';
 import { DirectedLink } from '../../../../../harness/runtime/process/links/link.ts';
 import { MessageStream } from '../../../../../harness/runtime/process/links/messageStream.ts';
 import { RealTime } from '../../../../../harness/runtime/process/links/realTime.ts';

@@ -4,7 +4,7 @@ import { nodeId } from '../../../../../harness/base/ids.ts';
 import type { CaptureWriter } from '../../../../../harness/runtime/process/capture/captureFile.ts';
 import { listenOnFreePort } from '../../../../../harness/runtime/process/freePort.ts';
 import type { LinkTraffic } from '../../../../../harness/runtime/process/links/link.ts';
-import { requestParser } from '../../../../../harness/runtime/wire/frameParser.ts';
+import { requestParser } from '../../../../../harness/wire/frameParser.ts';
 import { Mesh } from '../../../../../harness/runtime/process/links/mesh.ts';
 import type { NetworkLatency } from '../../../../../harness/contract/latency.ts';
 import { openLink, type LinkRule } from '../../../../../harness/contract/runtime.ts';

@@ -1,6 +1,6 @@
 /** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
 import assert from 'node:assert/strict';
-import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
+import { openCampaign } from '../../../../../harness/campaign/workers.ts';
 import { isLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { errorOf, passingSeeds, simulated, written } from '../virtual/simulated.ts';

@@ -1,10 +1,10 @@
 /** What a user's checker finds in virtual time survives shrinking and storing. */
 import assert from 'node:assert/strict';
 import type { Op } from '../../../../../harness/contract/event.ts';
-import { resultsIn } from '../../../../../harness/engine/sim/findings.ts';
-import { endAtFailure } from '../../../../../harness/engine/sim/trials/roundReductions.ts';
-import type { Scenario } from '../../../../../harness/engine/sim/trials/scenario.ts';
-import { signatureOf } from '../../../../../harness/engine/sim/trials/signature.ts';
+import { resultsIn } from '../../../../../harness/campaign/findings.ts';
+import { endAtFailure } from '../../../../../harness/campaign/trials/roundReductions.ts';
+import type { Scenario } from '../../../../../harness/campaign/trials/scenario.ts';
+import { signatureOf } from '../../../../../harness/campaign/trials/signature.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { errorOf, simulated, written } from './simulated.ts';
 

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../../programs.ts';
-import { missingFor } from '../../../runtime/guest/native/running.ts';
+import { missingFor } from '../../../guests/native/running.ts';
 import { errorOf, simulated, written } from './simulated.ts';
 
 /** It answers with the content of the file whose path is in its configuration. */

@@ -1,10 +1,10 @@
 /** As in a real run, a power loss spares what a test's nodes wrote before the cluster was ready. */
 import assert from 'node:assert/strict';
-import { readScenario } from '../../../../../harness/engine/sim/failureFolder.ts';
-import { simulate } from '../../../../../harness/engine/sim/simulate.ts';
+import { readScenario } from '../../../../../harness/campaign/failureFolder.ts';
+import { simulate } from '../../../../../harness/campaign/simulate.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../../programs.ts';
-import { missingFor } from '../../../runtime/guest/native/running.ts';
+import { missingFor } from '../../../guests/native/running.ts';
 import { errorOf, simulated, written } from './simulated.ts';
 
 /**

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
-import { planTrial } from '../../../../../harness/engine/sim/trials/trialPlan.ts';
-import { openCampaign } from '../../../../../harness/engine/sim/workers.ts';
+import { planTrial } from '../../../../../harness/campaign/trials/trialPlan.ts';
+import { openCampaign } from '../../../../../harness/campaign/workers.ts';
 import { runCommand } from '../../../../command.ts';
 import { isLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { needs } from '../../../../programs.ts';
-import { missingFor } from '../../../runtime/guest/native/running.ts';
+import { missingFor } from '../../../guests/native/running.ts';
 import { errorOf, passingSeeds, simulated, written } from './simulated.ts';
 
 const server = `import { createServer } from 'node:http';

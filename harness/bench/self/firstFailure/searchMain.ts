@@ -1,5 +1,0 @@
-/** The worker process of `bench-sim --first-failure`. It is built and started like that of `sim`, so it is as fast. */
-import { serveTasks } from '../../../engine/workerPool.ts';
-import { search } from './search.ts';
-
-serveTasks(search);

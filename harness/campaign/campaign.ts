@@ -1,0 +1,168 @@
+/** Turns options into a campaign, and a failed trial into the command that reproduces it. */
+import type { System } from '../contract/system.ts';
+import { flagArgs } from '../text/flags.ts';
+import { rotationOf } from './rotation.ts';
+import type { Campaign } from './trials/trialPlan.ts';
+import { shellCommand } from '../text/shellQuote.ts';
+import { withoutFile } from '../latency/file.ts';
+import { planRun } from '../engine/plan.ts';
+import { optionName } from '../targets/modelOptions.ts';
+import { referenceTarget } from '../targets/reference/target.ts';
+import { simRuntime } from '../simulator/abilities.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
+import type { Isolation } from '../guests/transport.ts';
+import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
+
+/** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
+export interface CampaignOptions {
+  readonly model?: string;
+  /** The file of a user's test. */
+  readonly system?: string;
+  readonly submission?: string;
+  readonly manifest?: string;
+  readonly rules?: string;
+  /** `sandbox` is the flag `--sandbox`. It changes no result, so commands that reproduce a seed omit it. */
+  readonly isolation?: Isolation;
+  /** Run Python and JavaScript in the native guest too. A fallback sets it. */
+  readonly native?: boolean;
+  readonly maelstrom?: string;
+  /** The arguments of a Maelstrom program. */
+  readonly args?: readonly string[];
+  readonly challenge?: string;
+  readonly topology?: string;
+  /** Model options, as `name=value`. */
+  readonly set: readonly string[];
+  readonly bug?: string;
+  readonly workload?: string;
+  readonly profile?: string;
+  readonly nodes?: number;
+  readonly concurrency?: number;
+  readonly rate?: number;
+  readonly timeLimit: number;
+  readonly faults?: string;
+  readonly faultInterval?: number;
+  readonly schedule?: string;
+  readonly latency?: string;
+  readonly guarantee?: string;
+  /** A directed test to run instead of random operations and faults. */
+  readonly test?: string;
+  /** Not a flag: the program is so slow to simulate that its seeds are short and dense by default. */
+  readonly isSlow?: true;
+}
+
+export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
+
+function defaultTimeLimit({ isSlow }: Pick<CampaignOptions, 'isSlow'>): number {
+  return isSlow ? simDefaults.slowTimeLimit : simDefaults.timeLimit;
+}
+
+/** The fields of `CampaignOptions`, which other options of a command must not join in shards and scenarios. */
+const optionNames = [
+  ...([
+    'model',
+    'system',
+    'submission',
+    'manifest',
+    'rules',
+    'isolation',
+    'native',
+    'maelstrom',
+    'args',
+    'challenge',
+    'topology',
+    'bug',
+    'workload',
+    'profile',
+  ] as const),
+  ...([
+    'nodes',
+    'concurrency',
+    'rate',
+    'faults',
+    'faultInterval',
+    'schedule',
+    'latency',
+    'guarantee',
+    'test',
+    'isSlow',
+  ] as const),
+] satisfies readonly (keyof CampaignOptions)[];
+
+export function withDefaults(given: Partial<CampaignOptions>): CampaignOptions {
+  const present = optionNames.filter((name) => given[name] !== undefined).map((name) => [name, given[name]]);
+  return {
+    ...(Object.fromEntries(present) as Partial<CampaignOptions>),
+    ...(given.latency !== undefined && { latency: withoutFile(given.latency) }),
+    set: given.set ?? [],
+    timeLimit: given.timeLimit ?? defaultTimeLimit(given),
+  };
+}
+
+export function selectsProgram({
+  system,
+  submission,
+  manifest,
+  maelstrom,
+}: Partial<CampaignOptions>): boolean {
+  return (system ?? submission ?? manifest ?? maelstrom) !== undefined;
+}
+
+/** The campaign of a reference model. Throws UsageError. */
+export function campaignOf(flags: CampaignOptions): Campaign {
+  if (flags.rules !== undefined || flags.isolation !== undefined)
+    throw new UsageError('--rules and --sandbox apply only to a submission: add --submission DIR');
+  if (flags.native === true) throw new UsageError(message('native-needs-program'));
+  return campaignFor(referenceTarget(flags), flags);
+}
+
+/**
+ * Plans one run first, which validates the options and settles what must be the same in every seed. `isResizable`: seeds may
+ * vary the cluster size. Throws UsageError.
+ */
+export function campaignFor<Model extends System>(
+  target: SystemUnderTest<Model>,
+  flags: CampaignOptions,
+  isResizable = true,
+): Campaign<Model> {
+  const { model, config, workload } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
+  // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
+  const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
+  const given = flags.set.map(optionName);
+  const isDeployed = model.options.some(({ name, isDeployment }) => isDeployment && given.includes(name));
+  const settings = {
+    ...fixed,
+    timeLimit: flags.timeLimit,
+    workload: config.workload,
+    ...(flags.concurrency !== undefined && { concurrency: flags.concurrency }),
+    ...(flags.faultInterval !== undefined && { faultInterval: flags.faultInterval }),
+    ...(rate !== undefined && (flags.rate ?? flags.challenge) !== undefined && { rate }),
+    // The entries of a schedule may name nodes, and were validated for this cluster size.
+    ...((schedule !== undefined || isDeployed || !isResizable) && { nodes: config.nodes }),
+    ...(schedule !== undefined && { entries: config.schedule }),
+  };
+  const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
+  return { target, settings, ...bursts, profiles: rotationOf({ target, model, config, workload }, flags) };
+}
+
+/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
+export function simReproLine(
+  flags: Partial<CampaignOptions>,
+  {
+    seed,
+    profile,
+    seeds = 1,
+  }: { readonly seed: number; readonly profile: string | undefined; readonly seeds?: number },
+): string {
+  // A user's test may have another default.
+  const isDefault = flags.system === undefined && flags.timeLimit === defaultTimeLimit(flags);
+  const timeLimit = isDefault ? undefined : flags.timeLimit;
+  const { args = [] } = flags;
+  const words = flagArgs({ ...flags, ...(flags.test === undefined && { seeds, profile }), seed, timeLimit }, [
+    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
+    ...(['test', 'seeds', 'seed', 'profile'] as const),
+    ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
+    ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+  ]);
+  return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
+}

@@ -1,0 +1,178 @@
+/** Stores what a campaign found. A failure is stored before it is shrunk, so that it survives whatever ends the shrinking. */
+import { readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { roundSentences } from '../../reports/data/rounds.ts';
+import { keyLinesOf } from '../../reports/source/keyLines.ts';
+import { languages } from '../../reports/story/languages.ts';
+import { HarnessError } from '../contract/exit.ts';
+import { faultEventsIn } from '../contract/faultEvent.ts';
+import type { Language } from '../contract/language.ts';
+import {
+  message,
+  phrase,
+  phraseOf,
+  phraseOfError,
+  withCoded,
+  type Phrase,
+} from '../contract/messages/index.ts';
+import type { Results } from '../contract/results.ts';
+import { runPaths } from '../store/runFolder.ts';
+import { explainStored } from '../engine/explainStored.ts';
+import { replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
+import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
+import type { RecordedRun } from './serve.ts';
+import { stepsOf } from './steps.ts';
+import type { Workers } from './workers.ts';
+
+export interface FindingOptions extends Storage {
+  /** Shrink the first failure. Ignored for a shard. */
+  readonly shrink?: boolean;
+  /** Store the first failure as a run folder. By default, a campaign does so only with `shrink`, and a replay always. */
+  readonly store?: boolean;
+  /** Stops the work. The result then covers the runs that have finished. */
+  readonly signal?: AbortSignal;
+  readonly onShrink?: (seed: number) => void;
+  /** Called with each assumption, and if the first failure could not be shrunk or stored. The result is still valid. */
+  readonly onWarning?: (warning: Phrase) => void;
+}
+
+/** Failures that cannot be run a second time. */
+const unrepeatable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
+
+/** Stores and shrinks the first failure. Without one, stores the first seed that was abandoned, as it is. */
+export async function storeFirstFinding(
+  result: SimResult,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimResult> {
+  const { shrink = false, store = shrink, signal } = options;
+  const [first, ...others] = result.failures;
+  if (!store || unrepeatable.has(first?.kind ?? '') || signal?.aborted) return result;
+  if (first === undefined) return storeAbandoned(result, workers, options);
+  const stored = shrink
+    ? await storeAndShrink(first, workers, options)
+    : await storeSeed(first, 'unshrunk', workers, options).catch(
+        warn(message('seed-not-stored', { seed: first.seed }), options),
+      );
+  return { ...result, failures: [stored ?? first, ...others] };
+}
+
+/** Handles an error in storing. Whatever went wrong, the failures that were found stand. */
+export function warn(what: Phrase, { onWarning }: FindingOptions): (error: unknown) => undefined {
+  return (error) => {
+    onWarning?.(phrase`${what}: ${phraseOfError(error)}`);
+  };
+}
+
+async function storeAndShrink(
+  failure: SimFailure,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimFailure | undefined> {
+  const shrink = (): Promise<SimFailure | undefined> =>
+    storeSeed(failure, 'shrunk', workers, options).catch(
+      warn(message('seed-not-shrunk', { seed: failure.seed }), options),
+    );
+  // A directed test has nothing to remove.
+  if (workers.campaign.test !== undefined) return shrink();
+  // The smaller run may fit where this one does not. Otherwise it reports the error.
+  const whole = await storeSeed(failure, 'unshrunk', workers, options).catch(() => undefined);
+  if (options.signal?.aborted) return whole;
+  options.onShrink?.(failure.seed);
+  const shrunk = await shrink();
+  if (shrunk === undefined) return whole;
+  if (whole?.folder !== undefined)
+    await rm(whole.folder, { recursive: true, force: true }).catch(warn(message('unshrunk-kept'), options));
+  return shrunk;
+}
+
+/** The field of a failure that describes its stored run. */
+type Form = 'shrunk' | 'unshrunk';
+
+/** Undefined if the campaign was stopped. */
+async function storeSeed(
+  failure: SimFailure,
+  form: Form,
+  workers: Workers,
+  storage: Storage,
+): Promise<SimFailure | undefined> {
+  const run = await workers.record({ kind: form === 'shrunk' ? 'shrink' : 'record', seed: failure.seed });
+  if (run?.trial.kind === null) throw new HarnessError(message('failure-not-repeated'));
+  return run && { ...failure, ...(await storeRun(run, form, workers, storage)) };
+}
+
+async function storeAbandoned(
+  result: SimResult,
+  workers: Workers,
+  options: FindingOptions,
+): Promise<SimResult> {
+  const { firstUnknown } = result;
+  if (firstUnknown?.isAbandoned !== true) return result;
+  const folder = await workers
+    .record({ kind: 'record', seed: firstUnknown.seed })
+    .then((run) => run && writeRunFolder(workers.campaign, workers.options, run, options))
+    .catch(warn(message('seed-not-stored', { seed: firstUnknown.seed }), options));
+  return folder === undefined ? result : { ...result, firstUnknown: { ...firstUnknown, folder } };
+}
+
+export async function storeRun(
+  run: RecordedRun,
+  form: Form,
+  workers: Workers,
+  storage: Storage,
+): Promise<Pick<SimFailure, 'folder' | Form>> {
+  const folder = await writeRunFolder(workers.campaign, workers.options, run, storage);
+  const results = resultsIn(folder);
+  const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
+  const lines = keyLinesOf(run, results, storage.describeIn);
+  const steps = run.config.system === undefined || run.scenario.rounds ? [] : stepsOf(run.history);
+  const stored: ShrunkFailure = withCoded({
+    ...sizeOf(run),
+    ...(run.scenario.rounds && {
+      roundSteps: roundSentences(run.history, run.failure?.timeNs, storage.describeIn),
+    }),
+    ...(steps.length > 0 && { steps }),
+    explanation: phraseOf(run.trial, run.trial.explanation),
+    ...(diagnosis && { diagnosis }),
+    ...(lines.length > 0 && { lines }),
+    repro: replayLine(folder),
+  });
+  return { folder, [form]: stored };
+}
+
+function sizeOf({
+  scenario,
+  trial,
+  history,
+}: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
+  const { nodes, schedule, rounds } = scenario;
+  const events = faultEventsIn(history);
+  const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
+  const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;
+  return {
+    nodes,
+    faults: rounds === undefined ? schedule.length : events.filter(({ kind }) => kind === 'start').length,
+    ...(rounds && { rounds: rounds.length }),
+    operations: trial.operations,
+    ...(finalOperations > 0 && { finalOperations }),
+  };
+}
+
+export function resultsIn(folder: string): Results {
+  return JSON.parse(readFileSync(runPaths(folder).results, 'utf8')) as Results;
+}
+
+export function diagnosisOf(
+  run: RecordedRun,
+  folder: string,
+  results: Results,
+  language: Language = 'en',
+): ShrunkFailure['diagnosis'] {
+  const explained =
+    results.internalFailure === undefined
+      ? explainStored(languages[language], folder, run.history, results, run)
+      : undefined;
+  if (explained === undefined) return undefined;
+  const { headline, what, rows, faults } = explained;
+  return { headline, what, rows, ...(faults && { faults }) };
+}

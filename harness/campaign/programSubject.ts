@@ -1,0 +1,101 @@
+/** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
+import { joined, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { rosterOf } from '../contract/roster.ts';
+import { ProgramError } from '../contract/exit.ts';
+import { runPaths } from '../store/runFolder.ts';
+import { Unsupported } from '../guests/machine.ts';
+import { ProgramSimulator } from '../guests/simulateProgram.ts';
+import { Watchdog } from '../guests/watchdog.ts';
+import { quietPersonality } from '../simulator/personality.ts';
+import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
+import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
+import { timedProfiles } from './trials/profiles.ts';
+import { runSetupOf } from './trials/trial.ts';
+import { runnerOf } from '../engine/planned.ts';
+import type { CampaignOptions } from './campaign.ts';
+import { openProgram, rethrowUnsupported } from './programCampaign.ts';
+import type { SimSubject } from './serve.ts';
+
+/** Enough for every kind of operation to succeed once, even after a slow first election. */
+const firstRun = { rate: 4, timeLimit: 15, entries: [] } as const;
+
+/** Until `closeProgram`, a process runs a single program, whatever the options of its campaigns. The key is its `isNative`. */
+const simulators = new Map<boolean | undefined, ProgramSimulator>();
+/** Those in which the program has been seen to work. */
+const working = new Set<ProgramSimulator>();
+let watchdog: Watchdog | undefined;
+/** No user's code has run in this process, as an adapter does, or within reach of it. */
+let isUntouched = true;
+
+/**
+ * `folder` holds the built program, if it has a build. `callLimit` is for the run that checks whether it works. Throws UsageError or
+ * ProgramError.
+ */
+export async function programSubject(
+  options: CampaignOptions,
+  folder: string | undefined,
+  callLimit?: CallLimit,
+): Promise<SimSubject> {
+  const { campaign, program } = await openProgram(options);
+  if (program.isolation !== 'sandbox' || program.loadClient !== undefined) isUntouched = false;
+  watchdog ??= new Watchdog();
+  const simulator =
+    simulators.get(program.isNative) ??
+    new ProgramSimulator({ ...program, folder: folder ?? program.folder }, watchdog);
+  simulators.set(program.isNative, simulator);
+
+  const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
+    simulator
+      .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
+      .catch((error: unknown) => rethrowUnsupported(error, options));
+
+  if (!working.has(simulator))
+    await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
+  working.add(simulator);
+  return {
+    campaign,
+    options,
+    refuse: (feature) => rethrowUnsupported(new Unsupported(feature), options),
+    simulate: (each, trace) =>
+      simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
+  };
+}
+
+/** Ends the program's sandboxes, so that this process can run another. Returns false instead if anything of it could remain. */
+export async function closeProgram(): Promise<boolean> {
+  if (!isUntouched) return false;
+  for (const simulator of simulators.values()) await simulator.close();
+  simulators.clear();
+  working.clear();
+  return true;
+}
+
+/** A program that does not start or does not understand its requests would fail every seed, for the wrong reason. */
+async function requireWorking(
+  campaign: SimSubject['campaign'],
+  simulate: (plan: TrialPlan, setup: RunSetup) => Promise<Simulated>,
+): Promise<void> {
+  const { target } = campaign;
+  const profiles = [...campaign.profiles, ...timedProfiles].filter((one) => timedProfiles.includes(one));
+  const settings = { ...campaign.settings, ...firstRun };
+  const plan = { ...planTrial({ target, profiles, settings }, 0), personality: quietPersonality };
+  const setup = runSetupOf(plan);
+  const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
+  const {
+    history,
+    failure,
+    warnings = [],
+    isOverCallLimit,
+    caveats = [],
+  } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  if (isOverCallLimit) return;
+  if (failure !== null && history.length === 0)
+    throw new ProgramError(
+      withCoded({
+        kind: 'start',
+        explanation: joined([phraseOf(failure, failure.explanation), ...warnings, ...caveats], '\n  '),
+      }),
+    );
+  const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
+  if (problem?.kind === 'api') throw new ProgramError(problem);
+}

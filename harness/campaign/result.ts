@@ -1,0 +1,139 @@
+/** The result of a campaign, and its verdict. */
+import type { Explanation } from '../contract/explanation.ts';
+import { withCoded, type Coded } from '../contract/messages/index.ts';
+import type { Results } from '../contract/results.ts';
+import type { KeyLine } from '../contract/source.ts';
+import type { Validity } from '../contract/verdict.ts';
+import { Tally, validityOf, type Summary } from './trials/tally.ts';
+import type { Trial } from './trials/trial.ts';
+import { simReproLine, type CampaignOptions } from './campaign.ts';
+
+export interface SeedRange {
+  readonly first: number;
+  readonly count: number;
+}
+
+export interface SimFailure extends Coded, Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
+  /** The command that reproduces it. */
+  readonly repro: string;
+  /** Only for the first failure: its run folder. */
+  readonly folder?: string;
+  readonly shrunk?: ShrunkFailure;
+  /** Instead of `shrunk`, if the folder holds the whole seed. */
+  readonly unshrunk?: ShrunkFailure;
+}
+
+export interface ShrunkFailure extends Coded {
+  readonly nodes: number;
+  readonly faults: number;
+  /** In the profile `rounds`, the faults come from these. */
+  readonly rounds?: number;
+  /** What happened in each round, including a last one that reconnects all nodes. */
+  readonly roundSteps?: readonly string[];
+  /** The operations and faults of a user's test, if they are few. */
+  readonly steps?: readonly string[];
+  readonly operations: number;
+  /** Those of them that Ordeal added after the scenario's own, such as final reads. */
+  readonly finalOperations?: number;
+  readonly explanation: string;
+  /** The explanation in its report. Absent after a crash or a broken invariant, which need not show in the history. */
+  readonly diagnosis?: Pick<Explanation, 'headline' | 'what' | 'rows' | 'faults'>;
+  /** The lines of a user's program behind the main steps of its report. */
+  readonly lines?: readonly KeyLine[];
+  /** The command that replays it. */
+  readonly repro: string;
+}
+
+/** The replay of a scenario from the playground. It is stored whatever its verdict. */
+export interface PlaygroundReplay
+  extends
+    Pick<Results, 'valid' | 'reasons' | 'warnings' | 'coded'>,
+    Pick<ShrunkFailure, 'diagnosis' | 'repro'> {
+  readonly folder: string;
+  readonly moves: number;
+}
+
+/** What a replay ran. It stops after the scenario if that fails. */
+export interface Replay {
+  /** The seed that the scenario came from. */
+  readonly seed: number;
+  readonly tried: readonly ReplayStage[];
+}
+
+export interface ReplayStage extends Pick<Summary, 'unknown' | 'vacuous'> {
+  /** The stored scenario, other timings of it, the original seed, or other timings of that. */
+  readonly what: 'scenario' | 'timings' | 'seed' | 'seed-timings';
+  readonly runs: number;
+  /** The kind of failure that ended the stage; null if there was none. */
+  readonly failure: string | null;
+}
+
+/** The data that `mergeShards` needs from one part of a campaign. */
+export interface SimShard {
+  /** 1-based. */
+  readonly number: number;
+  readonly of: number;
+  readonly release: string;
+  readonly flags: CampaignOptions;
+  /** The seeds of the whole campaign. */
+  readonly seeds: SeedRange;
+  /** The trials of this part only. */
+  readonly trials: readonly Trial[];
+}
+
+/** The output of `sim --json`, plus `valid` and `firstUnknown`. */
+export interface SimResult extends Omit<Summary, 'failures'> {
+  readonly valid: Validity;
+  /** In seed order. */
+  readonly failures: readonly SimFailure[];
+  readonly seedsPerMinute: number;
+  /** The command that reproduces the first seed without a verdict. */
+  readonly unknownRepro?: string;
+  readonly shard?: SimShard;
+  readonly playground?: PlaygroundReplay;
+  readonly replay?: Replay;
+}
+
+export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
+  const failures = summary.failures.map(({ seed, profile, kind, explanation, coded }) =>
+    withCoded({
+      seed,
+      profile,
+      kind,
+      explanation,
+      coded,
+      repro: simReproLine(options, { seed, profile }),
+    }),
+  );
+  const unknownRepro = summary.firstUnknown
+    ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
+    : undefined;
+  return {
+    valid: validityOf(summary),
+    ...summary,
+    failures,
+    seedsPerMinute,
+    ...(unknownRepro !== undefined && { unknownRepro }),
+  };
+}
+
+export function summaryOf(trials: readonly Trial[]): Summary {
+  const tally = new Tally();
+  for (const trial of trials) tally.add(trial);
+  return tally.summary();
+}
+
+export function perMinute(seeds: number, sinceMs: number): number {
+  return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
+}
+
+/** `spell` adapts a command to how the user started Ordeal. */
+export function withSpelling(result: SimResult, spell: (command: string) => string): SimResult {
+  const failures = result.failures.map(({ shrunk, unshrunk, ...failure }) => ({
+    ...failure,
+    repro: spell(failure.repro),
+    ...(shrunk && { shrunk: { ...shrunk, repro: spell(shrunk.repro) } }),
+    ...(unshrunk && { unshrunk: { ...unshrunk, repro: spell(unshrunk.repro) } }),
+  }));
+  return { ...result, failures };
+}

@@ -1,0 +1,72 @@
+/** Shares the seeds of a campaign among the profiles. */
+import { UsageError } from '../contract/exit.ts';
+import { message } from '../contract/messages/index.ts';
+import { choose } from '../text/choice.ts';
+import { flagArgs } from '../text/flags.ts';
+import type { Plan } from '../engine/plan.ts';
+import { suits } from './trials/ownFaults.ts';
+import { simProfiles, timedProfiles } from './trials/profiles.ts';
+import { roundsProfile } from './trials/roundsProfile.ts';
+import type { SimProfile } from './trials/simProfile.ts';
+
+type Planned = Pick<Plan, 'target' | 'model' | 'config' | 'workload'>;
+
+/** The flags that say when operations and faults happen, which rounds decide by themselves. */
+const timingFlags = [
+  'faults',
+  'faultInterval',
+  'schedule',
+  'rate',
+  'concurrency',
+  'challenge',
+  'latency',
+] as const;
+
+interface Flags extends Partial<Record<(typeof timingFlags)[number], string | number>> {
+  readonly profile?: string;
+  readonly isSlow?: true;
+}
+
+/** The profiles that consecutive seeds use in turn. Throws UsageError. */
+export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[] {
+  const timing = flagArgs(flags, timingFlags);
+  if (flags.profile !== undefined) {
+    const profile = choose('profile', simProfiles, flags.profile);
+    if (profile === roundsProfile && timing.length > 0)
+      throw new UsageError(
+        `the profile rounds times its own operations and faults: omit ${timing.join(' ')}, or choose another profile`,
+      );
+    if (profile === roundsProfile && !suits(profile, planned)) throw new UsageError(message('own.no-rounds'));
+    return [profile];
+  }
+  const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
+  if (timing.length > 0 || planned.config.nodes < 2 || !suits(roundsProfile, planned)) return timed;
+  const count = roundsPerTimedSeed(planned);
+  if (count === 0) return [...timed, roundsProfile];
+  const turns = timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
+  if (!hasElections(planned) || flags.isSlow === true) return turns;
+  // It finds late votes several times sooner than any other profile, so rounds must not crowd it out.
+  const messages = choose('profile', timed, 'messages');
+  return [...turns, ...Array<SimProfile>(count).fill(messages)];
+}
+
+function hasElections({ model, config }: Planned): boolean {
+  return (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
+}
+
+/** By the finds per CPU second in harness/docs/performance.md. With 0, rounds get one turn like any other profile. */
+function roundsPerTimedSeed(planned: Planned): number {
+  if (hasElections(planned)) return 3;
+  return planned.target.isSimulatable ? 1 : 0;
+}
+
+function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags): readonly SimProfile[] {
+  // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
+  const isIdle = ({ name }: SimProfile): boolean =>
+    name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
+  const profiles = timedProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
+  // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
+  const isRevealing = ({ name }: SimProfile): boolean =>
+    name === 'messages' && isSlow === true && target.state?.raft !== undefined;
+  return [...profiles, ...profiles.filter(isRevealing)];
+}

@@ -1,0 +1,248 @@
+/** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
+import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { System } from '../contract/system.ts';
+import { rosterOf } from '../contract/roster.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
+import { stallKind, type Results } from '../contract/results.ts';
+import type { SimTrace } from '../contract/trace.ts';
+import { sessionsFor } from '../run/sessions.ts';
+import type { Constraints } from './trials/reductions.ts';
+import { planScenario, recordSeed, type RecordedSeed, type Scenario } from './trials/scenario.ts';
+import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials/shrink.ts';
+import { signatureOf } from './trials/signature.ts';
+import type { Simulated } from '../simulator/simulation.ts';
+import { Trace } from '../simulator/trace.ts';
+import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
+import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/trial.ts';
+import { resultsOf } from '../engine/results.ts';
+import { serveTasks } from '../engine/workerPool.ts';
+import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
+import { hasFallback } from './fallback.ts';
+import type { Recorded } from '../contract/recorded.ts';
+import { asPlayed } from './session/storedSession.ts';
+import { workloads } from '../../workloads/index.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+
+/** A reference model or a user's program, ready to run. */
+export interface SimSubject<Model extends System = System> {
+  readonly campaign: Campaign<Model>;
+  /** With their defaults. */
+  readonly options: CampaignOptions;
+  simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
+  /** For a user's program: ends the campaign, because this cannot be simulated. */
+  refuse?(feature: Phrase): never;
+}
+
+export type Work =
+  | { readonly kind: 'seeds'; readonly seeds: readonly number[] }
+  | { readonly kind: 'shrink'; readonly seed: number }
+  | { readonly kind: 'record'; readonly seed: number }
+  | { readonly kind: 'replay'; readonly scenario: Scenario };
+
+/** Apart from `test`, the options are the same in every task of a worker. `folder` holds the built program, if it has a build. */
+export type Task = Work & { readonly options: CampaignOptions; readonly folder?: string | undefined };
+
+/** One run with everything that its run folder needs. */
+export interface RecordedRun extends Recorded, SimTrace {
+  readonly scenario: Scenario;
+  readonly trial: Trial;
+  readonly config: RunConfig;
+  /** Set if the user's own checkers judged the run. They may read variables that only this process has seen change. */
+  readonly results?: Results;
+}
+
+/** Limits on one shrink, which keep it under about a minute. */
+const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
+
+/** The start of a cluster of real servers would use up the steps in a few attempts, so they get this many in any case. */
+const serverAttemptsMin = 60;
+
+/** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
+function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { rounds }: Scenario): number {
+  if (campaign.target.isSimulatable) return steps;
+  // Rounds spend most of their steps on timers, which cost far less than requests.
+  if (rounds !== undefined) return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
+  if (options.isSlow === true) return 6000 + 30 * steps;
+  // Every run of a user's test loads its drivers or libraries again, which is most of the cost of a small one.
+  return options.system === undefined ? 10 * steps : 3000 + 5 * steps;
+}
+
+/** Throws UsageError. */
+export async function referenceSubject(options: CampaignOptions): Promise<SimSubject<NodeModel>> {
+  const campaign = campaignOf(options);
+  await prepareCampaign(campaign);
+  return { campaign, options, simulate: simulatePlan };
+}
+
+/**
+ * Serves tasks on the subjects that their options select. A subject is opened once, for all its directed tests. `closeAll` tells
+ * whether the worker may go on to another program.
+ */
+export function serveSubjects<T extends { readonly options: Partial<CampaignOptions> }, Result>(
+  open: (task: T) => Promise<SimSubject>,
+  perform: (subject: SimSubject, task: T) => Promise<Result>,
+  closeAll?: () => Promise<boolean>,
+): void {
+  const opened = new Map<string, SimSubject>();
+  const handle = async (task: T): Promise<Result> => {
+    const { test, ...others } = task.options;
+    const key = JSON.stringify(others);
+    const subject = opened.get(key) ?? (await open({ ...task, options: others }));
+    opened.set(key, subject);
+    if (test === undefined) return perform(subject, task);
+    const { campaign, options } = subject;
+    return perform({ ...subject, campaign: { ...campaign, test }, options: { ...options, test } }, task);
+  };
+  serveTasks(handle, async () => {
+    opened.clear();
+    return (await closeAll?.()) ?? false;
+  });
+}
+
+export function serveCampaign(
+  open: (options: CampaignOptions, folder: string | undefined) => Promise<SimSubject>,
+): void {
+  serveSubjects((task: Task) => open(task.options, task.folder), performWork);
+}
+
+async function performWork(subject: SimSubject, task: Task): Promise<readonly Trial[] | RecordedRun> {
+  if (task.kind === 'record')
+    return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
+  if (task.kind === 'replay') return record(subject, task.scenario);
+  if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
+  const trials: Trial[] = [];
+  for (const seed of task.seeds)
+    trials.push(
+      await runSeed(subject, seed).catch((error: unknown) =>
+        rethrowWithRepro(error, subject, task.options, seed),
+      ),
+    );
+  return trials;
+}
+
+async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
+  const { campaign } = subject;
+  const plan = planTrial(campaign, seed);
+  const { statements, ...simulated } = await subject.simulate(plan);
+  const trial = { ...trialOf(plan, simulated), ...(statements && { statements }) };
+  // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
+  if (trial.kind === null || campaign.target.isSimulatable) return trial;
+  if ((await subject.simulate(plan)).hash === trial.hash) return trial;
+  if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed }));
+  const explanation = message('nondeterminism', {
+    kind: trial.kind,
+    explanation: phraseOf(trial, trial.explanation),
+  });
+  return withCoded({ ...trial, kind: 'nondeterminism', explanation });
+}
+
+function rethrowWithRepro(
+  error: unknown,
+  { campaign }: SimSubject,
+  options: CampaignOptions,
+  seed: number,
+): never {
+  if (error instanceof UsageError || error instanceof HarnessError) throw error;
+  const repro = simReproLine(options, { seed, profile: profileOf(campaign, seed).name });
+  throw new HarnessError(
+    `the simulator itself failed at seed ${seed}; reproduce it with\n  ${repro}\n${stackOf(error)}`,
+  );
+}
+
+/** The seed must fail, or be abandoned. */
+export async function shrinkSeed<Model extends System>(
+  subject: SimSubject<Model>,
+  seed: number,
+  budget: ShrinkBudget = shrinkBudget,
+): Promise<Scenario> {
+  const recorded = recordSeed(subject.campaign, seed);
+  return shrinkRun(subject, recorded, await subject.simulate(recorded.plan), budget);
+}
+
+/** The same, for a caller that has run the seed's plan already. */
+export async function shrinkRun<Model extends System>(
+  subject: SimSubject<Model>,
+  { plan, scenarioOf }: RecordedSeed<Model>,
+  original: Simulated,
+  budget: ShrinkBudget,
+): Promise<Scenario> {
+  const { campaign } = subject;
+  const ownCheckers = ownCheckersOf(plan);
+  const wanted = signatureOf(trialOf(plan, original), original.history, ownCheckers);
+  const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
+    const planned = planScenario(campaign, scenario);
+    const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
+    const simulated = await unlessRefused(subject, candidate);
+    if (simulated === undefined)
+      return { hasFailed: false, history: [], steps: costOf(subject, original, scenario) };
+    const { history, failure } = simulated;
+    const hasFailed = signatureOf(trialOf(candidate, simulated), history, ownCheckers) === wanted;
+    const hasServers = subject.options.system !== undefined && simulated.isNative === true;
+    const cost = costOf(subject, simulated, scenario);
+    const steps = hasServers ? Math.min(cost, budget.steps / serverAttemptsMin) : cost;
+    return { hasFailed, history, failedNs: failure?.timeNs, steps };
+  };
+  const isStall = wanted === stallKind;
+  const scripted = {
+    ...scenarioOf(original.history),
+    ...(isStall && !plan.script && { demandsProgress: true }),
+  };
+  if (campaign.test !== undefined) return scripted;
+  // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
+  const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
+  const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
+  const failing = { scenario, history: original.history, failedNs: original.failure?.timeNs };
+  return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
+}
+
+/** A smaller run may reach code that needs the native guest. The failure that was found without it stands. */
+async function unlessRefused<Model extends System>(
+  subject: SimSubject<Model>,
+  plan: TrialPlan<Model>,
+): Promise<Simulated | undefined> {
+  try {
+    return await subject.simulate(plan);
+  } catch (error) {
+    if (hasFallback(error)) return undefined;
+    throw error;
+  }
+}
+
+/** The names of the checkers in a user's test. */
+function ownCheckersOf({ config, workload }: TrialPlan): readonly string[] {
+  if (config.system?.hasOwnChecks !== true) return [];
+  const builtIn = workloads.find(({ name }) => name === workload.name)?.always ?? [];
+  return workload.always.filter((checker) => !builtIn.includes(checker)).map(({ name }) => name);
+}
+
+function constraintsOf({ settings }: Campaign<System>, plan: TrialPlan): Constraints {
+  const { model, config } = plan;
+  const { options, guarantee } = config;
+  return {
+    // Options such as quorum sizes were validated only for the sizes that seeds choose.
+    sizes: settings.nodes === undefined ? [3] : [],
+    entrances: (size) => rosterOf(model, options, size).entrances,
+    isRoaming: sessionsFor(model.claim(options), guarantee) === 'roaming',
+    keepsFinalReads: ownCheckersOf(plan).length > 0,
+  };
+}
+
+export async function record<Model extends System>(
+  subject: SimSubject<Model>,
+  scenario: Scenario,
+): Promise<RecordedRun> {
+  const { campaign } = subject;
+  const plan = planScenario(campaign, scenario);
+  const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
+  const simulated = await subject.simulate(plan, trace);
+  const trial = trialOf(asPlayed(plan, simulated.history), simulated);
+  if (simulated.isNative && trial.kind !== null) {
+    const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
+    if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
+  }
+  const run = { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
+  if (ownCheckersOf(plan).length === 0) return run;
+  const { inCampaign: _, ...alone } = plan;
+  return { ...run, results: resultsOf(alone, run) };
+}

@@ -1,0 +1,162 @@
+/** Runs a campaign: many seeds in virtual time, each checked like a real run. */
+import { randomInt } from 'node:crypto';
+import { availableParallelism } from 'node:os';
+import { codeIdentity } from '../build/identity.ts';
+import { UsageError } from '../contract/exit.ts';
+import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { Tally } from './trials/tally.ts';
+import type { Trial } from './trials/trial.ts';
+import { selectsProgram, simDefaults, type CampaignOptions } from './campaign.ts';
+import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
+import { addToShard, seedsOfShard } from './shards.ts';
+import { hasFallback, withCaveat } from './fallback.ts';
+import { storeFirstFinding } from './findings.ts';
+import { replayScenario, type ReplayOptions } from './replay/replay.ts';
+import { Workers } from './workers.ts';
+
+/** The flags of `sim` in camel case, plus `signal` and `onProgress`. */
+export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
+  /** How many seeds to run. */
+  readonly seeds?: number;
+  /** The first seed; random by default. */
+  readonly seed?: number;
+  /** Worker processes; one per core by default. */
+  readonly jobs?: number;
+  /** Run only part `number` (from 1) of `of`. Needs `seed`. */
+  readonly shard?: { readonly number: number; readonly of: number };
+  /** Run the scenario of this run folder or file instead of seeds. For a folder of runs, call `replaySuite`. */
+  readonly replay?: string;
+  /** End the campaign at its first failure. */
+  readonly stopsAtFailure?: boolean;
+  readonly onProgress?: (progress: SimProgress) => void;
+  readonly onTestProgress?: (done: number, count: number) => void;
+}
+
+/** Reported once before the first seed, and after every seed. */
+export interface SimProgress {
+  readonly model: string;
+  readonly workload: string;
+  readonly seeds: SeedRange;
+  /** The option `native` is set. After a fallback, the seeds start again with it. */
+  readonly isNative?: boolean;
+  readonly done: number;
+  readonly failures: number;
+  readonly elapsedMs: number;
+}
+
+/** Inclusive bounds of the integer options. */
+export const simBounds = {
+  seeds: [1, 100_000_000],
+  seed: [0, 999_999_999],
+  jobs: [1, 256],
+  nodes: [1, 25],
+  concurrency: [1, 1000],
+  rate: [0, 1_000_000],
+} as const;
+
+/** The upper bound of `timeLimit` and `faultInterval`. */
+export const simSecondsMax = 3600;
+
+/** As many as the summary shows. Unless `seeds` is given, the campaign of a slow program stops there. */
+const enoughFailures = 5;
+
+/** Rejects with UsageError for invalid options. A violation is a result, not an error. */
+export async function simulate(options: SimOptions): Promise<SimResult> {
+  validate(options);
+  const { seeds = simDefaults.seeds, seed, shard, replay, signal } = options;
+  if (replay !== undefined) return replayScenario(replay, options);
+  if (shard !== undefined && (seed === undefined || shard.of > seeds))
+    throw new UsageError(
+      '--shard needs --seed (the same for all shards) and at least as many seeds as shards',
+    );
+  const all = { first: seed ?? randomInt(1_000_000), count: seeds };
+  let hasWarned = false;
+  return Workers.use(options, signal, async (workers) => {
+    const { assumptions = [] } = workers.campaign.target;
+    if (!hasWarned) for (const assumption of assumptions) options.onWarning?.(assumption);
+    hasWarned = true;
+    return withCaveat(await runCampaign(workers, all, options), workers.fallback);
+  });
+}
+
+async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions): Promise<SimResult> {
+  const { jobs = availableParallelism(), shard, onProgress } = options;
+  const flags = workers.options;
+  const range = shard === undefined ? all : seedsOfShard(all, shard);
+  const tally = new Tally();
+  const trials: Trial[] = [];
+  const startedMs = performance.now();
+  const { name } = workers;
+  const report = (): void =>
+    onProgress?.({
+      model: name,
+      workload: workers.campaign.settings.workload,
+      seeds: range,
+      ...(flags.native === true && { isNative: true }),
+      done: tally.seeds,
+      failures: tally.failureCount,
+      elapsedMs: performance.now() - startedMs,
+    });
+  report();
+  const enough = new AbortController();
+  const failuresMax = failuresMaxOf(options, flags);
+  const add = (trial: Trial): void => {
+    if (enough.signal.aborted) return;
+    tally.add(trial);
+    if (shard !== undefined) addToShard(trials, trial);
+    report();
+    if (tally.failureCount === failuresMax && tally.seeds < range.count) enough.abort();
+  };
+  const onTrial = failuresMax < Infinity || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
+  const stops: Phrase[] = [];
+  try {
+    await workers.runSeeds(range, jobs, onTrial, enough.signal);
+  } catch (error) {
+    // The native guest might miss a failure that has already been found.
+    if (!hasFallback(error) || tally.failureCount === 0) throw error;
+    stops.push(
+      message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
+    );
+  }
+  if (enough.signal.aborted && !options.stopsAtFailure)
+    stops.push(message('enough-failures', { failures: enoughFailures, seeds: all.count }));
+  const summary = tally.summary();
+  const caveats = [...summary.caveats, ...stops];
+  const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
+  if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
+  return storeFirstFinding(result, workers, options);
+}
+
+function failuresMaxOf({ stopsAtFailure, seeds, shard }: SimOptions, { isSlow }: CampaignOptions): number {
+  if (stopsAtFailure) return 1;
+  return isSlow === true && seeds === undefined && shard === undefined ? enoughFailures : Infinity;
+}
+
+/** Holds back a trial until those of all earlier seeds have come, so that where a campaign stops does not depend on `jobs`. */
+function inSeedOrder(first: number, add: (trial: Trial) => void): (trial: Trial) => void {
+  const early = new Map<number, Trial>();
+  let next = first;
+  return (trial) => {
+    early.set(trial.seed, trial);
+    for (let due = early.get(next); due !== undefined; due = early.get(next)) {
+      early.delete(next++);
+      add(due);
+    }
+  };
+}
+
+export function validate(options: SimOptions): void {
+  const requireInteger = (name: string, value: number | undefined, min: number, max: number): void => {
+    if (value !== undefined && !(Number.isInteger(value) && value >= min && value <= max))
+      throw new UsageError(`${name} must be an integer from ${min} to ${max}, not ${value}`);
+  };
+  for (const [name, [min, max]] of Object.entries(simBounds))
+    requireInteger(name, options[name as keyof typeof simBounds], min, max);
+  requireInteger('shard.of', options.shard?.of, ...simBounds.seeds);
+  requireInteger('shard.number', options.shard?.number, 1, options.shard?.of ?? 1);
+  for (const name of ['timeLimit', 'faultInterval'] as const) {
+    const value = options[name];
+    if (value !== undefined && !(value > 0 && value <= simSecondsMax))
+      throw new UsageError(`${name} must be above 0 and at most ${simSecondsMax} seconds, not ${value}`);
+  }
+}

@@ -1,0 +1,156 @@
+/** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
+import type { System } from '../../contract/system.ts';
+import { choose } from '../../text/choice.ts';
+import type { Op } from '../../contract/event.ts';
+import type { Round } from '../../contract/round.ts';
+import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { asTriggered } from '../../faults/triggered.ts';
+import type { Invocation } from '../../generator/generator.ts';
+import { exhausted } from '../../generator/leaves.ts';
+import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
+import { quietNetwork } from '../../simulator/network.ts';
+import type { PlanSettings } from '../../engine/plan.ts';
+import { sessionIn } from '../session/parse.ts';
+import type { TimedMove } from '../session/session.ts';
+import { planSession } from '../session/sessionPlan.ts';
+import { timedProfiles } from './profiles.ts';
+import { limitedTo } from './randomRounds.ts';
+import { roundsProfile } from './roundsProfile.ts';
+import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
+
+export interface Scenario {
+  /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
+  readonly seed: number;
+  readonly profile: string;
+  /** Selects the random latencies and timeouts. 0 selects those of the seed. */
+  readonly timing: number;
+  readonly nodes: number;
+  readonly concurrency: number;
+  readonly timeLimitMs: number;
+  readonly schedule: readonly ScheduleEntry[];
+  /** Null if the workload's generator produces them, at `rate` per second. */
+  readonly operations: readonly ScriptedOperation[] | null;
+  readonly rate: number | null;
+  readonly hasFinalReads: boolean;
+  /** Whether faults aim at the observed leader and end during restarts. Absent in scenarios from before they did. */
+  readonly observesNodes?: boolean;
+  /** If true, only faults lose, duplicate or reorder messages. */
+  readonly hasQuietNetwork: boolean;
+  /** Whether faults take keys out of use (generator/sparedKeys.ts). Absent in scenarios from before they did. */
+  readonly sparesKeys?: boolean;
+  /** Whether the model is told the regions of the network. Absent in scenarios from before it was. */
+  readonly knowsRegions?: boolean;
+  /** Whether sockets follow Linux's rules for addresses and ports. Absent in scenarios from before they did. */
+  readonly hasStrictSockets?: boolean;
+  /** Whether the disks of a `--system` are synced once it is ready. Absent in scenarios from before they were. */
+  readonly hasDurableSetup?: boolean;
+  /** They replace the schedule and the operations. */
+  readonly rounds?: readonly Round[];
+  /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
+  readonly demandsProgress?: boolean;
+  /** What a person did in the playground. They replace the schedule and the operations. */
+  readonly moves?: readonly TimedMove[];
+}
+
+/** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
+export interface RecordedSeed<Model extends System> {
+  readonly plan: TrialPlan<Model>;
+  readonly scenarioOf: (history: readonly Op[]) => Scenario;
+}
+
+export function recordSeed<Model extends System>(
+  campaign: Campaign<Model>,
+  seed: number,
+): RecordedSeed<Model> {
+  const plan = planTrial(campaign, seed);
+  const { workload, config } = plan;
+  const invocations: Invocation[] = [];
+  const generator: typeof workload.generator = (options) =>
+    recording(workload.generator(options), (invocation) => invocations.push(invocation));
+  const scriptOf = (history: readonly Op[]): ScriptedOperation[] =>
+    history
+      .filter(({ type }) => type === 'invoke')
+      .flatMap(({ timeNs, process }, at) => {
+        const invocation = invocations[at];
+        const thread = Number(process) % config.concurrency;
+        return invocation === undefined ? [] : [{ ...invocation, atUs: timeNs / 1000, thread }];
+      });
+  return {
+    plan: { ...plan, workload: { ...workload, generator } },
+    scenarioOf: (history) => ({
+      seed,
+      profile: plan.simProfile.name,
+      timing: 0,
+      nodes: config.nodes,
+      concurrency: config.concurrency,
+      timeLimitMs: config.timeLimitSeconds * 1000,
+      schedule: asTriggered(config.schedule, history),
+      operations: workload.isAdaptive ? null : scriptOf(history),
+      rate: workload.isAdaptive ? config.rate : null,
+      hasFinalReads: true,
+      observesNodes: true,
+      hasQuietNetwork: false,
+      sparesKeys: true,
+      hasStrictSockets: true,
+      ...(config.system !== undefined && { hasDurableSetup: true }),
+      ...(config.latency !== undefined && { knowsRegions: true }),
+      ...(plan.script && {
+        rounds: plan.script.rounds,
+        operations: null,
+        timeLimitMs: 1000 * (campaign.settings.timeLimit ?? 1),
+      }),
+    }),
+  };
+}
+
+export function planScenario<Model extends System>(
+  campaign: Campaign<Model>,
+  scenario: Scenario,
+): TrialPlan<Model> {
+  const plan = planEvents(campaign, scenario);
+  const personality = {
+    ...plan.personality,
+    hasLenientSockets: scenario.hasStrictSockets !== true,
+    hasVolatileSetup: scenario.hasDurableSetup !== true,
+  };
+  return { ...plan, personality };
+}
+
+function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {
+  const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
+  const { target } = campaign;
+  if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
+  const ignoresRegions = scenario.knowsRegions !== true;
+  // A directed test is its own script.
+  if (campaign.test !== undefined) {
+    const settings: PlanSettings = { ...target.settings, ignoresRegions };
+    return planTrial({ ...campaign, target: { ...target, settings } }, seed);
+  }
+  const timeLimit = scenario.timeLimitMs / 1000;
+  const { rounds, hasFinalReads } = scenario;
+  const timed = rounds === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
+  const settings = { ...campaign.settings, nodes, timeLimit, ignoresRegions, ...timed };
+  const profiles = [
+    rounds === undefined ? choose('profile', timedProfiles, scenario.profile) : roundsProfile,
+  ];
+  const plan = planTrial({ ...campaign, settings, profiles }, seed);
+  const { workload, personality, prng } = plan;
+  // The program may claim less than when the rounds were stored.
+  const survivable = rounds?.map((round) => limitedTo(plan.config.faults, round));
+  return {
+    ...plan,
+    ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
+    ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
+    workload: {
+      ...workload,
+      keepsKeys: workload.keepsKeys === true || scenario.sparesKeys !== true,
+      ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
+      ...(!hasFinalReads && { finalGenerator: () => exhausted }),
+    },
+    personality: scenario.hasQuietNetwork
+      ? { ...personality, network: { ...personality.network, ...quietNetwork } }
+      : personality,
+    hasLiteralFaults: scenario.observesNodes !== true,
+    prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
+  };
+}

@@ -1,0 +1,27 @@
+/** What a profile (profiles.ts) supplies to the plan of a seed. */
+import type { Prng } from '../../base/prng.ts';
+import type { ScheduleEntry } from '../../contract/schedule.ts';
+import type { ScheduleOptions } from '../../faults/schedule.ts';
+import type { Personality } from '../../simulator/personality.ts';
+
+/** The parameters of a run that the seed picks, unless the command line sets them. */
+export interface RunParameters {
+  readonly nodes: number;
+  readonly faults: readonly string[];
+  readonly faultIntervalSeconds: number;
+  /** Operations per second. */
+  readonly rate: number;
+  /** Concurrent clients, in all or for each node. */
+  readonly concurrency: number | `${number}n`;
+  readonly personality: Personality;
+}
+
+export interface SimProfile {
+  readonly name: string;
+  readonly meaning: string;
+  /** Only for models that support membership changes. */
+  readonly changesMembers?: true;
+  generate(prng: Prng): RunParameters;
+  /** Makes the random schedule harsher, in ways that are practical only in simulation. */
+  tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];
+}

@@ -1,0 +1,144 @@
+/**
+ * Summarizes the trials of a campaign. Trials may arrive in any order and from any number of jobs: the hash is
+ * computed at the end, in seed order.
+ */
+import {
+  message,
+  phraseOf,
+  withCoded,
+  type Coded,
+  type Message,
+  type Phrase,
+} from '../../contract/messages/index.ts';
+import { TraceHash } from '../../simulator/traceHash.ts';
+import type { Trial } from './trial.ts';
+import type { Gap } from '../../contract/results.ts';
+import type { Validity } from '../../contract/verdict.ts';
+import { CampaignEvidence } from '../../results/evidence/campaign.ts';
+import type { NeverRan } from '../../contract/source.ts';
+import { StatementTally } from '../../simulator/statements.ts';
+
+export interface Summary extends Coded {
+  readonly seeds: number;
+  /** In seed order. */
+  readonly failures: readonly Trial[];
+  /** Seeds with an unknown verdict. */
+  readonly unknown: number;
+  /** Seeds with nothing to check. */
+  readonly vacuous: number;
+  readonly operations: number;
+  /** The sum over the trials that have it. */
+  readonly virtualMs?: number;
+  /** Covers the traces of all seeds. */
+  readonly hash: string;
+  /** Counts of protocol events, summed over all seeds. */
+  readonly probes: Readonly<Record<string, number>>;
+  /** The faults that were asked for and that no seed injected. */
+  readonly notInjected: readonly string[];
+  /** What the verdicts of some seeds do not cover. */
+  readonly caveats: readonly string[];
+  /** The invariants that some seed checked on samples of a program's state. */
+  readonly invariants?: readonly string[];
+  /** For each of a program's own files. Absent if a seed failed, which ends a run early. */
+  readonly neverRan?: readonly NeverRan[];
+  /** The evidence that is missing for a pass. */
+  readonly gaps: readonly Gap[];
+  /** The first seed with an unknown verdict, and the reason; null if there is none. */
+  readonly firstUnknown: {
+    readonly seed: number;
+    readonly reason: string;
+    readonly coded?: readonly Message[];
+    readonly isAbandoned?: true;
+    readonly folder?: string;
+  } | null;
+}
+
+export class Tally {
+  private readonly hashes = new Map<number, string>();
+  private readonly failures: Trial[] = [];
+  private readonly unknown: Trial[] = [];
+  private readonly probes = new Map<string, number>();
+  private readonly evidence = new CampaignEvidence();
+  private readonly caveats = new Map<string, Phrase>();
+  private readonly invariants = new Set<string>();
+  private readonly statements = new StatementTally();
+  private vacuous = 0;
+  private firstVacuous: Trial | undefined;
+  private operations = 0;
+  private virtualMs = 0;
+
+  add(trial: Trial): void {
+    this.hashes.set(trial.seed, trial.hash);
+    this.evidence.add(trial);
+    for (const caveat of trial.caveats ?? []) this.caveats.set(caveat, phraseOf(trial, caveat));
+    for (const name of trial.invariants ?? []) this.invariants.add(name);
+    for (const file of trial.statements ?? []) this.statements.add(file);
+    this.operations += trial.operations;
+    this.virtualMs += trial.virtualMs ?? 0;
+    if (trial.kind !== null) this.failures.push(trial);
+    else if (trial.unknown !== null) this.unknown.push(trial);
+    else if (trial.vacuous) {
+      this.vacuous++;
+      if (trial.seed < (this.firstVacuous?.seed ?? Infinity)) this.firstVacuous = trial;
+    }
+    for (const [name, count] of Object.entries(trial.probes))
+      this.probes.set(name, (this.probes.get(name) ?? 0) + count);
+  }
+
+  get seeds(): number {
+    return this.hashes.size;
+  }
+
+  get failureCount(): number {
+    return this.failures.length;
+  }
+
+  summary(): Summary {
+    const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
+    const [first] = this.unknown.sort(bySeed);
+    const vacuous = this.firstVacuous;
+    const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
+    return withCoded({
+      seeds: this.hashes.size,
+      failures: this.failures.sort(bySeed),
+      unknown: this.unknown.length,
+      vacuous: this.vacuous,
+      operations: this.operations,
+      ...(this.virtualMs > 0 && { virtualMs: this.virtualMs }),
+      hash: combined(this.hashes),
+      probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
+      notInjected: this.evidence.notInjected,
+      caveats: [
+        ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
+        ...(vacuous?.whyVacuous === undefined
+          ? []
+          : [message('seed-vacuous', { seed: vacuous.seed, why: phraseOf(vacuous, vacuous.whyVacuous) })]),
+      ],
+      ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
+      ...(neverRan.length > 0 && { neverRan }),
+      gaps: this.evidence.gaps,
+      firstUnknown:
+        first === undefined
+          ? null
+          : withCoded({
+              seed: first.seed,
+              reason: phraseOf(first, first.unknown ?? ''),
+              ...(first.isAbandoned && { isAbandoned: true }),
+            }),
+    });
+  }
+}
+
+export function validityOf({ failures, unknown, gaps }: Summary): Validity {
+  if (failures.length > 0) return false;
+  return unknown > 0 || gaps.length > 0 ? 'unknown' : true;
+}
+
+function combined(hashes: ReadonlyMap<number, string>): string {
+  const hash = new TraceHash();
+  for (const [seed, digest] of [...hashes].sort(([a], [b]) => a - b)) {
+    hash.number(seed);
+    hash.text(digest);
+  }
+  return hash.digest();
+}

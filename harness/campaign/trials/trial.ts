@@ -1,0 +1,175 @@
+/** A trial is one seed of a campaign: its run is planned from the seed, simulated and checked. */
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { nodeBudget } from '../../checkers/budget.ts';
+import { singleNodeWarnings } from '../../checkers/objects/convergence.ts';
+import { conflictWarnings } from '../../checkers/objects/writeConflicts.ts';
+import { discardCaveats } from '../../client/discarded.ts';
+import {
+  joined,
+  message,
+  phraseOf,
+  phrasesOf,
+  withCoded,
+  type Coded,
+} from '../../contract/messages/index.ts';
+import { specOfWorkload } from '../../generator/workload.ts';
+import { apiProfileOf } from '../../client/profiles/index.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
+import type { Results } from '../../contract/results.ts';
+import { rosterOf } from '../../contract/roster.ts';
+import type { FileStatements } from '../../contract/source.ts';
+import { seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
+import type { Runner } from '../../run/runner.ts';
+import type { RunTimings } from '../../run/runnerOptions.ts';
+import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
+import type { Trace } from '../../simulator/trace.ts';
+import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
+import { replaySession } from '../session/sessionRun.ts';
+import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
+import { hiddenReplicaWarnings, unknownLeaderWarnings } from '../../faults/faultReports.ts';
+import type { Recorded } from '../../contract/recorded.ts';
+import { judge, type JudgedPlan } from '../../results/judge.ts';
+import { decidingVerdicts, standingOf } from '../../results/standing.ts';
+
+/** The outcome of one seed. */
+export interface Trial extends Coded {
+  readonly seed: number;
+  readonly profile: string;
+  /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
+  readonly kind: string | null;
+  /** A sentence or two about the violation; empty if there is none. */
+  readonly explanation: string;
+  /** Why there is no verdict; null if there is one. */
+  readonly unknown: string | null;
+  /** There was nothing to check: some kind of operation never succeeded. */
+  readonly vacuous: boolean;
+  readonly whyVacuous?: string;
+  /** The run was stopped early, for the reason in `unknown`. */
+  readonly isAbandoned?: true;
+  readonly operations: number;
+  /** How long it ran after its nodes were ready. Only for the native guest, which can be slower than real time. */
+  readonly virtualMs?: number;
+  readonly hash: string;
+  readonly probes: Readonly<Record<string, number>>;
+  /** Absent if the worker crashed, and in the shards of older releases. */
+  readonly faults?: SeedFaults;
+  /** What the verdict does not cover, such as replicas that could not be compared. */
+  readonly caveats?: readonly string[];
+  /** The invariants that were checked on samples of a program's state. */
+  readonly invariants?: readonly string[];
+  /** What a user's program ran. In a shard, the first trial has it for all. */
+  readonly statements?: readonly FileStatements[];
+}
+
+/** The search budget that all checkers of a run share, many times what a typical run needs. */
+const searchNodesMax = 2_000_000;
+
+/** Shorter than in real runs, since no machine is overloaded here. With `--latency`, the real timeouts apply. */
+const timings: Partial<RunTimings> = { attemptTimeoutMs: 400, operationTimeoutMs: 1200, leaderPollMs: 1000 };
+
+/** Loads what the model needs, such as SQLite. Call it before the first seed. */
+export async function prepareCampaign(campaign: Campaign): Promise<void> {
+  const { model, config } = planTrial(campaign, 0);
+  await model.prepare?.(config.options);
+}
+
+/** Runs one seed of a reference model to its verdict. */
+export function runTrial(campaign: Campaign, seed: number): Trial {
+  const plan = planTrial(campaign, seed);
+  return trialOf(plan, simulatePlan(plan));
+}
+
+export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated {
+  const { model, flaw, config, session } = plan;
+  if (session !== undefined) return replaySession(session, trace);
+  const { options, bug, nodes, latency } = config;
+  // The simulator passes requests directly, whatever the transport.
+  const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
+  return simulate({
+    ...runSetupOf(plan, runnerOf(plan, clients)),
+    ...{ model, options, bug, trace },
+    ...(flaw !== undefined && { flaw }),
+    nodes: rosterOf(model, options, nodes).nodes,
+  });
+}
+
+export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetup {
+  return {
+    run,
+    personality: plan.personality,
+    prng: plan.prng,
+    limitMs: deadlineMsOf(plan) + run.followUpsMs,
+    callLimit: plan.callLimit,
+  };
+}
+
+/** The brief results of a simulated run. Their budget counts steps, so they are the same on every machine. */
+export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
+  return judge(plan, recorded, { budget: nodeBudget(searchNodesMax), isBrief: true });
+}
+
+/** Condenses a run and its results to what a tally needs. */
+export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
+  const { history, hash, probes, sampled } = simulated;
+  const events = faultEventsIn(history);
+  // Rounds, and a directed test that is not about the leader, need not know it.
+  const aims =
+    plan.config.test === undefined && plan.script === undefined
+      ? events
+      : events.filter(({ kind }) => kind !== 'start');
+  const caveats = [
+    ...events.flatMap(hiddenReplicaWarnings),
+    ...unknownLeaderWarnings(aims),
+    ...discardCaveats(history, specOfWorkload(plan.workload)?.observers),
+    ...singleNodeWarnings(results.checkers['convergence']),
+    ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
+    ...(sampled?.warnings ?? []),
+    ...(simulated.caveats ?? []),
+    ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
+  ];
+  return withCoded({
+    seed: plan.config.seed,
+    profile: plan.simProfile.name,
+    operations: history.filter(({ type }) => type === 'invoke').length,
+    ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
+    hash,
+    probes,
+    faults: seedFaults(plan, history),
+    ...(caveats.length > 0 && { caveats }),
+    ...(sampled && { invariants: sampled.invariants }),
+    kind: null,
+    explanation: '',
+    unknown: null,
+    vacuous: false,
+    ...findingOf(results),
+  });
+}
+
+/** The fields in which a trial differs from one that held. */
+function findingOf(results: Results): Partial<Trial> {
+  const reasons = phrasesOf(results, results.reasons);
+  switch (standingOf(results)) {
+    case 'held':
+      return {};
+    case 'violated':
+      return violationOf(results);
+    case 'vacuous':
+      return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
+    case 'abandoned':
+      return withCoded({ unknown: reasons[0]!, isAbandoned: true });
+    default:
+      return withCoded({ unknown: joined(reasons, '; ') });
+  }
+}
+
+function violationOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'coded'> {
+  const { internalFailure: failure } = results;
+  if (failure === undefined) {
+    const [kind, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
+    const [first] = anomalies;
+    return withCoded({ kind, explanation: first === undefined ? '' : phraseOf(first, first.explanation) });
+  }
+  const text = phraseOf(failure, failure.explanation);
+  const explanation = message('at-time', { text, ms: Math.round(failure.timeNs / 1e6) });
+  return withCoded({ kind: failure.kind, explanation });
+}

@@ -1,0 +1,222 @@
+/**
+ * Plans one seed of a campaign. The seed's profile supplies the settings that the user left open, and the planner of real
+ * runs does the rest. The same campaign and seed give the same plan in any process, on any machine.
+ */
+import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { createPrng, type Prng } from '../../base/prng.ts';
+import { paceOf, stretchOf } from '../../contract/pace.ts';
+import type { System } from '../../contract/system.ts';
+import { networkNamed } from '../../latency/networks.ts';
+import { simRuntime } from '../../simulator/abilities.ts';
+import type { HostFlaw } from '../../simulator/flaws.ts';
+import { quietPersonality, type Personality } from '../../simulator/personality.ts';
+import type { CallLimit } from '../../simulator/simulation.ts';
+import { optionName } from '../../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
+import { planRun, type Plan, type PlanSettings } from '../../engine/plan.ts';
+import type { Session } from '../session/session.ts';
+import type { SimProfile } from './simProfile.ts';
+import { faultsOfSeed } from './ownFaults.ts';
+import { randomRounds } from './randomRounds.ts';
+import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
+import { claimsToSurvive } from '../../faults/survival.ts';
+import { faultyPhase } from '../../faults/schedule.ts';
+import { isTrap } from '../../faults/triggered.ts';
+import { atTimes, burstTimesNs } from '../../generator/bursts.ts';
+import type { Workload } from '../../generator/workload.ts';
+import { planDirected } from '../../engine/directedPlan.ts';
+
+/** What all seeds of a campaign share. */
+export interface Campaign<Model extends System = NodeModel> {
+  readonly target: SystemUnderTest<Model>;
+  /** Each seed picks the settings that are absent here. */
+  readonly settings: PlanSettings & { readonly workload: string };
+  /** Consecutive seeds use these in turn. */
+  readonly profiles: readonly SimProfile[];
+  /** If set, a few operations come in bursts during this time, instead of at a steady rate. */
+  readonly burstSeconds?: number;
+  /** A directed test that every seed runs instead. */
+  readonly test?: string | undefined;
+  readonly flaw?: HostFlaw;
+}
+
+/** A plan, and the simulated world in which it runs. */
+export interface SimPlan<Model extends System = System> extends Plan<Model> {
+  readonly personality: Personality;
+  /** The source of the latencies and timeouts. */
+  readonly prng: Prng;
+  readonly flaw?: HostFlaw;
+  readonly callLimit?: CallLimit | undefined;
+  /** Set if a person's moves drive the run, instead of the workload and the schedule. */
+  readonly session?: Session;
+}
+
+/** Everything that a seed determines. */
+export interface TrialPlan<Model extends System = System> extends SimPlan<Model> {
+  readonly simProfile: Pick<SimProfile, 'name'>;
+  /** Set for a seed with random faults, which may have none. A directed test or a session stands alone. */
+  readonly inCampaign?: true;
+  /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
+  readonly profileFaults?: readonly string[];
+}
+
+/** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
+const quietAfterMs = 5_000;
+
+/** The other seeds keep the order of threads that real runs nearly always have. */
+const preemptingShare = 0.4;
+
+/** The mean rate of operations that come in bursts. */
+const burstRate = 10;
+
+/**
+ * This share of a slow program's seeds has three nodes, whatever the profile drew. Five cost more than twice as much, and fail
+ * only a little more often. The other seeds remain for the bugs that need five.
+ */
+const shrunkClusterShare = 0.5;
+
+/** Progress cannot be demanded in these seeds of rounds, since the members are then unknown. */
+const changingMembersShare = 0.15;
+/** Far longer than a round takes on average. It only stops a run that hangs. */
+const roundSecondsMax = 60;
+
+export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
+  const profile = profiles[seed % profiles.length];
+  if (profile === undefined) throw new RangeError('there are no profiles');
+  return profile;
+}
+
+export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
+  if (profileOf(campaign, seed) === roundsProfile) return planRounds(campaign, seed);
+  const plan = planProfile(campaign, seed);
+  const mustRecover = plan.config.faults.every((fault) => claimsToSurvive(plan, fault));
+  return mustRecover ? { ...plan, stalls: { atEnd: 'if-stuck' } } : plan;
+}
+
+function planRounds<Model extends System>(
+  { burstSeconds: _, ...campaign }: Campaign<Model>,
+  seed: number,
+): TrialPlan<Model> {
+  const { target, settings } = campaign;
+  const prng = createPrng(`rounds/${seed}`);
+  const count = roundCount(settings.timeLimit ?? 0);
+  const wantsChanges = prng.chance(changingMembersShare) && target.model.membership !== undefined;
+  const open = {
+    // Two majorities of an even number of nodes come apart soonest.
+    ...(wantsChanges && { nodes: prng.pick([3, 4, 4, 4]) }),
+    ...settings,
+    timeLimit: count * roundSecondsMax,
+  };
+  const plan = planProfile({ ...campaign, settings: open }, seed);
+  const { config, model, personality } = plan;
+  const changesMembers = wantsChanges && model.survives(config.options).includes('members');
+  const rounds = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
+  const network = networkFor(target, personality.network, prng);
+  return {
+    ...plan,
+    personality: { ...personality, network },
+    stalls: {},
+    script: { rounds, hasEnding: true },
+  };
+}
+
+function planProfile<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  const { target, settings, burstSeconds, flaw } = campaign;
+  const simProfile = profileOf(campaign, seed);
+  const prng = createPrng(`sim/${seed}/${simProfile.name}`);
+  const {
+    personality,
+    faults: wanted,
+    faultIntervalSeconds,
+    ...drawn
+  } = simProfile.generate(prng.fork('character'));
+  const faults = faultsOfSeed(target, simProfile, wanted, prng.fork('own-faults'));
+  const plan = planRun(
+    target,
+    {
+      ...drawn,
+      ...(burstSeconds !== undefined && { rate: 0 }),
+      ...(burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare) && { nodes: 3 }),
+      faultInterval: faultIntervalSeconds,
+      ...settings,
+      seed,
+      set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
+      mix: {
+        faults,
+        tune: (entries, options) => simProfile.tune?.(entries, prng.fork('tune'), options) ?? entries,
+      },
+      scheduleStream: prng.fork('schedule'),
+    },
+    simRuntime,
+  );
+  const { latency, timeLimitSeconds } = plan.config;
+  const world = target.isSimulatable ? personality : forPrograms(personality, prng.fork('preemption'));
+  const network = {
+    ...world.network,
+    quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
+    ...(latency !== undefined && { travel: networkNamed(latency) }),
+    ...(plan.config.schedule.some(isTrap) && { hasTraps: true as const }),
+  };
+  const isMixed = settings.faults === undefined && settings.entries === undefined;
+  return {
+    ...plan,
+    ...(flaw !== undefined && { flaw }),
+    ...(burstSeconds !== undefined && {
+      workload: inBursts(plan, burstSeconds, prng.fork('bursts')),
+    }),
+    simProfile,
+    inCampaign: true,
+    ...(isMixed && { profileFaults: faults }),
+    personality: { ...world, network },
+    prng: prng.fork('world'),
+  };
+}
+
+/** A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing. */
+export function planTest<Model extends System>(
+  target: SystemUnderTest<Model>,
+  test: string,
+  seed: number,
+): TrialPlan<Model> {
+  const plan = planDirected({ ...target, settings: { ...target.settings, seed } }, test, simRuntime);
+  const { latency } = plan.config;
+  const network = {
+    ...quietPersonality.network,
+    ...(latency !== undefined && { travel: networkNamed(latency) }),
+  };
+  const personality = { ...quietPersonality, network };
+  return { ...plan, simProfile: { name: 'directed' }, personality, prng: createPrng(`directed/${seed}`) };
+}
+
+function inBursts({ workload, config }: Plan, seconds: number, prng: Prng): Workload {
+  const stretch = stretchOf(paceOf(config));
+  const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs * stretch);
+  return {
+    ...workload,
+    generator: (options) => atTimes(timesNs, stretch * seconds * 1e9, workload.generator(options)),
+  };
+}
+
+/** Users' programs may rely on what real runs provide: no loss, duplicates or clock skew without a fault. */
+function forPrograms(personality: Personality, prng: Prng): Personality {
+  return {
+    ...personality,
+    network: { ...personality.network, lossRatio: 0, duplicateRatio: 0 },
+    wallSkewMs: 0,
+    preempts: prng.chance(preemptingShare),
+  };
+}
+
+/** Random values, as `name=value`, for the options that a reference model allows to vary and that nothing else sets. */
+function randomOptions({ target, settings }: Campaign<System>, prng: Prng): readonly string[] {
+  if (!target.isSimulatable) return [];
+  const { model } = target;
+  const needed = Object.keys(model.defaultsFor?.(settings.workload) ?? {});
+  const fixed = new Set([...needed, ...(settings.set ?? []).map(optionName)]);
+  return model.options.flatMap(({ name, default: standard, vary }) => {
+    // Drawn even if it is fixed, so that setting one option does not change the others.
+    const value = vary && prng.pick([standard, ...vary]);
+    return value === undefined || fixed.has(name) ? [] : [`${name}=${value}`];
+  });
+}

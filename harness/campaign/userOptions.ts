@@ -1,0 +1,95 @@
+/** Checks that a campaign will test what its options say. Stored scenarios do not pass through here. */
+import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { UsageError } from '../contract/exit.ts';
+import { rejectMaelstromSettings } from '../targets/index.ts';
+import { withBugNeeds, type GivenFaults } from '../engine/bugNeeds.ts';
+import { flagArgs } from '../text/flags.ts';
+import { scheduledFaults } from '../engine/scheduleFile.ts';
+import { campaignOf, selectsProgram } from './campaign.ts';
+import { readScenario } from './failureFolder.ts';
+import { isFolderOfRuns } from './replay/storedFailures.ts';
+import type { SimOptions } from './simulate.ts';
+import { faultsOfProfile } from './trials/ownFaults.ts';
+import { simProfiles } from './trials/profiles.ts';
+import { planScenario } from './trials/scenario.ts';
+
+/** The options that a scenario fixes, besides `set` and `args`. */
+const pathOptions = ['system', 'submission', 'manifest', 'maelstrom'] as const;
+const plainOptions = [
+  'model',
+  'bug',
+  'rules',
+  'native',
+  'challenge',
+  'topology',
+  'workload',
+  'guarantee',
+  'seeds',
+  'seed',
+  'profile',
+  'nodes',
+  'concurrency',
+  'rate',
+  'timeLimit',
+  'faults',
+  'faultInterval',
+  'schedule',
+  'latency',
+] as const;
+
+/** The options, with whatever a planted bug needs. Throws UsageError for one that would be ignored. */
+export function effectiveOptions(options: SimOptions): SimOptions {
+  if (options.replay !== undefined) {
+    const { replay } = options;
+    if (isFolderOfRuns(replay)) rejectAnyChange(options);
+    else rejectChanges(replay, options);
+    return options;
+  }
+  if (options.exact) throw new UsageError('--exact applies only to a replay: add --replay PATH');
+  if (selectsProgram(options)) return options;
+  rejectMaelstromSettings(options);
+  const given = scheduledFaults(options) ?? profileFaults(options);
+  return withBugNeeds(options, { isCampaign: options.test === undefined, given });
+}
+
+function profileFaults({ profile: name, seeds }: SimOptions): GivenFaults | undefined {
+  const profile = simProfiles.find((one) => one.name === name);
+  // The command that repeats one seed of a campaign names that seed's profile, whatever it is.
+  if (profile === undefined || seeds === 1) return undefined;
+  return { flag: `--profile ${name}`, faults: faultsOfProfile(profile) };
+}
+
+function rejectAnyChange(given: SimOptions): void {
+  const changes = [
+    ...flagArgs(given, [...pathOptions, ...plainOptions, 'set']),
+    ...(given.shard === undefined ? [] : ['--shard']),
+    ...(given.args ?? []),
+  ];
+  if (changes.length > 0)
+    throw new UsageError(`--replay repeats each scenario as it was stored: omit ${changes.join(' ')}`);
+}
+
+/** A flag that only repeats what is stored is harmless. */
+function rejectChanges(path: string, given: SimOptions): void {
+  const { options: stored, scenario } = readScenario(path);
+  const { seed, profile, nodes, concurrency } = scenario;
+  let replayed: SimOptions = { ...stored, seeds: 1, seed, profile, nodes, concurrency };
+  // A model's default workload is not stored.
+  if (given.workload !== undefined && stored.workload === undefined && !selectsProgram(stored))
+    replayed = { ...replayed, workload: planScenario(campaignOf(stored), scenario).config.workload };
+  const otherPaths = pathOptions.filter(
+    (name) => ![given[name], resolve(given[name] ?? '')].includes(stored[name]),
+  );
+  const otherValues = plainOptions.filter((name) => given[name] !== replayed[name]);
+  const changes = [
+    ...flagArgs(given, [...otherPaths, ...otherValues]),
+    ...flagArgs({ set: given.set?.filter((pair) => !stored.set.includes(pair)) }, ['set']),
+    ...(given.shard === undefined ? [] : ['--shard']),
+    ...(isDeepStrictEqual(given.args, stored.args) ? [] : (given.args ?? [])),
+  ];
+  if (changes.length > 0)
+    throw new UsageError(
+      `--replay repeats a scenario as it was stored: omit ${changes.join(' ')}, or edit a copy of the scenario's file`,
+    );
+}

@@ -1,0 +1,261 @@
+/** Manages the worker processes of a campaign from the parent process. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { message, phraseOf, type Phrase } from '../contract/messages/index.ts';
+import type { System } from '../contract/system.ts';
+import { simJobProgram } from '../build/processes.ts';
+import { describeTarget } from '../contract/target.ts';
+import { HarnessError } from '../contract/exit.ts';
+import { watchdogReportIn } from '../guests/watchdog.ts';
+import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
+import type { Trial } from './trials/trial.ts';
+import {
+  runInPool,
+  runTasks,
+  withPool,
+  WorkerLost,
+  type PoolOptions,
+  type PoolWork,
+  type WorkerPool,
+} from '../engine/workerPool.ts';
+import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
+import { withFallback } from './fallback.ts';
+import type { SeedRange } from './result.ts';
+import type { RecordedRun, Task, Work } from './serve.ts';
+import { withSoleWorker, type Perform } from './soleWorker.ts';
+import type { VirtualProgram } from '../guests/transport.ts';
+import { simRuntime } from '../simulator/abilities.ts';
+import { testsOf } from '../engine/applicableTests.ts';
+
+type SeedsTask = Extract<Task, { kind: 'seeds' }>;
+type SeedsPool = WorkerPool<SeedsTask, readonly Trial[]>;
+
+/** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
+const seedsPerBatch = 8;
+
+/** What the workers of a campaign run. */
+interface Subject {
+  /** The options without their defaults. */
+  readonly given: Partial<CampaignOptions>;
+  readonly campaign: Campaign<System>;
+  readonly options: CampaignOptions;
+  /** The directed tests that `--test` selects. */
+  readonly tests: readonly string[];
+  /** The built program. */
+  readonly folder: string | undefined;
+  /** After a fallback, the caveat that says so. */
+  readonly fallback: Phrase | undefined;
+  readonly perform: Perform;
+  /** Without it, each call of `runSeeds` starts its own workers. */
+  readonly pool?: SeedsPool;
+}
+
+/** The program looped or allocated without end, so nothing of its run was recorded. */
+export class RunawayProgram extends HarnessError {
+  readonly trial: Trial;
+
+  constructor(trial: Trial) {
+    super(phraseOf(trial, trial.explanation));
+    this.trial = trial;
+  }
+}
+
+export class Workers {
+  private readonly subject: Subject;
+  private readonly signal: AbortSignal;
+
+  private constructor(subject: Subject, signal: AbortSignal) {
+    this.subject = subject;
+    this.signal = signal;
+  }
+
+  /**
+   * Fills in the defaults and builds the program. The build lasts until `run` has ended. After a fallback, `run` is called
+   * again with other workers. Throws UsageError or ProgramError.
+   */
+  static async use<T>(
+    given: Partial<CampaignOptions>,
+    signal: AbortSignal = new AbortController().signal,
+    run: (workers: Workers) => Promise<T>,
+  ): Promise<T> {
+    let scratch: string | undefined;
+    let folder: string | undefined;
+    const runWith = async (flags: Partial<CampaignOptions>, fallback?: Phrase): Promise<T> => {
+      const { campaign, options, program } = await openCampaign(flags);
+      const tests = selectedTests(campaign, options);
+      if (program?.build !== undefined && scratch === undefined) {
+        scratch = mkdtempSync(resolve(tmpdir(), 'ordeal-build-'));
+        folder = await program.build(scratch, signal);
+      }
+      const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
+      return withSoleWorker(workerProgram(campaign), signal, (perform) =>
+        run(new Workers({ ...subject, given, perform }, signal)),
+      );
+    };
+    try {
+      return await withFallback(
+        () => runWith(given),
+        (feature) => runWith({ ...given, native: true }, message('fell-back', { feature })),
+      );
+    } finally {
+      if (scratch !== undefined) rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+    }
+  }
+
+  get fallback(): Phrase | undefined {
+    return this.subject.fallback;
+  }
+
+  get campaign(): Campaign<System> {
+    return this.subject.campaign;
+  }
+
+  get options(): CampaignOptions {
+    return this.subject.options;
+  }
+
+  get tests(): readonly string[] {
+    return this.subject.tests;
+  }
+
+  /** The same workers, for one of the tests. */
+  forTest(test: string): Workers {
+    const { subject, campaign, options, signal } = this;
+    return new Workers(
+      { ...subject, campaign: { ...campaign, test }, options: { ...options, test }, tests: [test] },
+      signal,
+    );
+  }
+
+  /** The same workers, after the first guest has refused `feature`. Throws UsageError. */
+  async natively(feature: Phrase): Promise<Workers> {
+    const { subject, signal } = this;
+    const { campaign, options } = await openCampaign({ ...subject.given, native: true });
+    return new Workers(
+      { ...subject, campaign, options, fallback: message('fell-back', { feature }) },
+      signal,
+    );
+  }
+
+  /** The workers that `run` gets share one pool for all their seeds, of which there are `count`. */
+  pooled(count: number, jobs: number, run: (workers: Workers) => Promise<void>): Promise<void> {
+    const { subject, signal } = this;
+    return withPool(this.poolFor(count, jobs), signal, (pool: SeedsPool) =>
+      run(new Workers({ ...subject, pool }, signal)),
+    );
+  }
+
+  get name(): string {
+    return describeTarget(planTrial(this.campaign, 0).config).name;
+  }
+
+  /** Runs the seeds of the campaign, or of one test. Aborting `enough` ends only these seeds, not the campaign. */
+  async runSeeds(
+    range: SeedRange,
+    jobs: number,
+    onTrial: (trial: Trial) => void,
+    enough?: AbortSignal,
+  ): Promise<void> {
+    const { campaign, options, folder, pool } = this.subject;
+    const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
+    // A program can crash its worker, which must lose only the seed that it was running.
+    const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
+    const work: PoolWork<SeedsTask, readonly Trial[]> = {
+      ...this.poolFor(range.count, jobs),
+      tasks: batchesOf(options, folder, range, size),
+      signal,
+      onResult: (trials) => trials.forEach((trial) => onTrial(trial)),
+      resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
+        const trial = this.runawayTrial(seed, stderr);
+        return trial && [trial];
+      },
+    };
+    await (pool === undefined ? runInPool(work) : runTasks(pool, work));
+  }
+
+  /** Runs one seed in the worker that records. Returns no trial if the campaign was stopped. */
+  async runSeed(seed: number): Promise<readonly Trial[]> {
+    try {
+      return (await this.perform<readonly Trial[]>({ kind: 'seeds', seeds: [seed] }, seed)) ?? [];
+    } catch (error) {
+      if (error instanceof RunawayProgram) return [error.trial];
+      throw error;
+    }
+  }
+
+  /** Undefined if the campaign was stopped. Rejects with RunawayProgram. */
+  record(work: Exclude<Work, { kind: 'seeds' }>): Promise<RecordedRun | undefined> {
+    return this.perform(work, work.kind === 'replay' ? work.scenario.seed : work.seed);
+  }
+
+  private poolFor(seeds: number, jobs: number): PoolOptions {
+    return {
+      program: workerProgram(this.campaign),
+      workers: Math.min(jobs, Math.ceil(seeds / seedsPerBatch)),
+    };
+  }
+
+  private async perform<Result>(work: Work, seed: number): Promise<Result | undefined> {
+    const { options, folder, perform } = this.subject;
+    try {
+      return await perform<Result>({ ...work, options, folder });
+    } catch (error) {
+      const trial = error instanceof WorkerLost ? this.runawayTrial(seed, error.stderr) : undefined;
+      throw trial === undefined ? error : new RunawayProgram(trial);
+    }
+  }
+
+  /** Undefined unless the watchdog ended the worker. */
+  private runawayTrial(seed: number, stderr: string): Trial | undefined {
+    const report = watchdogReportIn(stderr);
+    const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
+    const profile = profileOf(this.campaign, seed).name;
+    return report && { ...report, ...emptyTrial, seed, profile, hash: report.kind };
+  }
+}
+
+/** Rejects a test that does not apply before anything starts. */
+function selectedTests({ target }: Campaign<System>, { test }: CampaignOptions): readonly string[] {
+  if (test === undefined) return [];
+  const tests = test === 'all' ? testsOf(target, simRuntime) : [test];
+  for (const name of tests) planTest(target, name, 0);
+  return tests;
+}
+
+function workerProgram({ target }: Campaign<System>): () => Promise<string> {
+  return () => simJobProgram(target.isSimulatable ? 'simMain' : 'programMain');
+}
+
+/** Fills in the defaults, some of which depend on the program's language. Throws UsageError. */
+export async function openCampaign(
+  given: Partial<CampaignOptions>,
+): Promise<Pick<Subject, 'campaign' | 'options'> & { readonly program?: VirtualProgram }> {
+  const options = withDefaults(given);
+  if (!selectsProgram(options)) return { campaign: campaignOf(options), options };
+  const { isSlow, openProgram } = await import('./programCampaign.ts');
+  const opened = await openProgram(options);
+  const { campaign, program } = opened;
+  const timeLimit = given.timeLimit ?? program.timeLimitDefault;
+  const own = withDefaults({
+    ...given,
+    ...(options.latency && { latency: options.latency }),
+    ...(timeLimit !== undefined && { timeLimit }),
+    ...(isSlow(opened) && { isSlow: true }),
+  });
+  if (isDeepStrictEqual(own, options)) return { ...opened, options };
+  return { campaign: campaignFor(campaign.target, own, program.isResizable), options: own, program };
+}
+
+function* batchesOf(
+  options: CampaignOptions,
+  folder: string | undefined,
+  { first, count }: SeedRange,
+  size: number,
+): Generator<SeedsTask> {
+  for (let done = 0; done < count; done += size) {
+    const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
+    yield { kind: 'seeds', options, folder, seeds };
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Handles ambiguous files with one rule: if plausible mappings give different verdicts, withhold the verdict and
+ * report the ambiguity.
+ */
+import { unknownVerdict } from '../../contract/verdict.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
+import { levelsIn } from '../../verdict/strongest.ts';
+import { checkedFileOf, evaluate, verdictOf, type CheckedFile } from '../evaluate.ts';
+import type { CheckInput } from '../input.ts';
+import type { Effort } from '../options.ts';
+import { unlessRejected } from '../recording.ts';
+import {
+  clockSkew,
+  eventOrders,
+  initialStates,
+  missingKeys,
+  nullTokens,
+  statusColumns,
+  type Alternatives,
+} from './alternatives.ts';
+import { outcomeFlags } from './flags.ts';
+import { uncertainOutcomes } from './outcomes.ts';
+import { relatedSpecs } from './specs.ts';
+
+/** Listed in the order in which they apply to a file, so that a later alternative can build on an earlier one. */
+const kinds: readonly Alternatives[] = [
+  eventOrders,
+  statusColumns,
+  outcomeFlags,
+  missingKeys,
+  relatedSpecs,
+  nullTokens,
+  initialStates,
+  uncertainOutcomes,
+  clockSkew,
+];
+
+/** Computes the verdict on a recorded history. Shared by the command and the library. */
+export function decide(input: CheckInput, effort: Effort): CheckedFile {
+  const result = evaluate(input, effort);
+  const { valid: judged, gaps, milliseconds } = result.row;
+  if (input.recording.source.config !== undefined) return result;
+  // Operations may seem to have failed only because the file was read in the wrong way.
+  const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
+  if (valid === 'unknown') return result;
+  const pointless = new Set<Phrase>();
+  const choice = decisiveChoice(input, valid, kinds, effort, pointless);
+  if (choice !== undefined) return withoutVerdict(input, choice, milliseconds);
+  if (pointless.size === 0) return result;
+  const warnings = result.input.warnings.filter((warning) => !pointless.has(warning));
+  return checkedFileOf({ ...result.input, warnings }, result.outcome, milliseconds);
+}
+
+export function withoutVerdict(input: CheckInput, reason: Phrase, milliseconds: number): CheckedFile {
+  const { history, plan } = input;
+  const checkers = new Map(plan.levels.map((level) => [level, unknownVerdict(reason)]));
+  return checkedFileOf(
+    input,
+    { history, plan, valid: 'unknown', levels: levelsIn(checkers), checkers, deciding: plan.levels },
+    milliseconds,
+  );
+}
+
+/** The first alternative that reverses the verdict, alone or together with later ones. Adds to `pointless` the warnings of alternatives that confirm it. */
+function decisiveChoice(
+  input: CheckInput,
+  valid: boolean,
+  generators: readonly Alternatives[],
+  effort: Effort,
+  pointless?: Set<Phrase>,
+): Phrase | undefined {
+  for (const [at, alternativesOf] of generators.entries())
+    for (const { choice, apply, warning } of alternativesOf(input, valid)) {
+      if (apply === undefined) return choice;
+      const other = unlessRejected(apply);
+      const verdict = other && verdictOf(other, effort);
+      if (verdict === !valid) return choice;
+      if (verdict === valid && warning !== undefined) pointless?.add(warning);
+      if (
+        other &&
+        !valid &&
+        verdict === false &&
+        decisiveChoice(other, valid, generators.slice(at + 1), effort)
+      )
+        return choice;
+    }
+  return undefined;
+}

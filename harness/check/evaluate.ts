@@ -1,0 +1,278 @@
+/** Runs the checkers on one input, and describes the result. */
+import type { Guarantee } from '../contract/guarantee.ts';
+import { atMost, shareOf } from '../checkers/budget.ts';
+import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
+import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
+import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
+import { message, phrase, phraseOf, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
+import type { Gap, InternalFailure, Problem } from '../contract/results.ts';
+import type { Anomaly, Validity } from '../contract/verdict.ts';
+import { History } from '../history/columns/history.ts';
+import { ignoredColumns, type Mapping } from '../history/tables/mapping.ts';
+import { specNameOf } from '../history/operationNames.ts';
+import { requiringEvidence } from '../results/evidence/index.ts';
+import { rwRegister } from '../specs/txn.ts';
+import { inconclusive, type CheckPlan } from '../verdict/checkPlan.ts';
+import { comparesTimes } from '../verdict/levels.ts';
+import { runChecks, unknownReasons, type CheckOutcome } from '../verdict/runChecks.ts';
+import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
+import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
+import type { Effort } from './options.ts';
+import { runFactsOf } from './storedRun.ts';
+import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
+import { zeroStartOf } from './zeroStart.ts';
+
+/** The result for one file: an element of `--json` (harness/contract/schemas/check.schema.json). */
+export interface CheckRow extends Coded {
+  readonly file: string;
+  readonly valid: Validity;
+  readonly operations: number;
+  /** Time spent checking, not counting reading the file. */
+  readonly milliseconds: number;
+  readonly anomalies: readonly (Anomaly & { readonly checker: string })[];
+  /** Why the verdict is unknown. */
+  readonly reasons: readonly string[];
+  /** Set if the history lacks evidence that a pass requires. */
+  readonly gaps?: readonly Gap[];
+  /** Set for a run whose program could not be tested. */
+  readonly problem?: Problem;
+  /** Set for a run that failed inside the cluster, unless a guarantee was requested. Its history need not show that. */
+  readonly internalFailure?: InternalFailure;
+  readonly format: string;
+  readonly spec: string;
+  readonly guarantee: {
+    readonly judged: readonly Guarantee[];
+    readonly held: readonly Guarantee[];
+    readonly violated: readonly Guarantee[];
+    readonly undecided: readonly Guarantee[];
+    /** The strongest levels in `held`. */
+    readonly strongestHeld: readonly Guarantee[];
+  };
+  readonly warnings: readonly string[];
+  /** Set for a table: how it was read. */
+  readonly table?: {
+    readonly mapping: Mapping;
+    readonly ignoredColumns: readonly string[];
+    readonly outcomes: Outcomes;
+  };
+}
+
+export interface CheckedFile {
+  readonly row: CheckRow;
+  readonly input: CheckInput;
+  readonly outcome: CheckOutcome;
+}
+
+interface Evaluation {
+  /** May differ from the original input in its initial state, or in the order of simultaneous events. */
+  readonly input: CheckInput;
+  readonly outcome: CheckOutcome;
+}
+
+type PlanOf = (input: CheckInput) => CheckPlan;
+
+const asPlanned: PlanOf = ({ plan }) => plan;
+const withEvidence: PlanOf = ({ plan, history, spec, recording: { source } }) =>
+  requiringEvidence(
+    plan,
+    history,
+    spec,
+    source.config && {
+      ...runFactsOf(source.config),
+      abandoned: source.abandoned,
+      interrupted: source.interrupted,
+    },
+  );
+
+export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
+  const startedMs = performance.now();
+  const { problem, internalFailure: failure } = given.recording.source;
+  // If clients could not communicate with the program, the history says nothing about its correctness.
+  const { input, outcome } = evaluateProvenOrder(
+    problem ? { ...given, history: History.of([]) } : given,
+    effort,
+    problem ? asPlanned : withEvidence,
+  );
+  const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
+  const simulatorNote =
+    failure &&
+    input.options.guarantee !== undefined &&
+    message('check.failed-inside', {
+      kind: failure.kind,
+      explanation: phraseOf(failure, failure.explanation),
+    });
+  const writeOrder = input.recording.source.run?.claim.writeOrder;
+  const assumptions = [
+    ...singleNodeWarnings(outcome.checkers.get('convergence')),
+    ...conflictWarnings(outcome.checkers.get('no-lost-writes'), writeOrder),
+  ];
+  const hints = [
+    ...(simulatorNote ? [simulatorNote] : []),
+    ...assumptions,
+    ...hintsFor(input, outcome.valid, effort),
+  ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
+  const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
+  if (problem === undefined) return result;
+  const reasons = [message('first-line', { text: phraseOf(problem, problem.explanation) })];
+  const operations = given.history.operations.length;
+  return { ...result, row: withCoded({ ...result.row, valid: 'unknown', operations, reasons, problem }) };
+}
+
+/** What the checkers find, without explanations. It ignores missing evidence, which must not hide an ambiguity. */
+export function verdictOf(input: CheckInput, { startBudget }: Pick<Effort, 'startBudget'>): Validity {
+  return evaluateProvenOrder(
+    input,
+    { startBudget, strongest: 'never', measured: 'never', minimisedMax: 0 },
+    asPlanned,
+  ).outcome.valid;
+}
+
+/** Reports a violation as unknown if it depends on an order that the timestamps do not prove. */
+function evaluateProvenOrder(input: CheckInput, effort: Effort, planOf: PlanOf): Evaluation {
+  const found = evaluateFromNilOrZero(input, effort, planOf);
+  const { recording, options, history, plan } = input;
+  const { looser } = recording;
+  if (looser === undefined || found.outcome.valid !== false || !plan.levels.some(comparesTimes)) return found;
+  if (anomaliesOf(found.outcome).some(({ ops, minimal = ops }) => isOrderProven(history, minimal)))
+    return found;
+  const loose = checkInputOf({ ...recording, history: looser().readAs(recording.history.reading) }, options);
+  return evaluateFromNilOrZero({ ...loose, plan: relaxedPlan(plan) }, effort, planOf);
+}
+
+/** The share of the budget for the first attempt, which starts from nil. */
+const nilAttemptShare = 0.75;
+
+const zeroStartWarnings = new Map<Validity, Phrase>([
+  [true, message('check.valid-only-if')],
+  ['unknown', message('check.invalid-unless')],
+  [false, message('check.assuming')],
+]);
+
+const unclearStart = message('check.unclear-start');
+const nilStartWarning = message('check.nil-start');
+
+/**
+ * Checks from nil, and if that fails, from 0. The second result counts only as far as the history supports that start
+ * (zeroStart.ts). If both fail, the explanation uses the initial value with fewer violations.
+ */
+function evaluateFromNilOrZero(input: CheckInput, effort: Effort, planOf: PlanOf): Evaluation {
+  const { recording, options, spec, history } = input;
+  const budget = effort.startBudget(history.operations.length);
+  const { format, path } = recording.source;
+  const triesBothInitials = format.allowsInitialZero && isInitialUnspecified(input) && mayStartAtZero(input);
+  const outcome = runChecks(history, planOf(input), {
+    ...effort,
+    budget: triesBothInitials ? shareOf(budget, nilAttemptShare) : budget,
+  });
+  if (!triesBothInitials || outcome.valid === true) return { input, outcome };
+  // Reads of 0 leave weak isolation levels undecided from nil, if a transaction also writes 0.
+  if (outcome.valid === 'unknown' && spec.name !== rwRegister.name) return { input, outcome };
+  const { plan } = checkInputOf(recording, {
+    ...options,
+    mapping: { ...options.mapping, spec: spec.name, initial: 0 },
+  });
+  const zeroStart = zeroStartOf(history, spec);
+  const fromZero = runChecks(history, planOf({ ...input, plan }), { ...effort, budget });
+  if (zeroStart !== 'shown' && fromZero.valid === false) return { input, outcome };
+  if (zeroStart === 'unsupported')
+    return {
+      input: { ...input, warnings: [...input.warnings, phrase`${path}: ${nilStartWarning}`] },
+      outcome,
+    };
+  if (zeroStart === 'possible') {
+    const unclear = { ...input, plan: inconclusive(plan, unclearStart) };
+    return { input: unclear, outcome: runChecks(history, planOf(unclear), { ...effort, budget }) };
+  }
+  const [violated, anomalies] = [
+    fromZero.levels.violated.length - outcome.levels.violated.length,
+    anomalyCount(fromZero) - anomalyCount(outcome),
+  ];
+  const isBetter =
+    outcome.valid === 'unknown'
+      ? fromZero.valid === true
+      : fromZero.valid !== false || (violated || anomalies) < 0;
+  if (!isBetter) return { input, outcome };
+  const warning = message('check.zero-start', { path, condition: zeroStartWarnings.get(fromZero.valid)! });
+  return { input: { ...input, plan, warnings: [...input.warnings, warning] }, outcome: fromZero };
+}
+
+/** A transaction's read of nil is never ignored, so it settles the question. */
+function mayStartAtZero({ history, spec }: CheckInput): boolean {
+  if (spec.name !== rwRegister.name) return /^(?:cas-)?register$/.test(spec.name);
+  return !observes(history, spec, null) && observes(history, spec, 0);
+}
+
+/** Limits the search done for a hint. */
+const hintNodesMax = 1_000_000;
+
+/** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
+function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): Phrase[] {
+  const { history, spec, options, recording } = input;
+  if (recording.source.run !== undefined) return [];
+  const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
+  if (valid === false && isInitialUnspecified(input) && hasRegisters) {
+    const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];
+    const value = id === undefined ? '' : JSON.stringify(history.events.values.get(id));
+    if (value) return [message('check.maybe-initial', { value })];
+  }
+  if (valid !== true || spec.accesses === undefined) return [];
+  if (options.reading.nilRead !== undefined || history.reading.nilRead !== 'unknown') return [];
+  const strict = { ...input, history: history.readAs({ ...history.reading, nilRead: 'value' }) };
+  const ifStrict = verdictOf(strict, { startBudget: (size) => atMost(hintNodesMax, startBudget(size)) });
+  if (ifStrict === true || !observes(strict.history, spec, null)) return [];
+  if (ifStrict === 'unknown') return [message('check.nil-ignored')];
+  return [message('check.nil-after-write')];
+}
+
+const anomalyCount = ({ checkers, deciding }: CheckOutcome): number =>
+  deciding.reduce((sum, name) => sum + (checkers.get(name)?.anomalies.length ?? 0), 0);
+
+function anomaliesOf({ checkers, deciding }: CheckOutcome): CheckRow['anomalies'] {
+  return deciding.flatMap((checker) =>
+    (checkers.get(checker)?.anomalies ?? []).map((anomaly) => ({ checker, ...anomaly })),
+  );
+}
+
+export function checkedFileOf(input: CheckInput, outcome: CheckOutcome, milliseconds: number): CheckedFile {
+  const { recording, history, spec, plan, warnings } = input;
+  const { valid, levels } = outcome;
+  const { held, violated, undecided, strongestHeld } = levels;
+  const { gaps = [] } = outcome.plan;
+  const table = tableRow(input);
+  const row = {
+    file: recording.source.path,
+    valid,
+    operations: history.operations.length,
+    milliseconds,
+    // Anomalies are explained lazily, because explaining one can take longer than finding it.
+    get anomalies() {
+      return anomaliesOf(outcome);
+    },
+    ...withCoded({ reasons: unknownReasons(outcome), warnings }),
+    ...(gaps.length > 0 && { gaps }),
+    format: recording.source.format.name,
+    spec: spec.name,
+    guarantee: { judged: plan.levels, held, violated, undecided, strongestHeld },
+    ...(table && { table }),
+  };
+  return { row, input, outcome };
+}
+
+/** The complete mapping of a table. Passing it back as `--mapping` reads the file in the same way. */
+function tableRow({ recording: { mapped, history }, options, spec }: CheckInput): CheckRow['table'] {
+  if (mapped === undefined) return undefined;
+  const { initial } = options.mapping;
+  const names = Object.entries(mapped.mapping.operations).map(
+    ([name, f]) => [name, specNameOf(f, spec)] as const,
+  );
+  return {
+    mapping: {
+      ...mapped.mapping,
+      operations: Object.fromEntries(names),
+      ...(initial !== undefined && { initial }),
+      spec: spec.name,
+    },
+    ignoredColumns: ignoredColumns(mapped),
+    outcomes: outcomesOf(history),
+  };
+}

@@ -1,0 +1,70 @@
+/** Writes the HTML report of a checked file. Load it lazily: most checks take less time than loading the renderer. */
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { renderCheckReport, type CheckReportInput } from '../../reports/checkReport.ts';
+import { deadlineBudget } from '../checkers/budget.ts';
+import { messageOf, UsageError } from '../contract/exit.ts';
+import { orElse } from '../base/orElse.ts';
+import type { Language } from '../contract/language.ts';
+import { phraseIn, phraseOf } from '../contract/messages/index.ts';
+import { Unchecked } from '../history/formats/unchecked.ts';
+import { partitioned } from '../history/partitioned.ts';
+import { readStates, runPaths } from '../store/runFolder.ts';
+import { linearizeBudgetMs } from '../verdict/linearizations.ts';
+import { messagesIn } from '../engine/messageLog.ts';
+import type { CheckedFile } from './evaluate.ts';
+
+/** Throws UsageError immediately if `target` may be a history. The returned function throws it if the write fails. */
+export function reportWriter(
+  target: string,
+  repro: string,
+  language: Language = 'en',
+): (checked: CheckedFile) => void {
+  // `--report a.edn b.edn` is an easy mistake.
+  if (
+    !/\.html?$/i.test(target) &&
+    orElse(() => statSync(target).isFile() && statSync(target).size > 0, false)
+  )
+    throw new UsageError(`--report would overwrite ${target}; give the report a name that ends in .html`);
+  return ({ row, input: { spec, recording }, outcome }) => {
+    const html = renderCheckReport({
+      outcome: {
+        ...outcome,
+        history: orElse(() => partitioned(outcome.history, spec), outcome.history),
+      },
+      spec,
+      title: row.file,
+      hasUnknownUnit: recording.hasUnknownUnit,
+      model: recording.source.run?.model,
+      ...(recording.source.config && recordsIn(dirname(recording.source.file))),
+      problem: row.problem,
+      // A violation in the history stays the subject of the report.
+      failure: outcome.valid === false ? undefined : row.internalFailure,
+      warnings: [
+        ...row.warnings.map((warning) => phraseIn(phraseOf(row, warning), language)),
+        ...ignoredColumnsOf(row),
+      ],
+      repro,
+      language,
+      budget: deadlineBudget(() => performance.now(), linearizeBudgetMs),
+    });
+    try {
+      mkdirSync(dirname(target), { recursive: true });
+      writeFileSync(target, html);
+    } catch (error) {
+      throw new UsageError(`--report ${target} cannot be written: ${messageOf(error)}`);
+    }
+  };
+}
+
+/** The terminal and the JSON output list these columns with the mapping, which a report does not show. */
+function ignoredColumnsOf({ file, table }: CheckedFile['row']): string[] {
+  const unchecked = new Unchecked();
+  for (const name of table?.ignoredColumns ?? []) unchecked.addField(name, true);
+  return unchecked.warnings(file);
+}
+
+function recordsIn(folder: string): Pick<CheckReportInput, 'records'> {
+  const [messages, states] = [messagesIn(runPaths(folder).messages), readStates(folder)];
+  return { records: { ...(messages && { messages }), ...(states.length > 0 && { states }) } };
+}

@@ -1,0 +1,144 @@
+/**
+ * The file system of one simulated node: an overlay on the program's own files on the real disk, which is never
+ * written.
+ *
+ * A kill loses nothing, as on a real machine. A power loss reverts each file to its content at its last fsync.
+ * Creating, renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for
+ * relying on it.
+ */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, sep } from 'node:path';
+import { orElse } from '../base/orElse.ts';
+
+export class VirtualFile {
+  /** Its permissions, unless they are the default ones. */
+  mode: number | undefined;
+  private size: number;
+  private bytes: Buffer;
+  /**
+   * The durable content is the first `syncedSize` bytes. Before any of them changes, they are copied to
+   * `overwritten`.
+   */
+  private syncedSize: number;
+  private overwritten: Buffer | null = null;
+
+  constructor(content: Buffer = Buffer.alloc(0)) {
+    this.bytes = content;
+    this.size = this.syncedSize = content.length;
+  }
+
+  /** A view, valid until the next change. */
+  get content(): Buffer {
+    return this.bytes.subarray(0, this.size);
+  }
+
+  /** Amortised O(length of `data`). */
+  write(data: Uint8Array, position: number): void {
+    this.changeFrom(position);
+    this.truncate(Math.max(this.size, position + data.length));
+    this.bytes.set(data, position);
+  }
+
+  truncate(size: number): void {
+    this.changeFrom(size);
+    if (size > this.bytes.length) this.bytes = Buffer.concat([this.content], 2 * size);
+    if (size > this.size) this.bytes.fill(0, this.size, size);
+    this.size = size;
+  }
+
+  sync(): void {
+    this.syncedSize = this.size;
+    this.overwritten = null;
+  }
+
+  /** Returns whether anything was lost. */
+  losePower(): boolean {
+    const isLost = this.overwritten !== null || this.size !== this.syncedSize;
+    this.bytes = this.overwritten ?? this.bytes;
+    this.size = this.syncedSize;
+    this.overwritten = null;
+    return isLost;
+  }
+
+  private changeFrom(position: number): void {
+    if (position < this.syncedSize) this.overwritten ??= Buffer.from(this.bytes.subarray(0, this.syncedSize));
+  }
+}
+
+export type Entry = VirtualFile | 'directory';
+
+/** All paths are absolute and normalised. */
+export class VirtualFiles {
+  /** Null marks a path that does not exist, even if the real disk has it. */
+  private readonly entries = new Map<string, Entry | null>();
+  private readonly folder: string;
+  private readonly directories: readonly string[];
+  private packages: readonly string[] = [];
+
+  /** `folder` holds the program. It and `directories` exist from the start. */
+  constructor(folder: string, directories: readonly string[]) {
+    this.folder = folder;
+    this.directories = directories;
+    for (const directory of [folder, ...directories])
+      for (let at = directory; !this.entries.has(at); at = dirname(at)) this.entries.set(at, 'directory');
+  }
+
+  /** Makes the real folders of the program's packages visible too. */
+  expose(packages: readonly string[]): void {
+    this.packages = packages;
+  }
+
+  get(path: string): Entry | null {
+    if (!this.entries.has(path)) this.entries.set(path, this.isExposed(path) ? realEntry(path) : null);
+    return this.entries.get(path) ?? null;
+  }
+
+  /**
+   * Whether a real run would find a file here that the overlay does not expose. The scratch directories always start
+   * empty.
+   */
+  hides(path: string): boolean {
+    const isScratch = this.directories.some((directory) => path.startsWith(directory + sep));
+    return !isScratch && !this.isExposed(path) && existsSync(path);
+  }
+
+  set(path: string, entry: Entry | null): void {
+    this.entries.set(path, entry);
+  }
+
+  makeDirectories(path: string): void {
+    for (let at = path; this.entries.get(at) !== 'directory'; at = dirname(at)) this.set(at, 'directory');
+  }
+
+  /** Sorted. */
+  list(directory: string): string[] {
+    const real = this.isExposed(directory) ? orElse(() => readdirSync(directory), []) : [];
+    const known = [...this.entries.keys()].filter(
+      (path) => path !== directory && dirname(path) === directory,
+    );
+    const names = new Set([...real, ...known.map((path) => basename(path))]);
+    const prefix = directory.endsWith(sep) ? directory : directory + sep;
+    return [...names].filter((name) => this.entries.get(prefix + name) !== null).sort();
+  }
+
+  sync(): void {
+    for (const entry of this.entries.values()) if (entry instanceof VirtualFile) entry.sync();
+  }
+
+  /** Returns how many files lost data. */
+  losePower(): number {
+    return [...this.entries.values()].filter((entry) => entry instanceof VirtualFile && entry.losePower())
+      .length;
+  }
+
+  private isExposed(path: string): boolean {
+    return [this.folder, ...this.packages].some((folder) => path === folder || path.startsWith(folder + sep));
+  }
+}
+
+function realEntry(path: string): Entry | null {
+  return orElse(
+    () => (statSync(path).isDirectory() ? 'directory' : new VirtualFile(readFileSync(path))),
+    null,
+  );
+}

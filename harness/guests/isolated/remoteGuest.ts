@@ -1,0 +1,135 @@
+/** The worker's stand-in for a guest that runs in a host (hostedNode.ts). Each call blocks until the host has finished it. */
+import { seedOf } from '../../base/prng.ts';
+import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
+import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import type { Peek } from '../nodeFolders.ts';
+import { socketEffects } from '../socketBridge.ts';
+import type { WatchdogReport } from '../watchdog.ts';
+import { Overran, type Host } from './host.ts';
+import type { MachineFacts } from './protocol.ts';
+import type { SourceNote } from '../source/notes.ts';
+
+const sharedFolders = new WeakMap<object, number>();
+let lastSharedFolder = 0;
+
+export class RemoteGuest implements Guest {
+  readonly endInput?: () => void;
+  readonly isRemote = true;
+  isMidUpdate = false;
+  /** The host knows that the process has ended. */
+  hasEnded = false;
+  private readonly machine: Machine;
+  private readonly host: Host;
+  private readonly effects: EffectHandlers;
+  private isObserved = false;
+
+  constructor(machine: Machine, host: Host) {
+    this.machine = machine;
+    this.host = host;
+    this.effects = {
+      ...socketEffects(machine, (event) => this.call(event)),
+      flush: () => undefined,
+      schedule: (id: number, delayUs: number) => machine.schedule(delayUs, () => this.call(['timer', id])),
+      output: (stream: OutputStream, text: string) => machine.write(stream, text),
+      note: (note: SourceNote) => machine.note(note),
+      calls: (count: number) => machine.countCalls(count),
+      exit: (why: string) => {
+        this.hasEnded = true;
+        machine.exit(why.slice(0, explanationMax));
+      },
+      exceeded: (kind: WatchdogReport['kind'], why: string) => {
+        this.hasEnded = true;
+        machine.exceeded(kind, why.slice(0, explanationMax));
+      },
+      unsupported: (feature: string) => machine.unsupported(feature.slice(0, explanationMax)),
+    };
+    if (this.call(['create', factsOf(machine)]) === true) this.endInput = () => this.call(['endInput']);
+  }
+
+  run(): void {
+    this.call(['run']);
+  }
+
+  input(bytes: Buffer): void {
+    this.call(['input', bytes.toString('latin1')]);
+  }
+
+  terminate(): boolean {
+    return this.call(['terminate']) === true;
+  }
+
+  ended(): void {
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    this.call(['ended']);
+  }
+
+  losePower(): number {
+    const lost = this.call(['losePower']);
+    return Number.isSafeInteger(lost) ? Math.max(0, lost as number) : 0;
+  }
+
+  readonly peek: Peek = (folder, rest) => {
+    const found = this.call(['peek', folder, rest]);
+    if (typeof found === 'string') return Buffer.from(found, 'latin1');
+    return Array.isArray(found) ? found.filter((name) => typeof name === 'string') : null;
+  };
+
+  observe(isObserved: boolean): void {
+    this.isObserved = isObserved;
+  }
+
+  /** The program's own errors stay in its host, so this one is Ordeal's. */
+  uncaught(error: unknown): void {
+    this.machine.abort(error);
+  }
+
+  /** Returns the host's result, unchecked. */
+  call(event: Message): unknown {
+    const { machine, isObserved } = this;
+    try {
+      const [result, isMidUpdate] = this.host.call(
+        [machine.hostname, machine.monotonicUs(), machine.wallMs(), isObserved, event],
+        this.perform,
+      );
+      this.isMidUpdate = isMidUpdate;
+      return result;
+    } catch (error) {
+      this.fail(error);
+      return null;
+    }
+  }
+
+  /** Takes an error that has ended the host. */
+  fail(error: unknown): void {
+    this.hasEnded = true;
+    if (error instanceof Overran) this.machine.exceeded(error.overrun.kind, error.overrun.why);
+    else this.machine.abort(error);
+  }
+
+  private readonly perform = ([kind, ...details]: Message): unknown => {
+    try {
+      return this.effects[kind]?.(...(details as never[]));
+    } catch (error) {
+      // The machine has recorded it. The call goes on, so that the host can serve another run.
+      if (error instanceof Unsupported) return null;
+      throw error;
+    }
+  };
+}
+
+function factsOf(machine: Machine): MachineFacts {
+  const { script, args, env, hostname, pid, incarnation, workingDirectory, sharedFolder } = machine;
+  const { preempts, losesPower, tracesLines, hasEndlessInput } = machine;
+  if (sharedFolder !== undefined && !sharedFolders.has(sharedFolder))
+    sharedFolders.set(sharedFolder, ++lastSharedFolder);
+  return {
+    ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
+    subfolder: machine.subfolder,
+    hasNewDisk: machine.hasNewDisk,
+    ...{ preempts, losesPower, tracesLines, hasEndlessInput },
+    seed: seedOf(machine.prng),
+    isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
+    sharedFolder: (sharedFolder && sharedFolders.get(sharedFolder)) ?? null,
+  };
+}

@@ -1,0 +1,138 @@
+/**
+ * `node:fs` in its synchronous, callback, promise and stream forms. An asynchronous call takes effect after a random delay, so
+ * concurrent calls may finish in any order, as they do in Node's thread pool.
+ */
+import realFs from 'node:fs';
+import { promisify } from 'node:util';
+import { message } from '../../contract/messages/index.ts';
+import { sampleUs, type Latency } from '../../simulator/latency.ts';
+import type { Machine } from '../machine.ts';
+import { SyncFs } from './fsSync.ts';
+import { unsupportedValue } from './unsupported.ts';
+import type { Realm } from './realm.ts';
+import type { Stdio } from './stdio.ts';
+
+type Call = (...args: unknown[]) => unknown;
+type Done = (error: Error | null, result?: unknown) => void;
+
+const latency: Latency = { minUs: 50, meanUs: 100, tailRatio: 0 };
+const syncLatency: Latency = { minUs: 200, meanUs: 800, tailRatio: 0.01 };
+
+const names = Object.getOwnPropertyNames(SyncFs.prototype).filter((name) => name !== 'constructor');
+/** The functions that transfer data, with the names of their results in the promise API. */
+const transfers: Readonly<Record<string, string>> = {
+  read: 'bytesRead',
+  write: 'bytesWritten',
+  writev: 'bytesWritten',
+};
+/** The methods of a FileHandle, and the functions that they call with its descriptor. */
+const handleMethods = {
+  ...{
+    read: 'read',
+    write: 'write',
+    writev: 'writev',
+    close: 'close',
+    readFile: 'readFile',
+    writeFile: 'writeFile',
+  },
+  ...{ appendFile: 'appendFile', sync: 'fsync', datasync: 'fdatasync', truncate: 'ftruncate', stat: 'fstat' },
+};
+
+type Later = (name: string, args: readonly unknown[], done: Done) => void;
+
+/** Runs the functions of `core` asynchronously, in the same system calls as Node. */
+function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): Later {
+  const prng = machine.prng.fork('files');
+  const call: Later = (name, args, done) =>
+    machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
+      let result: unknown;
+      try {
+        result = core[name]?.(...args);
+      } catch (error) {
+        return done(error as Error);
+      }
+      done(null, result);
+    });
+
+  return (name, [first, ...rest], done) => {
+    // A FileHandle stands for its descriptor.
+    const target = (first as { fd?: number } | null | undefined)?.fd ?? first;
+    if (name !== 'writeFile' && name !== 'appendFile') return call(name, [target, ...rest], done);
+    const [data, options] = rest as [unknown, { flag?: string; mode?: unknown } | string | null | undefined];
+    if (!ArrayBuffer.isView(data) && (Symbol.asyncIterator in Object(data) || Array.isArray(data)))
+      machine.unsupported(message('stream-as-data', { name }).text);
+    if (typeof target === 'number' || /^\/dev\/std/.test(String(target)))
+      return call(name, [target, ...rest], done);
+    // Opening empties the file, and others can see it empty until the write.
+    const { flag = name === 'writeFile' ? 'w' : 'a', mode } =
+      typeof options === 'string' ? {} : (options ?? {});
+    call('open', [target, flag, mode], (error, fd) => {
+      if (error !== null) return done(error);
+      call(name, [fd, ...rest], (failure) => call('close', [fd], () => done(failure)));
+    });
+  };
+}
+
+export function createFs(machine: Machine, stdio: Stdio, realm: Realm): Record<string, unknown> {
+  const core = new SyncFs(machine) as unknown as Record<string, Call>;
+  const list = core['readdir']?.bind(core);
+  core['readdir'] = (...args) => realm.adopt(list?.(...args));
+  const later = threadPoolOf(machine, core);
+  const fs: Record<string, unknown> = {};
+
+  const callAsync = (name: string, ...args: unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) =>
+      later(name, args, (error, result) => {
+        const field = transfers[name];
+        if (error === null) resolve(field === undefined ? result : { [field]: result, buffer: args[1] });
+        else reject(error);
+      }),
+    );
+
+  for (const name of names) {
+    const withCallback: Call = (...args) => {
+      const callback = typeof args.at(-1) === 'function' ? (args.pop() as Call) : undefined;
+      later(name, args, (error, result) =>
+        name === 'exists'
+          ? callback?.(result)
+          : callback?.(error, result, ...(name in transfers ? [args[1]] : [])),
+      );
+    };
+    fs[name] = Object.assign(withCallback, { [promisify.custom]: callAsync.bind(null, name) });
+    fs[`${name}Sync`] = core[name]?.bind(core);
+  }
+
+  const streams = {
+    createReadStream: (path: string, options?: { fd?: number } | BufferEncoding) =>
+      path === '/dev/stdin' || (typeof options === 'object' && options.fd === 0)
+        ? stdio.stdin
+        : realFs.createReadStream(path, streamOptions(options)),
+    createWriteStream: (path: string, options?: object | BufferEncoding) =>
+      realFs.createWriteStream(path, streamOptions(options)),
+  };
+  const streamOptions = (options: object | BufferEncoding | undefined): object => ({
+    ...(typeof options === 'string' ? { encoding: options } : options),
+    fs,
+  });
+
+  const handleOf = (fd: unknown): object => ({
+    fd,
+    ...Object.fromEntries(
+      Object.entries(handleMethods).map(([method, name]) => [method, callAsync.bind(null, name, fd)]),
+    ),
+    createWriteStream: (options?: object) => streams.createWriteStream('', { ...options, fd }),
+    createReadStream: (options?: object) => streams.createReadStream('', { ...options, fd: fd as number }),
+    readLines: unsupportedValue(machine, 'FileHandle.readLines'),
+  });
+  const promises = {
+    ...Object.fromEntries(
+      Object.keys(realFs.promises).map((name) => [
+        name,
+        names.includes(name) ? callAsync.bind(null, name) : unsupportedValue(machine, `fs.promises.${name}`),
+      ]),
+    ),
+    constants: realFs.constants,
+    open: (...args: unknown[]) => callAsync('open', ...args).then(handleOf),
+  };
+  return Object.assign(fs, streams, { promises });
+}

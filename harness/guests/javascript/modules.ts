@@ -1,0 +1,166 @@
+/**
+ * Node's built-in modules as a guest sees them. A module is either Node's own, because it uses no clock, randomness or I/O, or
+ * it lists its simulated members. Calling any other member ends the campaign and names it, so nothing is half emulated.
+ */
+import { AsyncResource } from 'node:async_hooks';
+import type { EventEmitter } from 'node:events';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import util from 'node:util';
+import { deserialize, serialize } from 'node:v8';
+import { message } from '../../contract/messages/index.ts';
+import type { Machine } from '../machine.ts';
+import type { Clocks } from './clocks.ts';
+import { createFs } from './fs.ts';
+import { createDgram } from './network/dgram.ts';
+import { createDns } from './network/dns.ts';
+import type { NetworkHost } from './network/host.ts';
+import { createHttp, createHttps } from './network/http.ts';
+import { createHttp2 } from './network/http2.ts';
+import { createNet } from './network/net.ts';
+import { createCrypto } from './random.ts';
+import { createTls } from './network/tls.ts';
+import { defineLazily, type Realm } from './realm.ts';
+import { isHolder, share } from './sharedObjects.ts';
+import type { Stdio } from './stdio.ts';
+import { unsupportedValue } from './unsupported.ts';
+
+export interface ModuleParts {
+  readonly machine: Machine;
+  readonly realm: Realm;
+  readonly clocks: Clocks;
+  readonly network: NetworkHost;
+  readonly stdio: Stdio;
+  readonly process: EventEmitter;
+  readonly require: (name: string) => unknown;
+}
+
+type Members = Readonly<Record<string, unknown>>;
+
+const pure = new Set([
+  ...[
+    'assert',
+    'assert/strict',
+    'buffer',
+    'constants',
+    'events',
+    'punycode',
+    'querystring',
+    'string_decoder',
+  ],
+  ...['readline', 'readline/promises', 'stream', 'stream/promises', 'stream/web'],
+  ...['url', 'util/types', 'path/posix', 'path/win32'],
+]);
+
+/** Merely loading one of these changes this process. */
+const intrusive = new Set(['domain', 'repl']);
+
+const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
+  async_hooks: () => ({ AsyncResource }),
+  dgram: ({ network }) => createDgram(network),
+  diagnostics_channel: ({ machine }) => createChannels(machine),
+  dns: ({ network }) => createDns(network),
+  'dns/promises': ({ require }) => (require('dns') as { promises: Members }).promises,
+  crypto: ({ machine }) => createCrypto(machine, machine.prng.fork('crypto')),
+  fs: ({ machine, stdio, realm }) => createFs(machine, stdio, realm),
+  'fs/promises': ({ require }) => (require('fs') as { promises: Members }).promises,
+  http: ({ network }) => createHttp(network),
+  http2: ({ network }) => createHttp2(network),
+  https: ({ network }) => createHttps(network),
+  module: ({ require }) => ({ createRequire: () => require }),
+  net: ({ network }) => createNet(network),
+  os: ({ machine }) => ({
+    ...pick('os', /^(arch|endianness|type)$/),
+    ...{ EOL: '\n', hostname: () => machine.hostname, tmpdir: () => '/tmp', homedir: () => '/tmp' },
+    ...{ platform: () => process.platform, availableParallelism: () => 1, networkInterfaces: () => ({}) },
+  }),
+  path: ({ machine }) => ({
+    ...path,
+    resolve: (...segments: string[]) =>
+      path.resolve(machine.workingDirectory, machine.subfolder ?? '.', ...segments),
+  }),
+  perf_hooks: ({ realm }) => ({ performance: realm.global.performance }),
+  'stream/consumers': ({ realm }) => createConsumers(realm),
+  timers: ({ clocks }) => ({ ...clocks.timers, promises: clocks.promises }),
+  'timers/promises': ({ clocks }) => clocks.promises,
+  tls: ({ machine }) => createTls(machine),
+  tty: () => ({ isatty: () => false }),
+  util: ({ machine, realm }) => ({
+    ...util,
+    parseArgs: (config?: util.ParseArgsConfig) =>
+      realm.adopt(util.parseArgs({ args: [...machine.args], ...config })),
+  }),
+  v8: ({ realm }) => ({
+    serialize,
+    deserialize: (bytes: Buffer): unknown => realm.adopt(deserialize(bytes)),
+  }),
+  zlib: () => pick('zlib', /Sync$|^crc32$/),
+};
+
+/** Node's own would read through a native `Blob`, and return objects of the simulator's realm. */
+function createConsumers({ global }: Realm): Members {
+  async function buffer(stream: AsyncIterable<Uint8Array | string>): Promise<Buffer> {
+    const chunks: Uint8Array[] = [];
+    for await (const chunk of stream) chunks.push(Buffer.from(chunk));
+    return Buffer.concat(chunks);
+  }
+  return {
+    ...{ text, buffer },
+    json: async (stream: Readable): Promise<unknown> => global.JSON.parse(await text(stream)),
+    arrayBuffer: async (stream: Readable) => new global.Uint8Array(await buffer(stream)).buffer,
+    ...('bytes' in (real('stream/consumers') ?? {}) && {
+      bytes: async (stream: Readable) => new global.Uint8Array(await buffer(stream)),
+    }),
+  };
+}
+
+/** Publishing does nothing without a subscriber. */
+function createChannels(machine: Machine): Members {
+  const subscribe = unsupportedValue(machine, 'diagnostics_channel.subscribe');
+  const channel = { hasSubscribers: false, publish: () => undefined, subscribe };
+  const phases = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'].map(
+    (phase) => [phase, channel] as const,
+  );
+  const trace = (run: () => unknown, _: unknown, self: unknown, ...args: unknown[]): unknown =>
+    Reflect.apply(run, self, args);
+  const tracing = { ...channel, ...Object.fromEntries(phases), traceSync: trace, tracePromise: trace };
+  return { channel: () => channel, tracingChannel: () => tracing, hasSubscribers: () => false };
+}
+
+export function createModule(name: string, parts: ModuleParts): unknown {
+  const { machine } = parts;
+  if (name === 'process') return parts.process;
+  if (name === 'console') return parts.stdio.console;
+  if (pure.has(name)) return share(real(name));
+  if (intrusive.has(name)) return unsupportedValue(machine, name);
+  const module = real(name) ?? requireUnbundled(name, machine);
+  const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
+  for (const member of Object.keys(own))
+    if (isHolder(member) && own[member] === module[member]) share(own[member], 0);
+  for (const member of Object.keys(module).filter((one) => !(one in own)))
+    // Lazily, because some of Node's getters print deprecation warnings.
+    defineLazily(own, member, () =>
+      isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`),
+    );
+  return own;
+}
+
+/** The bundler could not follow this call. Packages probe for optional ones, and expect Node's error if they are not installed. */
+function requireUnbundled(name: string, machine: Machine): never {
+  if (!/^[./]/.test(name)) createRequire(machine.script).resolve(name);
+  return machine.unsupported(message('computed-require', { name }).text);
+}
+
+function isData(member: string, value: unknown): boolean {
+  return Object(value) !== value || ['constants', 'codes', 'METHODS', 'STATUS_CODES'].includes(member);
+}
+
+function real(name: string): Members | undefined {
+  return process.getBuiltinModule(`node:${name}`) as Members | undefined;
+}
+
+function pick(name: string, members: RegExp): Members {
+  return Object.fromEntries(Object.entries(real(name) ?? {}).filter(([member]) => members.test(member)));
+}

@@ -1,0 +1,147 @@
+/** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
+import type { Prng } from '../base/prng.ts';
+import { CodedError } from '../contract/exit.ts';
+import type { Phrase } from '../contract/messages/index.ts';
+import type { VirtualFiles } from './files.ts';
+import type { FolderChanges } from './folderDraft.ts';
+import type { Peek } from './nodeFolders.ts';
+import type { Sockets } from './sockets/sockets.ts';
+import type { WatchdogReport } from './watchdog.ts';
+import type { SourceNote } from './source/notes.ts';
+
+export interface Language {
+  /**
+   * The script that a command runs, and its arguments. Null if the command belongs to another language. `folder` is where the
+   * command runs, which is this `subfolder` of the program's.
+   */
+  parse(command: readonly string[], folder: string, subfolder?: string): Launch | null;
+  /**
+   * Compiles Ordeal's own part of the guest for a host, which can keep nothing. It runs in the worker, so it must not depend on any
+   * program. The host's `load` gets the result, as JSON.
+   */
+  precompile?(): Promise<unknown>;
+  /** Throws Unsupported, or ProgramError if the script does not compile. */
+  load(script: string, origin: Origin, precompiled?: unknown): Promise<LoadedScript>;
+}
+
+/** Creates the guests that run a script. */
+export interface LoadedScript {
+  (machine: Machine): Guest;
+  /** Releases the processes and files that they share. None of them may be alive. */
+  readonly close?: () => Promise<void> | void;
+}
+
+/** How the first node that runs a script is started. */
+export interface Origin {
+  readonly command: readonly string[];
+  readonly folder: string;
+  /** The program is only a command, without a manifest. */
+  readonly isFolderGuessed?: boolean | undefined;
+  /** As in `VirtualProgram`. `subfolder` may then be an absolute path. */
+  readonly runsInPlace?: boolean | undefined;
+  /** It runs in the native guest, whatever its language. */
+  readonly isNative?: boolean | undefined;
+  /** Where in `folder` the command runs, if not at the top. */
+  readonly subfolder?: string | undefined;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+export interface Launch {
+  /** An absolute path. */
+  readonly script: string;
+  readonly args: readonly string[];
+  /** The process's current directory, relative to the node's copy of the program. */
+  readonly subfolder?: string | undefined;
+}
+
+/** The simulator calls these only while the process is alive and not paused. */
+export interface Guest {
+  run(): void;
+  /** Precedes each step. */
+  entering?(): void;
+  /** Delivers one chunk from stdin. */
+  input(bytes: Buffer): void;
+  /** Stdin has been closed. */
+  endInput?(): void;
+  /** Delivers SIGTERM. Returns whether the program handles it. */
+  terminate(): boolean;
+  /** The process has ended, or the run is over. Releases whatever the guest holds outside the simulator. */
+  ended?(): void;
+  /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. Returns how many files lost data. */
+  losePower?(): number;
+  /** For a guest that keeps its files itself, and is not remote: makes all of them durable. */
+  syncDisk?(): void;
+  /** For a guest that keeps its files itself. It also works after `ended`. */
+  readonly peek?: Peek;
+  /** It runs in another process, which limits its CPU time. */
+  readonly isRemote?: boolean;
+  /** Whether a thread has been stopped between two statements that it would run without waiting. */
+  readonly isMidUpdate?: boolean;
+  /** While it is observed, a guest pre-empts no thread. */
+  observe?(isObserved: boolean): void;
+  /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
+  uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
+}
+
+export type OutputStream = 'stdout' | 'stderr';
+
+/** Everything that a guest can observe or change. After the process has ended, nothing has an effect. */
+export interface Machine extends Launch {
+  readonly env: Readonly<Record<string, string>>;
+  readonly hostname: string;
+  /** Unique in the run, as on one real machine. */
+  readonly pid: number;
+  /** Whether threads are switched between any two statements in this run. */
+  readonly preempts: boolean;
+  /** Whether the run is recorded, so that the guest should note the lines behind its messages and errors. */
+  readonly tracesLines: boolean;
+  /** Whether this run has `disk` faults. */
+  readonly losesPower: boolean;
+  /** Set if all nodes have one working directory. They get the same object, and the next run another. */
+  readonly sharedFolder?: object | undefined;
+  /** 1 for the node's first start in this run. */
+  readonly incarnation: number;
+  /** Whether no earlier incarnation has left files. */
+  readonly hasNewDisk: boolean;
+  /** What a hook has done to the data folder before this start. It is durable, and `files` already has it. */
+  readonly prepared?: FolderChanges | undefined;
+  /** Whether stdin carries messages. Otherwise it ends after the manifest's text. */
+  readonly hasEndlessInput: boolean;
+  readonly workingDirectory: string;
+  readonly prng: Prng;
+  /** Throws once the process has ended. */
+  files(): VirtualFiles;
+  /** Shared by all nodes, and not reset by a restart. */
+  monotonicUs(): number;
+  /** The wall clock, since the Unix epoch. */
+  wallMs(): number;
+  /** Runs guest code later. */
+  schedule(delayUs: number, run: () => void): void;
+  /** False if the stream's output is discarded, so that it need not be formatted. */
+  isRead(stream: OutputStream): boolean;
+  write(stream: OutputStream, text: string): void;
+  /** Also works during `Guest.ended`. */
+  note(note: SourceNote): void;
+  /** For a guest whose cost is that of its system calls: adds those of one step. */
+  countCalls(count: number): void;
+  /** Ends the campaign as unsupported if the transport has no network. */
+  sockets(): Sockets;
+  /** From now on, a step lasts until no real immediate is pending. Node's `http2` continues its work in them. */
+  awaitImmediates(): void;
+  /** `why` completes "n1 …". */
+  exit(why: string): void;
+  /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */
+  exceeded(kind: WatchdogReport['kind'], why: Phrase): void;
+  /** Ends the campaign with an error of Ordeal's own. */
+  abort(error: unknown): void;
+  /** Ends the campaign, even if the program catches the error that this throws. */
+  unsupported(feature: string): never;
+}
+
+/** The program needs something that is not simulated. The message names it. */
+export class Unsupported extends CodedError {
+  override name = 'Unsupported';
+}
+
+/** The guest for the program's language lacks it, so the program can fall back to the native one. */
+export class UnsupportedInLanguage extends Unsupported {}

@@ -1,0 +1,200 @@
+/**
+ * Opening, changing, syncing and locking real files. A sync that was missed would blame a correct program after a power loss,
+ * so in doubt a call counts as one, as in ../../../runtime/power/README.md.
+ */
+import { message } from '../../../contract/messages/index.ts';
+import { Unsupported } from '../../machine.ts';
+import { has, timespec } from '../bytes.ts';
+import { RandomDevice } from '../descriptors/devices.ts';
+import { DiskFile, SEEK, statsAt, statsOfDescriptor } from '../disk/disk.ts';
+import { descriptorAt, type Location } from '../disk/paths.ts';
+import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
+import { restartable, type Outcome } from '../kernel/tasks.ts';
+import { O } from '../x64/layouts.ts';
+import type { Arguments } from '../x64/tracee.ts';
+import {
+  absent,
+  anyFile,
+  call,
+  fileOfKind,
+  install,
+  int,
+  long,
+  pointer,
+  text,
+  type Caller,
+  type Calls,
+} from './call.ts';
+import {
+  AT,
+  inCurrentFolder,
+  locate,
+  noteCreated,
+  noteModified,
+  performWithPaths,
+  requireOwn,
+  unlessFull,
+} from './locations.ts';
+
+const RWF = { DSYNC: 2, SYNC: 4, APPEND: 16 } as const;
+const MS_SYNC = 4;
+const LOCK_NB = 4;
+const FALLOC_FL_KEEP_SIZE = 1;
+const changingFlags = O.WRONLY | O.RDWR | O.CREAT | O.TRUNC;
+
+const syncNs = { shortest: 100_000, longest: 2_000_000 } as const;
+const lockRetryNs = 1_000_000;
+
+export const diskFile = fileOfKind(DiskFile, errno.EINVAL);
+const seekableFile = fileOfKind(DiskFile, errno.ESPIPE);
+
+function open(caller: Caller, folder: number, path: string, flags: number, mode: number): Outcome {
+  const { kernel, process } = caller;
+  const followsLink = !has(flags, O.NOFOLLOW) && !(has(flags, O.CREAT) && has(flags, O.EXCL));
+  const location = locate(caller, folder, path, followsLink ? 0 : AT.SYMLINK_NOFOLLOW);
+  // As on file systems that lack it. A file without a name could not be synced.
+  if (has(flags, O.TMPFILE)) return kernel.omissions.decline('openat (O_TMPFILE)', 'ENOTSUP');
+  if (location.path === '/dev/tty') return -errno.ENXIO;
+  if (/^\/dev\/u?random$/.test(location.path))
+    return install(caller, new RandomDevice((length) => kernel.randomBytes(length)), flags);
+  const fd = descriptorAt(location.path);
+  if (fd === undefined) return openOnDisk(caller, location, flags, mode);
+  const file = process.descriptors.find(fd) ?? fail(errno.ENOENT);
+  if (file instanceof DiskFile) return reopen(caller, fd, file, flags);
+  return install(caller, file, flags & O.CLOEXEC);
+}
+
+/** Through /proc/self/fd, which also reaches a file that has been deleted. */
+function reopen(caller: Caller, fd: number, { location, inode, listing }: DiskFile, flags: number): Outcome {
+  if (has(flags, changingFlags) && !isSink(location)) requireOwn(location);
+  const file = new DiskFile(location, inode);
+  file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  file.listing = listing && { entries: [], position: 0 };
+  const result = performWithPaths(caller, 'openat', AT.FDCWD, `/proc/self/fd/${fd}`, flags & ~O.DIRECT, 0);
+  return caller.process.descriptors.set(result, file);
+}
+
+/** The only real devices that a node may open. */
+function isSink({ path }: Location): boolean {
+  return path === '/dev/null' || path === '/dev/zero';
+}
+
+function openOnDisk(caller: Caller, location: Location, flags: number, mode: number): Outcome {
+  const { kernel, process } = caller;
+  const { path, real } = location;
+  const before = statsAt(real);
+  if (before === undefined && !has(flags, O.CREAT)) return -errno.ENOENT;
+  if (before?.isSocket() === true) return -errno.ENXIO;
+  if (!isSink(location)) {
+    if (before && (before.isFIFO() || before.isCharacterDevice() || before.isBlockDevice()))
+      throw new Unsupported(message('special-file', { path }));
+    if (has(flags, changingFlags)) requireOwn(location);
+  }
+  const fd = performWithPaths(caller, 'openat', AT.FDCWD, real, flags & ~O.DIRECT, mode);
+  if (fd < 0) return fd;
+  if (before === undefined) noteCreated(caller, location);
+  else if (has(flags, O.TRUNC)) noteModified(caller, real);
+  const file = new DiskFile(location, kernel.disk.inodeOf(before ?? statsOfDescriptor(process.pid, fd)));
+  file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  if (before?.isDirectory() === true) file.listing = { entries: [], position: 0 };
+  return process.descriptors.set(fd, file);
+}
+
+/** Takes time, so that other threads run and the power can fail before it is done. Null stands for all files. */
+function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
+  if (file !== null && isSink(file.location)) return -errno.EINVAL;
+  return kernel.after(kernel.machine.prng.int(syncNs.shortest, syncNs.longest), () => {
+    kernel.disk.files.durable?.sync(file && file.inode.realNumber);
+    return result;
+  });
+}
+
+/** Has Linux perform the current call, which changes the file. */
+export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
+  const result = unlessFull(caller, caller.tracee.perform(args));
+  if (result < 0 || file.location.origin !== 'own') return result;
+  caller.thread.progressed();
+  file.inode.modified = caller.kernel.clock.wallTime(timespec);
+  return syncs || file.isSynchronous ? sync(caller, file, result) : result;
+}
+
+/** Reserving only the last byte gives the same size, content and errors, and saves the memory of the rest. */
+function allocate(caller: Caller, file: DiskFile, mode: number, offset: number, length: number): Outcome {
+  if (has(mode, ~FALLOC_FL_KEEP_SIZE)) return changeFile(caller, file, true);
+  const isValid = offset >= 0 && length > 0 && Number.isSafeInteger(offset + length);
+  return changeFile(caller, file, false, isValid ? [undefined, mode, offset + length - 1, 1] : []);
+}
+
+/** Has Linux perform the current call, which reads a file. */
+export function readFile({ thread, tracee }: Caller): Outcome {
+  const result = tracee.perform();
+  if (result > 0) thread.progressed();
+  return result;
+}
+
+/** A thread must never block for real, so it tries again and again. */
+export function awaitLock(caller: Caller, tryLock: () => number): Outcome {
+  const result = tryLock();
+  if (result !== -errno.EAGAIN) return result;
+  return { ...caller.kernel.after(lockRetryNs, () => awaitLock(caller, tryLock)), interrupt: restartable };
+}
+
+export const fileCalls: Calls = {
+  openat: call([int, text, int, int], open),
+  open: call([text, int, int], inCurrentFolder(open)),
+  creat: call([text, int], (caller, path, mode) =>
+    open(caller, AT.FDCWD, path, O.WRONLY | O.CREAT | O.TRUNC, mode),
+  ),
+  openat2: absent,
+  umask: 'unobserved',
+
+  lseek: call([seekableFile, long, int], (_, { listing }, offset, whence) => {
+    if (listing === undefined) return 'proceed';
+    if (whence !== SEEK.SET && whence !== SEEK.CUR) refuseCall('lseek', whence);
+    listing.position = offset + (whence === SEEK.CUR ? listing.position : 0);
+    return listing.position;
+  }),
+  pread64: call([seekableFile], readFile),
+  preadv: call([seekableFile], readFile),
+  pwrite64: call([seekableFile], changeFile),
+  pwritev: call([seekableFile], changeFile),
+  preadv2: absent,
+  pwritev2: call(
+    [anyFile, pointer, int, long, long, int],
+    (caller, file, _spans, _count, _low, _high, flags) => {
+      requireFlags('pwritev2', flags, RWF.DSYNC | RWF.SYNC | RWF.APPEND);
+      return file instanceof DiskFile
+        ? changeFile(caller, file, has(flags, RWF.DSYNC | RWF.SYNC))
+        : refuseCall('pwritev2');
+    },
+  ),
+  ftruncate: call([diskFile], changeFile),
+  fallocate: call([diskFile, int, long, long], allocate),
+  truncate: call([text, long], (caller, path, length) => {
+    const location = locate(caller, AT.FDCWD, path);
+    requireOwn(location);
+    noteModified(caller, location.real);
+    return performWithPaths(caller, 'truncate', location.real, length);
+  }),
+  fadvise64: 'unobserved',
+  readahead: 'unobserved',
+
+  fsync: call([diskFile], sync),
+  fdatasync: call([diskFile], sync),
+  sync: (caller) => sync(caller, null),
+  syncfs: call([anyFile], (caller) => sync(caller, null)),
+  msync: call([pointer, long, int], (caller, _address, _length, flags) => {
+    const result = caller.tracee.perform();
+    return result === 0 && has(flags, MS_SYNC) ? sync(caller, null) : result;
+  }),
+  // It makes no data durable.
+  sync_file_range: call([seekableFile], () => 0),
+  io_setup: absent,
+  io_uring_setup: absent,
+
+  flock: call([anyFile, int], (caller, file, operation) => {
+    if (!(file instanceof DiskFile)) refuseCall('flock', 'S_IFIFO, S_IFSOCK');
+    if (has(operation, LOCK_NB)) return 'proceed';
+    return awaitLock(caller, () => caller.tracee.perform([undefined, operation | LOCK_NB]));
+  }),
+};

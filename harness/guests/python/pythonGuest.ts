@@ -1,0 +1,168 @@
+/** One life of a Python node. Each event is a step: the process runs until all its threads wait, while this one blocks. */
+import { dirname } from 'node:path';
+import { message } from '../../contract/messages/index.ts';
+import { Alarm } from '../alarm.ts';
+import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
+import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { withRealData } from '../nodeFiles.ts';
+import type { Peek } from '../nodeFolders.ts';
+import { socketEffects } from '../socketBridge.ts';
+import { dataDirectory } from '../virtualProcess.ts';
+import type { LifeSettings } from './protocol.ts';
+import type { Exchange, LifePaths, PythonProcess } from './pythonProcess.ts';
+import type { SourceNote } from '../source/notes.ts';
+
+/** How much of stderr explains an exit code. */
+const tail = { characters: 2000, lines: 3 };
+
+export class PythonGuest implements Guest {
+  readonly process: PythonProcess;
+  readonly isRemote: boolean;
+  private readonly machine: Machine;
+  private effects: EffectHandlers = {};
+  /** Present from the start of the process to its end. */
+  private paths: LifePaths | undefined;
+  private readonly alarm: Alarm;
+  private stderr = '';
+  private preempted = 0;
+  private isObserved = false;
+  /** What the process has been told. */
+  private knowsObserved = false;
+
+  constructor(machine: Machine, process: PythonProcess) {
+    this.machine = machine;
+    this.process = process;
+    this.isRemote = process.isRemote;
+    this.alarm = new Alarm(machine, () => this.step());
+  }
+
+  run(): void {
+    const { machine } = this;
+    const paths = this.process.start();
+    if (paths === undefined) return;
+    this.paths = paths;
+    // Python knows which of its ports are taken, but not which one is picked for port 0.
+    const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
+    this.effects = {
+      ...socketEffects(machine, (event) => this.step(event), onTaken),
+      sync: (inode: string | null) => this.process.onDisk(['sync', inode]),
+      keepSynced: (files: readonly string[]) => this.process.onDisk(['keepSynced', files]),
+      flush: () => undefined,
+      preempted: (change: number) => (this.preempted += change),
+      output: (stream: OutputStream, text: string) => this.output(stream, text, paths),
+      note: (note: SourceNote) => machine.note(note),
+      exit: (why: string) => this.exit(why, paths),
+      unsupported: (feature: string) => machine.unsupported(feature.slice(0, explanationMax)),
+    };
+    const translate = (text: string): string => withRealData(text, paths.data);
+    const env = { PATH: process.env['PATH'] ?? '', PYTHONUNBUFFERED: '1' };
+    const own = Object.entries({ HOME: dataDirectory, ...machine.env });
+    const settings: LifeSettings = {
+      ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
+      preempts: machine.preempts,
+      tracesLines: machine.tracesLines,
+      isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
+      hasMessagesOnStdout: machine.hasEndlessInput,
+      folder: paths.folder,
+      subfolder: machine.subfolder ?? '.',
+      args: machine.args.map(translate),
+      env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, translate(value)])) },
+    };
+    this.step(['start', settings, { root: paths.root, losesPower: machine.losesPower }]);
+  }
+
+  input(bytes: Buffer): void {
+    if (this.paths === undefined) return;
+    const text = bytes.toString('latin1');
+    // The input of a Maelstrom program holds no paths.
+    this.step(['input', this.machine.hasEndlessInput ? text : withRealData(text, this.paths.data)]);
+  }
+
+  endInput(): void {
+    this.step(['inputEnd']);
+  }
+
+  /** Without a handler, the process exits by itself. */
+  terminate(): boolean {
+    this.step(['terminate']);
+    return true;
+  }
+
+  ended(): void {
+    this.paths = undefined;
+    this.process.end();
+  }
+
+  get isMidUpdate(): boolean {
+    return this.preempted > 0;
+  }
+
+  observe(isObserved: boolean): void {
+    this.isObserved = isObserved;
+  }
+
+  readonly peek: Peek = (folder, rest) => this.process.peek(folder, rest);
+
+  syncDisk(): void {
+    this.process.syncDisk?.();
+  }
+
+  losePower(): number {
+    return this.process.losePower();
+  }
+
+  /** The program's own errors stay in its process, so this one is Ordeal's. */
+  uncaught(error: unknown): void {
+    if (!(error instanceof Unsupported)) this.machine.abort(error);
+  }
+
+  private step(...events: readonly Message[]): void {
+    if (this.paths === undefined) return;
+    this.process.step((exchange) => {
+      try {
+        this.converse(exchange, events);
+      } catch (error) {
+        // The machine has recorded a refusal, which is no reason to end a host.
+        if (!(error instanceof Unsupported)) throw error;
+      }
+    });
+  }
+
+  private converse(exchange: Exchange, given: readonly Message[]): void {
+    const { machine, isObserved } = this;
+    const events = isObserved === this.knowsObserved ? given : [['observed', isObserved], ...given];
+    this.knowsObserved = isObserved;
+    const nowUs = machine.monotonicUs();
+    let message: unknown = [nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events];
+    while (this.paths !== undefined) {
+      const reply = exchange(message);
+      if (reply === undefined) return this.process.reportDeath();
+      message = null;
+      const [effects, then] = reply;
+      for (const [kind, ...details] of effects)
+        message = this.effects[kind]?.(...(details as never[])) ?? null;
+      if (then !== 'ask') return this.alarm.set(then ?? Infinity);
+    }
+  }
+
+  private output(stream: OutputStream, text: string, paths: LifePaths): void {
+    if (stream === 'stderr') this.stderr = (this.stderr + text).slice(-tail.characters);
+    if (this.machine.isRead(stream)) this.machine.write(stream, withoutScratch(text, paths));
+  }
+
+  private exit(why: string, paths: LifePaths): void {
+    const lastWords = /^exited with code [^0]/.test(why) ? this.stderr.split('\n').filter(Boolean) : [];
+    const text = [why, ...lastWords.slice(-tail.lines)].join('\n  ');
+    // The text is part of the run's hash.
+    this.machine.exit(
+      withoutScratch(text, paths)
+        .replace(/ at 0x[\da-f]+/g, '')
+        .slice(0, explanationMax),
+    );
+  }
+}
+
+function withoutScratch(text: string, { scratch, folder }: LifePaths): string {
+  const scratchOfCopy = dirname(dirname(folder));
+  return text.replaceAll(`${scratch}/`, '').replaceAll(`${scratchOfCopy}/`, '');
+}

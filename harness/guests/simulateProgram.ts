@@ -1,0 +1,284 @@
+/** Runs a user's program in virtual time, on the same scheduler, network and faults as a reference model. */
+import { dirname } from 'node:path';
+import type { NodeId } from '../base/ids.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
+import { Simulation, type RunSetup, type Simulated } from '../simulator/simulation.ts';
+import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
+import { FirstWriteWait } from './firstWriteWait.ts';
+import { Hosts } from './isolated/hosts.ts';
+import { HookedNode } from './hookedNode.ts';
+import { rethrowForFallback } from './languages.ts';
+import { Unsupported, type Language, type Origin } from './machine.ts';
+import { native } from './native/language.ts';
+import type { GuestTransport, VirtualProgram } from './transport.ts';
+import { Turns } from './turns.ts';
+import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
+import type { Watchdog } from './watchdog.ts';
+import { nodeLaunchOf } from './nodeLaunch.ts';
+import { MessageLoop } from './messageLoop.ts';
+import { StateSampler } from './stateSampler.ts';
+import { stateCall, type SampledStates } from '../contract/state.ts';
+import { ClientProcess } from './clientProcess.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
+import { faultNamed } from '../faults/index.ts';
+import { Executed } from './source/executed.ts';
+import { OwnFiles } from './source/ownFiles.ts';
+
+/**
+ * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
+ * bound a message flood, because one step reads every waiting message.
+ */
+const eventsPerSecondMax = 50_000;
+
+type LoadedNode = Pick<
+  ProcessSetup,
+  'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create' | 'hasFallback'
+> & { readonly language: Language };
+
+interface StartPlan {
+  readonly program: VirtualProgram;
+  readonly wait: FirstWriteWait;
+  readonly client: ClientProcess | undefined;
+  /** The client, if it takes part in starting nodes. */
+  readonly hooks: ClientProcess | undefined;
+  readonly sampler: StateSampler | undefined;
+  readonly waves: readonly (readonly NodeId[])[];
+}
+
+export class ProgramSimulator {
+  private readonly program: VirtualProgram;
+  private readonly watchdog: Watchdog | undefined;
+  /** Keyed by script. */
+  private readonly loaded = new Map<string, ReturnType<Language['load']>>();
+  /** Present if the program is isolated. */
+  private readonly hosts: Hosts | undefined;
+  private ownFiles: OwnFiles | undefined;
+  private loadedClient: ReturnType<NonNullable<VirtualProgram['loadClient']>> | undefined;
+
+  constructor(program: VirtualProgram, watchdog?: Watchdog) {
+    this.program = program;
+    this.watchdog = watchdog;
+    this.hosts = program.isolation && new Hosts(program, program.isolation);
+  }
+
+  /** For a process that goes on after its simulations. Otherwise the program ends with the process. */
+  async close(): Promise<void> {
+    await this.hosts?.close();
+    const scripts = await Promise.allSettled(this.loaded.values());
+    this.loaded.clear();
+    for (const script of scripts) if (script.status === 'fulfilled') await script.value.close?.();
+  }
+
+  /** Throws Unsupported. Only one run may be in progress in a process. */
+  async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
+    const losesPower = config.schedule.some(isPowerLoss);
+    const sharedFolder = this.program.sharesFolder === true ? {} : undefined;
+    if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
+    const loaded = await this.load(nodes, config);
+    const createClient = await (this.loadedClient ??= this.program.loadClient?.());
+    const turns = new Turns(this.watchdog);
+    const { run, personality, prng, trace } = setup;
+    this.ownFiles ??= ownFilesOf(this.program, loaded);
+    const executed = new Executed(this.ownFiles, trace?.source);
+    const { program } = this;
+    const waves = this.program.startWaves?.(config) ?? [nodes];
+    let transport: GuestTransport | undefined;
+    let processes: readonly VirtualProcess[] = [];
+    let client: ClientProcess | undefined;
+    let sampler: StateSampler | undefined;
+    const wait = new FirstWriteWait();
+    const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
+    const usesHooks = this.program.usesHooks?.(config) === true;
+    const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
+    const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
+      transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
+      const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
+      const world = { preempts: personality.preempts === true, losesPower, sharedFolder, executed };
+      processes = loaded.map(
+        (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
+      );
+      client =
+        createClient &&
+        new ClientProcess(
+          (machine) => createClient(machine, config),
+          {
+            ...shared,
+            prng: prng.fork('adapter'),
+          },
+          processes,
+        );
+      sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
+      const hooks = usesHooks ? client : undefined;
+      return clusterOf(processes, transport, sim, { ...setup, program, waves, wait, client, hooks, sampler });
+    });
+    const { scheduler } = simulation;
+    const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
+    if (transport !== undefined)
+      transport.network.onArrival = (from, to, message) => {
+        loop.onArrival(from, to, message);
+        sampler?.soon(to);
+      };
+    const ended = await turns
+      .run(stepperOf(simulation, loop, config, setup))
+      .then(() => ({
+        ...simulation.result(),
+        warnings: transport?.problems?.() ?? [],
+        caveats: [...(transport?.caveats?.() ?? []), ...wait.caveats(simulation.failure)],
+      }))
+      .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
+    const isNative = loaded.some(({ language }) => language === native);
+    const { systemCalls } = simulation;
+    const result = { ...ended, statements: executed.finish(), ...(isNative && { isNative, systemCalls }) };
+    if (simulation.isOver) return withSamples(result, setup);
+    const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
+    return { ...result, abandoned, ...(exceedsCallLimit(simulation, setup) && { isOverCallLimit: true }) };
+  }
+
+  private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
+    const { folder } = this.program;
+    const launches = nodes.map((node) => nodeLaunchOf(this.program, node, config));
+    const loading =
+      this.hosts?.load(launches, config.submission?.folder ?? folder) ??
+      Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin)));
+    const hasFallback = launches.some((launch) => launch.hasFallback);
+    const creators = await (hasFallback ? loading.catch(rethrowForFallback) : loading);
+    return launches.map((launch, at) => ({ ...launch, create: creators[at] as LoadedNode['create'] }));
+  }
+
+  private loadHere(language: Language, script: string, origin: Origin): ReturnType<Language['load']> {
+    const loading = this.loaded.get(script) ?? this.program.loadNode?.() ?? language.load(script, origin);
+    this.loaded.set(script, loading);
+    return loading;
+  }
+}
+
+/** A Maelstrom command has no folder of its own, and the one that is guessed for it may be the interpreter's. */
+function ownFilesOf({ folder, isFolderGuessed }: VirtualProgram, nodes: readonly LoadedNode[]): OwnFiles {
+  const scripts = nodes.map(({ script }) => script);
+  return new OwnFiles(isFolderGuessed === true ? dirname(scripts[0]!) : folder, scripts);
+}
+
+function samplerOf(
+  states: SampledStates,
+  simulation: Simulation,
+  all: readonly VirtualProcess[],
+  transport: GuestTransport,
+  client: ClientProcess | undefined,
+): StateSampler | undefined {
+  const { request } = states.source;
+  const isAtomic = request !== stateCall;
+  const ask = isAtomic ? transport.inspect : client?.ask;
+  const processes = all.filter(({ node }) => states.nodes().includes(node));
+  return ask && new StateSampler({ simulation, processes, request, ask, isAtomic });
+}
+
+/** A broken invariant is known only at the end of the run. */
+function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
+  if (run.states === undefined || result.history.length === 0) return result;
+  const { states, failure, ...sampled } = run.states.findings();
+  trace?.sampled(states);
+  // It may be what caused a stall.
+  const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
+  return { ...result, failure: first, sampled };
+}
+
+/** The function takes one step. It returns false instead once the run is over, or has to be abandoned. */
+function stepperOf(
+  simulation: Simulation,
+  loop: MessageLoop,
+  config: RunConfig,
+  setup: RunSetup,
+): () => boolean {
+  const { scheduler } = simulation;
+  // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
+  const plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
+  const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
+  return () => {
+    if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
+    if (exceedsCallLimit(simulation, setup)) return false;
+    simulation.step();
+    return true;
+  };
+}
+
+function exceedsCallLimit({ systemCalls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {
+  if (callLimit === undefined) return false;
+  return systemCalls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
+}
+
+function isPowerLoss({ fault }: ScheduleEntry): boolean {
+  return faultNamed(fault)?.kind === 'disks';
+}
+
+function clusterOf(
+  processes: readonly VirtualProcess[],
+  transport: GuestTransport,
+  simulation: Simulation,
+  { run, personality, prng, program, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
+): VirtualCluster {
+  const { scheduler } = simulation;
+  const { network } = transport;
+  const { readyMs, hasDurableSetup } = program;
+  const byName = new Map(processes.map((one) => [one.node, hooks ? new HookedNode(one, hooks) : one]));
+  const nodeOf = (id: NodeId): VirtualNode => {
+    const found = byName.get(id);
+    if (found === undefined) throw new RangeError(`there is no node ${id}`);
+    return found;
+  };
+  const actions = new ClusterActions({
+    scheduler,
+    network,
+    nodeOf,
+    start: personality.start,
+    prng: prng.fork('starts'),
+  });
+
+  function startFrom(wave: number, ready: () => void): void {
+    const nodes = waves[wave];
+    if (nodes === undefined) return ready();
+    const starting = new Set(nodes);
+    for (const node of nodes) {
+      const onStarted = (problems: readonly string[]): void => {
+        if (problems.length > 0 || !starting.delete(node) || starting.size > 0) return;
+        if (hooks === undefined) startFrom(wave + 1, ready);
+        else hooks.afterWave(wave, () => startFrom(wave + 1, ready));
+      };
+      actions.perform([{ kind: 'start', node }], onStarted, () => undefined);
+    }
+    if (nodes.length === 0) startFrom(wave + 1, ready);
+    // Each hook has the same limit, and reports by itself that it is overdue.
+    const hooksMs = hooks === undefined ? 0 : (nodes.length + 1) * readyMs;
+    scheduler.after((readyMs + hooksMs) * 1000, () => {
+      for (const node of starting)
+        simulation.fail(
+          'crash',
+          node,
+          message('guest-not-ready', { node, readiness: transport.readiness, seconds: readyMs / 1000 }),
+        );
+    });
+  }
+
+  const ask = client?.ask ?? transport.ask.bind(transport);
+  const awaitWrite = (ready: () => void): void =>
+    run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
+  return {
+    network,
+    perform(list, done, damaged) {
+      const onDone = (problems: readonly string[]): void => {
+        for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
+        done(problems);
+      };
+      actions.perform(list, onDone, damaged);
+    },
+    ask,
+    startAll(start) {
+      const ready = (): void => {
+        if (hasDurableSetup && !personality.hasVolatileSetup) for (const one of processes) one.syncDisk();
+        start();
+        sampler?.start();
+      };
+      startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready)));
+    },
+  };
+}

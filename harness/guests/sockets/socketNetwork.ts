@@ -1,0 +1,360 @@
+/**
+ * The sockets of all processes in a simulation. Traffic between two nodes crosses their link, and faults act on it as on
+ * the link proxies of a real run (../../runtime/process/README.md). Traffic within a node or with a client is only delayed.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import type { JsonObject } from '../../base/json.ts';
+import type { Prng } from '../../base/prng.ts';
+import type { LinkRule } from '../../contract/runtime.ts';
+import { sampleUs } from '../../simulator/latency.ts';
+import { Opaque, SimNetwork } from '../../simulator/network.ts';
+import type { TransportParts } from '../transport.ts';
+import {
+  asDestination,
+  isLoopback,
+  isWildcard,
+  loopback,
+  type Addresses,
+  type Transport,
+} from './addresses.ts';
+import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from '../../wire/decoding.ts';
+import { Reassembly } from '../../wire/reassembly.ts';
+import { PortRules } from './portRules.ts';
+import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
+import { StreamEnd, type Segment } from './streamEnd.ts';
+
+/** One incarnation of a node, or a client. */
+export interface SocketOwner {
+  readonly node: NodeId;
+  /** Runs a step of the owner: after any pause, and never once it has ended. */
+  step(run: () => void): void;
+  onListen?(port: number): void;
+}
+
+export interface OwnedSockets extends Sockets {
+  /** Closes everything, as the kernel does when a process ends. */
+  closeAll(): void;
+}
+
+interface Binding<Handler> {
+  readonly handler: Handler;
+  hosts: readonly string[];
+}
+
+interface Host extends SocketOwner {
+  readonly listeners: Map<number, Binding<(stream: Stream) => StreamEvents>>;
+  readonly receivers: Map<number, Binding<(bytes: Buffer, from: SocketAddress) => void>>;
+  readonly streams: Set<StreamEnd>;
+}
+
+interface Connection {
+  readonly from: Host;
+  readonly to: NodeId;
+  readonly client: StreamEnd;
+  readonly server: StreamEnd;
+  /** The process that accepted it. */
+  acceptor: Host | undefined;
+  readonly decode: Decoder | undefined;
+  readonly reassembly: Reassembly | undefined;
+}
+
+/** Bytes on a link. */
+class Packet extends Opaque {
+  readonly onLost: (() => void) | undefined;
+
+  constructor(bytes: Buffer | null, decoded: JsonObject | null, onLost?: () => void) {
+    super(bytes && { bytes: bytes.length, name: () => nameOf(bytes), text: () => lineOf(bytes) }, decoded);
+    this.onLost = onLost;
+  }
+}
+
+/** Linux's range of ephemeral ports. */
+const ephemeral = { first: 32_768, count: 28_232 };
+/** The round trip of a handshake or a reset, which the links of a real run do not delay either. */
+const localUs = 20;
+/** The owner of the sockets that sample the nodes' state. Its traffic takes no time. */
+export const observer = 'observer' as NodeId;
+
+export class SocketNetwork {
+  readonly network: SimNetwork;
+  /** Absent if the personality has lenient sockets. */
+  readonly rules: PortRules | undefined;
+  private readonly parts: TransportParts;
+  private readonly addresses: Addresses;
+  private readonly protocols: readonly Protocol[];
+  private readonly hosts = new Map<NodeId, Host>();
+  /** The connections between nodes that are open at the connecting end. */
+  private readonly linked = new Set<Connection>();
+  private readonly clientPrng: Prng;
+  private portsTaken = 0;
+
+  constructor(parts: TransportParts, addresses: Addresses, protocols: readonly Protocol[]) {
+    const { simulation, personality, prng, trace } = parts;
+    this.parts = parts;
+    this.addresses = addresses;
+    this.protocols = protocols;
+    this.rules = personality.hasLenientSockets ? undefined : new PortRules(simulation.scheduler, addresses);
+    this.clientPrng = prng.fork('clients');
+    this.network = new SimNetwork(
+      simulation.scheduler,
+      personality.network,
+      prng.fork('network'),
+      () => undefined,
+      (_from, _to, fate, packet) => {
+        if (fate === 'dropped') (packet as Packet).onLost?.();
+      },
+    );
+    this.network.trace = trace;
+    this.network.onRule = (from, to, rule) => this.onRule(from, to, rule);
+  }
+
+  open(owner: SocketOwner): OwnedSockets {
+    const host: Host = { ...owner, listeners: new Map(), receivers: new Map(), streams: new Set() };
+    const { node, listeners, receivers, streams } = host;
+    this.hosts.set(node, host);
+    const bind = <Handler>(
+      table: Map<number, Binding<Handler>>,
+      transport: Transport,
+      given: number,
+      handler: Handler,
+    ) => {
+      const port = given === 0 ? this.freePort() : given;
+      if (table.has(port)) return 'EADDRINUSE';
+      const binding: Binding<Handler> = { handler, hosts: ['0.0.0.0'] };
+      table.set(port, binding);
+      this.addresses.bound(node, transport, port);
+      if (transport === 'tcp') owner.onListen?.(port);
+      return {
+        port,
+        receiveAt: (hosts: readonly string[]): void => {
+          binding.hosts = hosts;
+        },
+        close: (): void => {
+          if (table.get(port) === binding) table.delete(port);
+        },
+      };
+    };
+    return {
+      address: this.addresses.of(node),
+      lookUp: (name) => this.addresses.lookUp(name),
+      listen: (port, accept) => bind(listeners, 'tcp', port, accept),
+      connect: (to, events, localPort = 0) => this.connect(host, localPort || this.freePort(), to, events),
+      bind: (port, receive): DatagramSocket | 'EADDRINUSE' => {
+        const bound = bind(receivers, 'udp', port, receive);
+        if (typeof bound === 'string') return bound;
+        return { ...bound, send: (bytes, to) => this.sendDatagram(host, bound.port, bytes, to) };
+      },
+      isHeld: (port) => this.rules?.isHeld(host, port) === true,
+      isUnreachable: (to) => this.isUnreachable(host, to),
+      closeAll: () => {
+        if (this.hosts.get(node) === host) this.hosts.delete(node);
+        for (const stream of streams) stream.close();
+      },
+    };
+  }
+
+  private connect(from: Host, port: number, remote: SocketAddress, events: StreamEvents): Stream {
+    const to = this.isAlive(from) ? this.route(from, 'tcp', remote) : undefined;
+    const connection = this.createConnection(from, port, to ?? from.node, remote);
+    const { client, server } = connection;
+    client.events = events;
+    const mode =
+      to !== undefined && this.hasLink(from.node, to) ? this.network.ruleOf(from.node, to).mode : 'pass';
+    // Across a link that holds or drops traffic, a dead peer looks the same as a live one.
+    const isRefused = mode === 'refuse' || (mode === 'pass' && this.listenerOf(connection) === undefined);
+    if (to !== undefined && (isRefused || mode === 'reset'))
+      this.traceFailure(connection, isRefused ? 'refused' : 'reset');
+    if (to === undefined || isRefused) {
+      const code = to === undefined ? 'ENETUNREACH' : 'ECONNREFUSED';
+      client.fail(code);
+      return client;
+    }
+    client.tell(() => events.connected?.());
+    if (mode === 'pass') this.accept(connection);
+    else if (mode === 'reset') this.abort(connection);
+    else {
+      server.onOpen = () => this.accept(connection);
+      client.send('open');
+    }
+    return client;
+  }
+
+  /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
+  private traceFailure({ from, to }: Connection, how: 'refused' | 'reset'): void {
+    const { trace, simulation } = this.parts;
+    if (trace === undefined || !this.hasLink(from.node, to)) return;
+    const message = { type: `connection ${how}` };
+    trace.message('dropped', from.node, to, simulation.scheduler.nowUs, message);
+    trace.source.sent(from.node, to, message, this.siteOf(from.node));
+  }
+
+  private createConnection(from: Host, port: number, to: NodeId, remote: SocketAddress): Connection {
+    const { scheduler } = this.parts.simulation;
+    const local = { host: this.sourceAddress(from, remote), port };
+    const isLinked = this.hasLink(from.node, to);
+    const client = new StreamEnd(local, remote, {
+      scheduler,
+      // Only the handshake is delayed here. Without that, a program that retries a refused connection would stop time.
+      step: (run) => (client.isNew ? scheduler.after(localUs, () => from.step(run)) : from.step(run)),
+      carry: (segment, number) => this.carry(connection, 'client', segment, number),
+      site: () => this.siteOf(from.node),
+      closed: () => {
+        from.streams.delete(client);
+        this.linked.delete(connection);
+      },
+    });
+    const server = new StreamEnd(remote, local, {
+      scheduler,
+      step: (run) => connection.acceptor?.step(run),
+      carry: (segment, number) => this.carry(connection, 'server', segment, number),
+      site: () => this.siteOf(to),
+      closed: () => connection.acceptor?.streams.delete(server),
+    });
+    const decode = isLinked && this.decodes ? decoderOf(this.protocols) : undefined;
+    const reassembly = decode && this.parts.trace && new Reassembly();
+    const connection: Connection = { from, to, client, server, acceptor: undefined, decode, reassembly };
+    from.streams.add(client);
+    if (isLinked) this.linked.add(connection);
+    return connection;
+  }
+
+  private listenerOf({ from, to, server }: Connection): ((stream: Stream) => StreamEvents) | undefined {
+    return this.handlerIn(this.hosts.get(to)?.listeners, from, to, server.local);
+  }
+
+  private handlerIn<Handler>(
+    table: ReadonlyMap<number, Binding<Handler>> | undefined,
+    from: Host,
+    to: NodeId,
+    destination: SocketAddress,
+  ): Handler | undefined {
+    const binding = table?.get(destination.port);
+    if (binding === undefined) return undefined;
+    return this.rules?.admits(from.node, to, binding.hosts, destination) === false
+      ? undefined
+      : binding.handler;
+  }
+
+  private route({ node }: Host, transport: Transport, remote: SocketAddress): NodeId | undefined {
+    const owner = this.rules && this.addresses.ownerOnLoopback(node, transport, remote);
+    return owner ?? this.addresses.route(node, transport, remote);
+  }
+
+  private isUnreachable(from: Host, remote: SocketAddress): boolean {
+    if (this.rules === undefined) return false;
+    // A peer's TCP port leads to its link for UDP too, even before the peer has bound that.
+    const isLocal =
+      this.route(from, 'udp', remote) === from.node && this.route(from, 'tcp', remote) === from.node;
+    return isLocal && this.handlerIn(from.receivers, from, from.node, remote) === undefined;
+  }
+
+  private accept(connection: Connection): void {
+    const { server, to } = connection;
+    if (this.listenerOf(connection) === undefined) return this.abort(connection);
+    connection.acceptor = this.hosts.get(to);
+    connection.acceptor?.streams.add(server);
+    server.tell(() => {
+      // The listener may have closed while this connection waited in its backlog.
+      const accept = this.listenerOf(connection);
+      if (accept === undefined) server.reset();
+      else server.events = accept(server);
+    });
+  }
+
+  private abort({ client, server }: Connection): void {
+    this.parts.simulation.scheduler.after(localUs, () => {
+      client.fail('ECONNRESET');
+      server.fail('ECONNRESET');
+    });
+  }
+
+  private carry(connection: Connection, sender: 'client' | 'server', segment: Segment, number: number): void {
+    const { from, to, client, server, decode, reassembly } = connection;
+    const [source, target, receiver] =
+      sender === 'client' ? [from.node, to, server] : [to, from.node, client];
+    if (sender === 'server' && segment === 'end' && connection.acceptor !== undefined)
+      this.rules?.onServerEnd(connection.acceptor, server.local.port, client);
+    const bytes = typeof segment === 'string' ? null : segment;
+    const packet = (): Packet => {
+      const decoded = (bytes && decode?.(bytes, sender)) ?? null;
+      const sent = new Packet(bytes, decoded, () => this.abort(connection));
+      if (bytes && reassembly) sent.shown = reassembly.refine(bytes, sender, decoded);
+      return sent;
+    };
+    const { site } = connection[sender];
+    this.transmit(source, target, bytes, site, packet, () => {
+      if (site !== undefined && this.isClient(target)) this.parts.trace?.source.responded(source, site);
+      receiver.receive(segment, number);
+    });
+  }
+
+  private sendDatagram(from: Host, port: number, bytes: Buffer, remote: SocketAddress): void {
+    const to = this.route(from, 'udp', remote);
+    if (to === undefined || !this.isAlive(from)) return;
+    // A reply from within the node has to come back to the address that the sender has bound.
+    const [bound = '0.0.0.0'] = from.receivers.get(port)?.hosts ?? [];
+    const showsBound = this.rules !== undefined && to === from.node && !isWildcard(bound);
+    const source = { host: showsBound ? asDestination(bound) : this.sourceAddress(from, remote), port };
+    const packet = (): Packet => new Packet(bytes, this.decodes ? undecoded(bytes) : null);
+    this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {
+      const host = this.hosts.get(to);
+      const receive = this.handlerIn(host?.receivers, from, to, remote);
+      if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.handler(bytes, source));
+    });
+  }
+
+  private transmit(
+    from: NodeId,
+    to: NodeId,
+    bytes: Buffer | null,
+    site: number | undefined,
+    packet: () => Packet,
+    arrive: () => void,
+  ): void {
+    const { simulation, personality, trace } = this.parts;
+    simulation.hash.number(bytes?.length ?? 0);
+    if (this.hasLink(from, to)) {
+      const sent = packet();
+      trace?.source.sent(from, to, sent.shown, site);
+      this.network.dispatch(from, to, sent, arrive);
+    } else if (from === observer || to === observer) simulation.scheduler.after(0, arrive);
+    else simulation.scheduler.after(sampleUs(personality.client, this.clientPrng), arrive);
+  }
+
+  /** These modes also reset idle connections. On the response side they only lose what is sent. */
+  private onRule(from: NodeId, to: NodeId, { mode }: LinkRule): void {
+    if (mode !== 'reset' && mode !== 'refuse') return;
+    for (const connection of this.linked)
+      if (connection.from.node === from && connection.to === to) this.abort(connection);
+  }
+
+  private get decodes(): boolean {
+    return this.parts.trace !== undefined || this.network.traps !== undefined;
+  }
+
+  private hasLink(from: NodeId, to: NodeId): boolean {
+    return from !== to && this.addresses.nodes.has(from) && this.addresses.nodes.has(to);
+  }
+
+  private isClient(owner: NodeId): boolean {
+    return owner !== observer && !this.addresses.nodes.has(owner);
+  }
+
+  private siteOf(node: NodeId): number | undefined {
+    return this.parts.trace?.source.siteOf(node);
+  }
+
+  private isAlive(host: Host): boolean {
+    return this.hosts.get(host.node) === host;
+  }
+
+  private sourceAddress({ node }: Host, remote: SocketAddress): string {
+    const own = this.addresses.of(node);
+    if (this.rules !== undefined && own.startsWith('127.')) return own;
+    return isLoopback(remote.host) ? loopback : own;
+  }
+
+  private freePort(): number {
+    return ephemeral.first + (this.portsTaken++ % ephemeral.count);
+  }
+}

@@ -1,0 +1,79 @@
+/** Collects the guests' notes of one run. It keeps only what refers to lines that exist in the program's own files. */
+import type { FileStatements, Place } from '../../contract/source.ts';
+import type { SourceRecorder } from '../../simulator/sourceTrace.ts';
+import { StatementTally } from '../../simulator/statements.ts';
+import { framesMax, isSourceNote, type Frame } from './notes.ts';
+import type { OwnFiles } from './ownFiles.ts';
+
+const nameLengthMax = 80;
+/** In all files of all nodes. */
+const statementsMax = 500_000;
+
+export class Executed {
+  private readonly files: OwnFiles;
+  private readonly recorder: SourceRecorder | undefined;
+  private readonly tally = new StatementTally();
+  /** What the latest life of a node has run of a file. */
+  private readonly latest = new Map<string, FileStatements>();
+  private statementsLeft = statementsMax;
+
+  constructor(files: OwnFiles, recorder: SourceRecorder | undefined) {
+    this.files = files;
+    this.recorder = recorder;
+  }
+
+  note(node: string, note: unknown): void {
+    if (!isSourceNote(note)) return;
+    switch (note[0]) {
+      case 'statements':
+        return this.load(node, note[1], note[2]);
+      case 'ran':
+        return this.update(node, note[1], note[2]);
+      case 'site':
+        return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
+      default: {
+        const [kind, error, frames] = note;
+        this.recorder?.error({
+          kind,
+          node,
+          error: error.slice(0, nameLengthMax),
+          places: this.placesOf(frames),
+        });
+      }
+    }
+  }
+
+  /** Call it once all guests have ended. */
+  finish(): readonly FileStatements[] {
+    this.recorder?.quote((places) => this.files.excerptsOf(places));
+    for (const statements of this.latest.values()) this.tally.add(statements);
+    return this.tally.all();
+  }
+
+  /** Each life starts again with nothing run. */
+  private load(node: string, path: string, lines: readonly number[]): void {
+    const file = this.files.find(path);
+    if (file === undefined) return;
+    const key = `${node} ${file.name}`;
+    const previous = this.latest.get(key);
+    if (previous !== undefined) return this.tally.add(previous);
+    const areInOrder = lines.every((line, at) => line <= (lines[at + 1] ?? file.lines.length));
+    if (!areInOrder || lines.length === 0 || lines.length > this.statementsLeft) return;
+    this.statementsLeft -= lines.length;
+    this.latest.set(key, { file: file.name, lines, ran: '0'.repeat(lines.length) });
+  }
+
+  private update(node: string, path: string, ran: string): void {
+    const key = `${node} ${this.files.find(path)?.name}`;
+    const known = this.latest.get(key);
+    if (known?.lines.length === ran.length) this.latest.set(key, { ...known, ran });
+  }
+
+  private placesOf(frames: readonly Frame[]): readonly Place[] {
+    return frames.slice(0, framesMax).flatMap(([path, line, name]) => {
+      const file = this.files.find(path);
+      if (file === undefined || line > file.lines.length) return [];
+      return [{ file: file.name, line, name: name.slice(0, nameLengthMax) }];
+    });
+  }
+}

@@ -1,0 +1,279 @@
+/** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { storedPhrase } from '../contract/messages/stored.ts';
+import type { Damage } from '../contract/runtime.ts';
+import type { Simulation } from '../simulator/simulation.ts';
+import type { Trace } from '../simulator/trace.ts';
+import type { VirtualNode } from '../simulator/virtualCluster.ts';
+import { VirtualFile, VirtualFiles } from './files.ts';
+import type { FolderChanges } from './folderDraft.ts';
+import type { Guest, Launch, Machine } from './machine.ts';
+import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolders.ts';
+import type { GuestProcess, GuestTransport } from './transport.ts';
+import type { Turns } from './turns.ts';
+import type { Executed } from './source/executed.ts';
+
+export interface ProcessSetup
+  extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
+  readonly node: NodeId;
+  readonly create: (machine: Machine) => Guest;
+  /** Whether the native guest could take over if its own refuses it. */
+  readonly hasFallback?: boolean;
+  /** Written to stdin at each start. */
+  readonly stdin: string | undefined;
+  readonly prng: Prng;
+  readonly simulation: Simulation;
+  readonly transport: GuestTransport;
+  readonly turns: Turns;
+  readonly trace: Trace | undefined;
+  /** Absent for a client. */
+  readonly executed?: Executed;
+  /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
+  readonly excusesExit: (how: Phrase) => boolean;
+  /** For a client: the nodes whose folders it may read. */
+  readonly mounts?: MountedNodes;
+}
+
+/** The state of one incarnation, from a start to the next exit. */
+interface Instance {
+  guest?: Guest;
+  /** Callbacks that became due during a pause, in order; null while the process runs. */
+  backlog: (() => void)[] | null;
+  unread: string;
+  isTerminating: boolean;
+}
+
+/** The `{dataDir}` of every node. */
+export const dataDirectory = '/data';
+/** The folders that start empty. */
+export const scratchDirectories: readonly string[] = [dataDirectory, '/tmp'];
+
+const epochMs = 1_750_000_000_000;
+/** Input that arrives within this time, or during a pause, is read as one chunk, as from a real pipe. */
+const readDelayUs = 30;
+const chunkBytesMax = 64 * 1024;
+/** From SIGTERM to SIGKILL. */
+const graceUs = 1_000_000;
+
+export class VirtualProcess implements VirtualNode, GuestProcess {
+  readonly node: NodeId;
+  clockOffsetMs = 0;
+  /** When it last ran any code. */
+  ranUs = -1;
+  /** The route by which its state is being sampled. */
+  private observedAt: string | null = null;
+  private readonly setup: ProcessSetup;
+  private files: VirtualFiles;
+  private hasNewDisk = true;
+  private instance: Instance | null = null;
+  /** That of the latest incarnation, even if it has ended. */
+  private lastGuest: Guest | undefined;
+  private incarnations = 0;
+
+  constructor(setup: ProcessSetup) {
+    this.node = setup.node;
+    this.setup = setup;
+    this.files = this.newFiles();
+  }
+
+  private newFiles(): VirtualFiles {
+    const { workingDirectory: folder, mounts } = this.setup;
+    return mounts
+      ? new NodeFolders(folder, scratchDirectories, mounts)
+      : new VirtualFiles(folder, scratchDirectories);
+  }
+
+  readonly peek: Peek = (folder, rest) => {
+    if (!this.hasNewDisk && this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
+    return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
+  };
+
+  /** The number of its incarnation; undefined while it is down or paused. */
+  get life(): number | undefined {
+    return this.instance?.backlog === null ? this.incarnations : undefined;
+  }
+
+  /** Whether it has started and has not been told to end. It may be paused. */
+  get isUp(): boolean {
+    return this.instance?.isTerminating === false;
+  }
+
+  get isMidUpdate(): boolean {
+    return this.instance?.guest?.isMidUpdate === true;
+  }
+
+  /** Marks the start of a request for its state at this path, or with null its end. */
+  observe(path: string | null): void {
+    this.observedAt = path;
+    this.instance?.guest?.observe?.(path !== null);
+  }
+
+  start(ready: (problem: string | null) => void, prepared?: FolderChanges): void {
+    if (this.isUp) return ready(null);
+    this.end();
+    for (const [path, entry] of prepared ?? []) {
+      if (entry instanceof VirtualFile) entry.sync();
+      this.files.set(dataDirectory + path, entry);
+    }
+    const { create, transport, stdin } = this.setup;
+    const instance: Instance = { backlog: null, unread: '', isTerminating: false };
+    this.instance = instance;
+    instance.guest = this.lastGuest = create({ ...this.machineOf(instance), prepared });
+    this.hasNewDisk = false;
+    this.schedule(0, () => instance.guest?.run());
+    if (stdin !== undefined) this.input(stdin);
+    if (instance.guest.endInput !== undefined && transport.stdout === undefined)
+      this.schedule(readDelayUs + 1, () => instance.guest?.endInput?.());
+    transport.started(this, ready);
+  }
+
+  kill(damage?: Damage): number {
+    this.end();
+    return damage === undefined ? 0 : (this.lastGuest?.losePower?.() ?? this.files.losePower());
+  }
+
+  syncDisk(): void {
+    this.lastGuest?.syncDisk?.();
+    this.files.sync();
+  }
+
+  stop(): void {
+    const { instance } = this;
+    if (instance === null) return;
+    instance.isTerminating = true;
+    this.schedule(0, () => instance.guest?.terminate() === true || this.end());
+    this.setup.simulation.scheduler.after(graceUs, () => this.instance === instance && this.end());
+  }
+
+  discard(): void {
+    this.end();
+    this.files = this.newFiles();
+    this.hasNewDisk = true;
+  }
+
+  pause(): void {
+    if (this.instance !== null) this.instance.backlog ??= [];
+  }
+
+  resume(): void {
+    const { instance } = this;
+    if (instance === null) return;
+    const { backlog } = instance;
+    instance.backlog = null;
+    for (const run of backlog ?? []) this.schedule(0, run);
+  }
+
+  input(text: string): boolean {
+    const { instance } = this;
+    if (instance === null) return false;
+    const read = (): void => {
+      const bytes = Buffer.from(instance.unread);
+      instance.unread = '';
+      for (let at = chunkBytesMax; at < bytes.length; at += chunkBytesMax)
+        this.schedule(0, () => instance.guest?.input(bytes.subarray(at, at + chunkBytesMax)));
+      instance.guest?.input(bytes.subarray(0, chunkBytesMax));
+    };
+    if (instance.unread === '') this.schedule(readDelayUs, read);
+    instance.unread += text;
+    return true;
+  }
+
+  schedule(delayUs: number, run: () => void): void {
+    if (this.instance !== null)
+      this.setup.simulation.scheduler.after(delayUs, this.enter, { life: this.instance, run });
+  }
+
+  private readonly enter = ({
+    life: instance,
+    run,
+  }: {
+    readonly life: Instance;
+    readonly run: () => void;
+  }): void => {
+    if (this.instance !== instance || instance.guest === undefined) return;
+    if (instance.backlog !== null) return void instance.backlog.push(run);
+    const { simulation, turns } = this.setup;
+    simulation.steps++;
+    this.ranUs = simulation.scheduler.nowUs;
+    simulation.hash.number(simulation.scheduler.nowUs);
+    simulation.hash.text(this.node);
+    turns.enter(this.node, instance.guest, run);
+  };
+
+  private end(): void {
+    const { instance } = this;
+    if (instance === null) return;
+    this.instance = null;
+    instance.guest?.ended?.();
+    this.setup.transport.ended(this);
+  }
+
+  private machineOf(instance: Instance): Machine {
+    const { node, script, args, env, workingDirectory, simulation, transport, turns, trace } = this.setup;
+    const { scheduler } = simulation;
+    const incarnation = ++this.incarnations;
+    const whileAlive =
+      <Arguments extends unknown[]>(action: (...callArgs: Arguments) => void) =>
+      (...callArgs: Arguments): void => {
+        if (this.instance === instance) action(...callArgs);
+      };
+    const sockets = transport.sockets?.(
+      node,
+      whileAlive((run) => this.schedule(0, run)),
+    );
+    const isMessage = (stream: string): boolean => stream === 'stdout' && transport.stdout !== undefined;
+    return {
+      ...{ script, args, env, workingDirectory },
+      subfolder: this.setup.subfolder,
+      hostname: node,
+      incarnation,
+      hasNewDisk: this.hasNewDisk,
+      preempts: this.setup.preempts,
+      tracesLines: trace !== undefined,
+      losesPower: this.setup.losesPower,
+      sharedFolder: this.setup.sharedFolder,
+      hasEndlessInput: transport.stdout !== undefined,
+      pid: 1000 * incarnation + Number(node.slice(1)),
+      prng: this.setup.prng.fork(`incarnation-${incarnation}`),
+      files: () => {
+        if (this.instance !== instance) throw new Error('the process has exited');
+        if (this.setup.sharedFolder !== undefined)
+          turns.unsupported(message('shared-folder-in-javascript'), this.setup.hasFallback);
+        return this.files;
+      },
+      monotonicUs: () => scheduler.nowUs,
+      wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,
+      schedule: whileAlive((delayUs, run) => this.schedule(delayUs, run)),
+      isRead: (stream) => trace !== undefined || isMessage(stream),
+      write: whileAlive((stream, text) => {
+        if (isMessage(stream)) transport.stdout?.(this, text);
+        // Many servers log every request.
+        else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
+      }),
+      note: (note) => this.setup.executed?.note(node, note),
+      countCalls: (count) => void (simulation.systemCalls += count),
+      sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
+      awaitImmediates: () => turns.awaitImmediates(),
+      exit: whileAlive((why) => {
+        this.end();
+        if (instance.isTerminating) return;
+        if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
+        else simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
+      }),
+      exceeded: whileAlive((kind, why) => {
+        this.end();
+        if (simulation.failure !== null) return;
+        // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
+        simulation.fail(kind, node, '');
+        Object.assign(
+          simulation.failure ?? {},
+          withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }),
+        );
+      }),
+      abort: (error) => turns.abort(error),
+      unsupported: (feature) => turns.unsupported(feature, this.setup.hasFallback),
+    };
+  }
+}

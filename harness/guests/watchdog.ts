@@ -1,0 +1,93 @@
+/**
+ * Kills this process if a guest never returns or uses too much memory. A second thread watches, since the main thread
+ * is blocked.
+ */
+import { Worker } from 'node:worker_threads';
+import type { NodeId } from '../base/ids.ts';
+import { projectFile } from '../build/projectFile.ts';
+import { message, phrase, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
+
+/**
+ * Steps are limited by CPU time, so that a busy machine does not trigger the watchdog. The wall-clock limit is for a
+ * guest that blocks. Memory is the growth during one run, so that a program is not blamed for the checkers or for the
+ * garbage of earlier seeds.
+ */
+export const guestLimits = {
+  stepCpuMs: 3_000,
+  stepWallMs: 60_000,
+  memoryBytes: 2 ** 30,
+  /**
+   * An endless step that has retained this much counts as out of memory. Which limit it reaches first depends on the
+   * machine's speed.
+   */
+  stepBytes: 2 ** 27,
+} as const;
+
+export interface WatchdogReport extends Coded {
+  readonly kind: 'endless-loop' | 'out-of-memory';
+  readonly explanation: string;
+}
+
+export class Watchdog {
+  /**
+   * The number of the current step, 0 outside guests; the number of the node that ran last; the KiB in use before the run; and 1
+   * if the step runs in another process.
+   */
+  private readonly shared = new Int32Array(new SharedArrayBuffer(16));
+  private steps = 0;
+
+  /** The report is written to `descriptor`. */
+  constructor(descriptor = 2) {
+    const workerData = { shared: this.shared, limits: guestLimits, descriptor };
+    new Worker(projectFile('harness/guests/watchdogThread.js'), { workerData, execArgv: [] }).unref();
+  }
+
+  startRun(): void {
+    this.shared[2] = process.memoryUsage.rss() / 1024;
+  }
+
+  /** While a remote guest is awaited, the CPU time of this process is that of the thread that watches the guest. */
+  enter(node: NodeId, isRemote = false): void {
+    this.shared[3] = Number(isRemote);
+    this.steps = (this.steps % 2 ** 30) + 1;
+    this.shared[0] = this.steps;
+    this.shared[1] = Number(node.slice(1));
+  }
+
+  leave(): void {
+    this.shared[0] = 0;
+  }
+}
+
+/** Finds the watchdog's report in the stderr of a dead process. */
+export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
+  const overrun = overrunIn(stderr);
+  if (overrun === undefined) return undefined;
+  const { kind, node, why } = overrun;
+  if (kind === 'endless-loop') return withCoded({ kind, explanation: phrase`${node} ${why}` });
+  return withCoded({
+    kind,
+    explanation: message('memory-grew', { limit: memoryLimit, node, hint: memoryHint }),
+  });
+}
+
+export interface Overrun {
+  readonly kind: WatchdogReport['kind'];
+  /** The node that ran last. */
+  readonly node: string;
+  /** Completes "n1 …". */
+  readonly why: Phrase;
+}
+
+const memoryLimit = message('memory-limit', { limit: guestLimits.memoryBytes / 2 ** 30 });
+const memoryHint = message('find-growth');
+
+/** Finds the watchdog's line in what a process wrote last. */
+export function overrunIn(text: string): Overrun | undefined {
+  const [, kind, node = ''] = /^watchdog: (endless-loop|out-of-memory) (n\d+)$/m.exec(text) ?? [];
+  if (kind === 'out-of-memory')
+    return { kind, node, why: message('memory-unbounded', { limit: memoryLimit, hint: memoryHint }) };
+  if (kind !== 'endless-loop') return undefined;
+  const why = message('event-loop-blocked', { seconds: guestLimits.stepCpuMs / 1000 });
+  return { kind, node, why };
+}

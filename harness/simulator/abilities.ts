@@ -1,0 +1,8 @@
+/** The faults that can be injected in virtual time: all of them, since every message, file and clock is simulated. */
+import type { RuntimeAbilities } from '../contract/injection.ts';
+
+export const simRuntime: RuntimeAbilities = {
+  networkOf: () => 'links',
+  whyNotInjectable: () => undefined,
+  whyNotHere: () => undefined,
+};

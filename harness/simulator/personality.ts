@@ -1,0 +1,33 @@
+/** The environment of a simulated cluster: its network, disks and clocks. Generated once per run from the seed. */
+import type { Latency } from './latency.ts';
+import { quietNetwork, type NetworkConditions } from './network.ts';
+
+export interface Personality {
+  readonly network: NetworkConditions;
+  /** The one-way latency between a client and a node. */
+  readonly client: Latency;
+  /** The latency of one disk sync. */
+  readonly fsync: Latency;
+  /** Which unsynced records survive a crash: none, or a random prefix. */
+  readonly crashKeeps: 'nothing' | 'prefix';
+  /** From the start of a process until it is ready. */
+  readonly start: Latency;
+  /** Wall clocks of nodes differ from the true time by up to this much, either way. */
+  readonly wallSkewMs: number;
+  /** Whether the threads of a user's program are switched between statements, and not only when they wait. */
+  readonly preempts?: boolean;
+  /** For scenarios that were stored without the rules of guests/sockets/portRules.ts. */
+  readonly hasLenientSockets?: boolean;
+  /** For scenarios that were stored before any program had `hasDurableSetup`. */
+  readonly hasVolatileSetup?: boolean;
+}
+
+/** A quiet local network and a typical disk. */
+export const quietPersonality: Personality = {
+  network: quietNetwork,
+  client: { minUs: 100, meanUs: 200, tailRatio: 0 },
+  fsync: { minUs: 200, meanUs: 800, tailRatio: 0.01 },
+  crashKeeps: 'prefix',
+  start: { minUs: 20_000, meanUs: 30_000, tailRatio: 0 },
+  wallSkewMs: 0,
+};

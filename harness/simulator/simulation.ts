@@ -1,0 +1,236 @@
+/** One simulated run: a cluster, the run that drives it, and the hash of its trace. A pure function of its setup. */
+import type { NodeId } from '../base/ids.ts';
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import { inEnglish, message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { OptionValues } from '../contract/system.ts';
+import type { Prng } from '../base/prng.ts';
+import type { NodeEvent, Protocol } from '../../nodes/kernel/protocol.ts';
+import { rosterOf } from '../contract/roster.ts';
+import type { Op } from '../contract/event.ts';
+import type { InternalFailure } from '../contract/results.ts';
+import type { Report, Run } from '../contract/runtime.ts';
+import { type ClusterObserver, SimCluster } from './cluster.ts';
+import type { HostFlaw } from './flaws.ts';
+import { type InvariantWatch, watchInvariants } from './invariants.ts';
+import type { Personality } from './personality.ts';
+import { Scheduler } from './scheduler.ts';
+import type { Trace } from './trace.ts';
+import { TraceHash } from './traceHash.ts';
+import type { VirtualCluster } from './virtualCluster.ts';
+import { SimDriver } from './simDriver.ts';
+import { WatcherFeed } from './watcherFeed.ts';
+import type { NodeView } from '../contract/watcher.ts';
+import type { Recorded } from '../contract/recorded.ts';
+import type { FileStatements } from '../contract/source.ts';
+
+export interface RunSetup {
+  readonly run: Run;
+  readonly personality: Personality;
+  /** The source of all randomness in the cluster and its network. */
+  readonly prng: Prng;
+  /** A run that is not over by then is stuck. */
+  readonly limitMs: number;
+  /** Records what happens, for a report. It does not change the run. */
+  readonly trace?: Trace | undefined;
+  /** Skips invariants and the hash, which latency measurements do not need. */
+  readonly isUnmonitored?: true;
+  readonly callLimit?: CallLimit | undefined;
+}
+
+/** The system calls that all nodes may make before the run is abandoned. The allowance grows with each virtual second. */
+export interface CallLimit {
+  readonly atStart: number;
+  readonly perSecond: number;
+}
+
+export interface SimulationSetup extends RunSetup {
+  readonly model: NodeModel;
+  readonly options: OptionValues;
+  readonly bug: string | null;
+  readonly flaw?: HostFlaw;
+  readonly nodes: readonly NodeId[];
+  /** Receives each status of a node once it is durable. */
+  readonly onStatus?: ClusterObserver['released'] | undefined;
+}
+
+export interface Simulated extends Recorded {
+  readonly probes: Readonly<Record<string, number>>;
+  /** Events that nodes handled. */
+  readonly steps: number;
+  readonly hash: string;
+  /** What a user's program ran of its own files. */
+  readonly statements?: readonly FileStatements[];
+  /** Whether some node was simulated only at its system calls. */
+  readonly isNative?: true;
+  /** Those of such nodes. */
+  readonly systemCalls?: number;
+  /** It was abandoned for its `callLimit`. */
+  readonly isOverCallLimit?: true;
+  /** What the user should know whatever the verdict. */
+  readonly caveats?: readonly Phrase[];
+  /** How much virtual time it took. */
+  readonly timeNs: number;
+}
+
+/** Thousands of times the event rate of a busy cluster. Only a loop in which no time passes reaches it. */
+const eventsPerMsMax = 50;
+
+/** A run that neither finished nor failed within its limit: a bug in the harness, not in the system under test. */
+export class StuckRun extends Error {
+  override name = 'StuckRun';
+}
+
+/** The caller runs it step by step, so that users' programs can settle their promises in between. */
+export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
+  readonly scheduler = new Scheduler();
+  readonly hash = new TraceHash();
+  readonly probes = new Map<string, number>();
+  steps = 0;
+  /** Of the nodes that are simulated at their system calls. */
+  systemCalls = 0;
+  failure: InternalFailure | null = null;
+  readonly cluster: Cluster;
+  readonly feed: WatcherFeed | undefined;
+  private readonly run: Run;
+  private readonly limitMs: number;
+  private readonly driver: SimDriver;
+
+  constructor(setup: RunSetup, createCluster: (simulation: Simulation) => Cluster) {
+    const { run, limitMs, trace, isUnmonitored } = setup;
+    this.limitMs = limitMs;
+    this.run = run;
+    this.feed =
+      run.watcher && new WatcherFeed(run.watcher, this.scheduler, () => this.report({ kind: 'wake' }));
+    this.cluster = createCluster(this);
+    this.cluster.network.watcher = this.feed;
+    this.driver = new SimDriver(run, this.cluster, this.scheduler, (op) => {
+      if (isUnmonitored !== true) this.hash.value(op, 4);
+    });
+    trace?.attach(this.scheduler, this.driver);
+    this.driver.start();
+  }
+
+  /** The history so far. */
+  get history(): readonly Op[] {
+    return this.driver.history;
+  }
+
+  get isOver(): boolean {
+    return this.driver.isFinished || this.failure !== null;
+  }
+
+  /** On the run's clock. */
+  get nowNs(): number {
+    return this.driver.nowNs;
+  }
+
+  /** Tells the run something that none of its commands asked for. */
+  report(report: Report): void {
+    this.driver.report(report);
+  }
+
+  /** Handles the next event. Throws StuckRun. */
+  step(): void {
+    const { scheduler, limitMs } = this;
+    if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
+    if (scheduler.count > limitMs * eventsPerMsMax)
+      throw new StuckRun(`the run has not finished after ${limitMs * eventsPerMsMax} events`);
+    if (scheduler.nowUs > limitMs * 1000) throw new StuckRun(`the run has not finished after ${limitMs} ms`);
+  }
+
+  /** Ends the run. Only the first failure counts. */
+  fail(kind: string, node: NodeId, explanation: Phrase): void {
+    if (this.failure !== null) return;
+    this.failure = withCoded({ kind, node, timeNs: this.driver.nowNs, explanation });
+    this.hash.text(kind);
+    this.hash.text(inEnglish(explanation));
+  }
+
+  result(): Simulated {
+    const { driver, steps } = this;
+    const failure = this.failure ?? this.run.stall ?? null;
+    const { history, nowNs: timeNs } = driver;
+    const probes = Object.fromEntries(this.probes);
+    return { history, failure, probes, steps, hash: this.hash.digest(), timeNs };
+  }
+}
+
+/** A reference model before its first step. */
+export function startSimulation(setup: SimulationSetup): Simulation<SimCluster> {
+  return new Simulation(
+    setup,
+    (sim) => new SimCluster({ scheduler: sim.scheduler, flaw: null, ...setup }, new Monitor(setup, sim)),
+  );
+}
+
+/** Runs a reference model to the end. */
+export function simulate(setup: SimulationSetup): Simulated {
+  const simulation = startSimulation(setup);
+  while (!simulation.isOver) simulation.step();
+  return simulation.result();
+}
+
+function viewOf(model: NodeModel, node: NodeId, status: unknown): NodeView {
+  const known = model.leader(status);
+  return {
+    isLeader: known?.leader === node,
+    term: known?.term ?? 0,
+    describe: () => model.describe?.status(status) ?? JSON.stringify(status),
+  };
+}
+
+/** Counts and hashes the steps of protocol cores, and checks their invariants. */
+class Monitor implements ClusterObserver {
+  private watch: InvariantWatch | null;
+  private readonly simulation: Simulation;
+  private readonly model: NodeModel;
+  private readonly fronts: readonly NodeId[];
+  private readonly trace: Trace | undefined;
+  private readonly onStatus: SimulationSetup['onStatus'];
+
+  constructor(
+    { model, options, nodes, isUnmonitored, trace, onStatus }: SimulationSetup,
+    simulation: Simulation,
+  ) {
+    this.model = model;
+    this.fronts = rosterOf(model, options, nodes.length).fronts;
+    this.watch = isUnmonitored ? null : watchInvariants(model, this.fronts);
+    this.simulation = simulation;
+    this.trace = trace;
+    this.onStatus = onStatus;
+  }
+
+  stepping(node: NodeId, event: NodeEvent<Protocol>): void {
+    const { simulation } = this;
+    simulation.steps++;
+    if (this.watch === null) return;
+    const { hash, scheduler } = simulation;
+    hash.number(scheduler.nowUs);
+    hash.text(node);
+    hash.value(event, 5);
+  }
+
+  released(node: NodeId, incarnation: number, status: unknown): void {
+    if (this.simulation.failure !== null || this.watch === null) return;
+    this.trace?.state(node, status);
+    this.onStatus?.(node, incarnation, status);
+    if (!this.fronts.includes(node)) this.simulation.feed?.onView(node, viewOf(this.model, node, status));
+    const violation = this.watch(node, incarnation, status);
+    if (violation !== null) this.simulation.fail(violation.name, node, violation.explanation);
+  }
+
+  /** The invariants assume that disks last. */
+  erased(): void {
+    this.watch &&= () => null;
+  }
+
+  probe(name: string): void {
+    const { probes } = this.simulation;
+    probes.set(name, (probes.get(name) ?? 0) + 1);
+  }
+
+  failed(node: NodeId, error: unknown): void {
+    const why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+    this.simulation.fail('crash', node, message('core-threw', { node, why }));
+  }
+}

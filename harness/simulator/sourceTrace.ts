@@ -1,0 +1,74 @@
+/** Records which of a program's lines are behind its messages. A node names a site, which holds for what it sends next. */
+import type { Json } from '../base/json.ts';
+import type {
+  Excerpt,
+  Place,
+  SendSite,
+  SourcedError,
+  SourcedMessage,
+  SourcedResponse,
+  SourceTrace,
+} from '../contract/source.ts';
+import { traceEntriesMax } from '../contract/trace.ts';
+
+/** Programs have a few dozen. */
+const sitesMax = 2000;
+const errorsMax = 10_000;
+
+export class SourceRecorder {
+  private readonly nowNs: () => number;
+  private readonly sites: SendSite[] = [];
+  /** Indexes into `sites`, by their JSON. */
+  private readonly indexes = new Map<string, number>();
+  private readonly current = new Map<string, number | undefined>();
+  private readonly messages: SourcedMessage[] = [];
+  private readonly responses: SourcedResponse[] = [];
+  private readonly errors: SourcedError[] = [];
+  private excerpts: readonly Excerpt[] = [];
+
+  constructor(nowNs: () => number) {
+    this.nowNs = nowNs;
+  }
+
+  /** Undefined if no line is known, as for a reference model. */
+  recorded(): SourceTrace | undefined {
+    const { sites, messages, responses, errors, excerpts } = this;
+    return excerpts.length === 0 ? undefined : { sites, messages, responses, errors, excerpts };
+  }
+
+  enter(node: string, site: SendSite): void {
+    const key = JSON.stringify(site);
+    const isEmpty = site.calls.length + site.before.length === 0;
+    if (!isEmpty && !this.indexes.has(key) && this.sites.length < sitesMax)
+      this.indexes.set(key, this.sites.push(site) - 1);
+    this.current.set(node, this.indexes.get(key));
+  }
+
+  siteOf(node: string): number | undefined {
+    return this.current.get(node);
+  }
+
+  sent(from: string, to: string, message: Json, site: number | undefined): void {
+    if (site !== undefined && message !== null && this.messages.length < traceEntriesMax)
+      this.messages.push({ from, to, sentNs: this.nowNs(), message, site });
+  }
+
+  /** A client receives a response, or a part of one. */
+  responded(node: string, site: number | undefined): void {
+    if (site !== undefined && this.responses.length < traceEntriesMax)
+      this.responses.push({ node, timeNs: this.nowNs(), site });
+  }
+
+  error(error: Omit<SourcedError, 'timeNs'>): void {
+    if (error.places.length > 0 && this.errors.length < errorsMax)
+      this.errors.push({ ...error, timeNs: this.nowNs() });
+  }
+
+  /** Adds the text of the lines, when the run is over. */
+  quote(excerptsOf: (places: readonly Place[]) => readonly Excerpt[]): void {
+    this.excerpts = excerptsOf([
+      ...this.sites.flatMap(({ calls, before }) => [...calls, ...before]),
+      ...this.errors.flatMap(({ places }) => places),
+    ]);
+  }
+}

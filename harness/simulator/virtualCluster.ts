@@ -1,0 +1,123 @@
+/** The interface that a simulation needs from a cluster, and the fault actions that all simulated clusters share. */
+import { assertNever } from '../base/assert.ts';
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import { message } from '../contract/messages/index.ts';
+import type { WireRequest } from '../contract/wire.ts';
+import type { ClusterAction, Damage, WireOutcome } from '../contract/runtime.ts';
+import { sampleUs, type Latency } from './latency.ts';
+import type { SimNetwork } from './network.ts';
+import type { Scheduler } from './scheduler.ts';
+
+export interface VirtualCluster {
+  readonly network: SimNetwork;
+  /** Starts every node. The run begins when `ready` is called. */
+  startAll(ready: () => void): void;
+  /** One client attempt. `done` is called once. */
+  ask(node: NodeId, request: WireRequest, timeoutMs: number, done: (outcome: WireOutcome) => void): void;
+  /** `done` is called when all actions have taken effect, and `damaged` before that for each disk that lost data. */
+  perform(
+    actions: readonly ClusterAction[],
+    done: (problems: readonly string[]) => void,
+    damaged: (node: NodeId, what: string) => void,
+  ): void;
+}
+
+export interface VirtualNode {
+  /** The error of its wall clock. It persists while the node is down. */
+  clockOffsetMs: number;
+  /** Does nothing but call `ready` if the node is up. `ready` receives the problem if it does not come up. */
+  start(ready: (problem: string | null) => void): void;
+  /** With `damage`, the node also loses power. Returns how many unsynced records were damaged. */
+  kill(damage?: Damage): number;
+  stop(): void;
+  /** Ends it, and erases its data. */
+  discard(): void;
+  pause(): void;
+  resume(): void;
+}
+
+export interface ActionParts {
+  readonly scheduler: Scheduler;
+  readonly network: SimNetwork;
+  /** How long a node takes to start, and the random stream for sampling it. */
+  readonly start: Latency;
+  readonly prng: Prng;
+  readonly nodeOf: (id: NodeId) => VirtualNode;
+  /** Adds a node with an empty disk. Absent if the membership is fixed. */
+  readonly create?: (id: NodeId) => void;
+}
+
+export class ClusterActions {
+  private readonly parts: ActionParts;
+  /** Starts in progress. A kill before the node is up cancels its start. */
+  private readonly starts = new Map<NodeId, number>();
+  private startCount = 0;
+
+  constructor(parts: ActionParts) {
+    this.parts = parts;
+  }
+
+  readonly perform: VirtualCluster['perform'] = (actions, done, damaged) => {
+    let open = 1;
+    const problems: string[] = [];
+    const finish = (problem: string | null): void => {
+      if (problem !== null) problems.push(problem);
+      if (--open === 0) done(problems);
+    };
+    for (const action of actions) {
+      if (action.kind === 'create') this.parts.create?.(action.node);
+      if (action.kind === 'start' || action.kind === 'create') {
+        open++;
+        this.start(action.node, finish);
+      } else this.apply(action, damaged);
+    }
+    this.parts.scheduler.after(1, () => finish(null));
+  };
+
+  private apply(
+    action: Exclude<ClusterAction, { kind: 'start' | 'create' }>,
+    damaged: (node: NodeId, what: string) => void,
+  ): void {
+    const { network, scheduler, nodeOf } = this.parts;
+    if (action.kind === 'custom') throw new Error('custom faults cannot be simulated');
+    if (action.kind === 'link') return network.setRule(action.from, action.to, action.rule);
+    const node = nodeOf(action.node);
+    switch (action.kind) {
+      case 'kill': {
+        this.starts.delete(action.node);
+        if (action.erases === true) return node.discard();
+        const records = node.kill(action.damage);
+        // Reported later, because the run is still issuing commands.
+        if (records > 0)
+          scheduler.after(0, () =>
+            damaged(action.node, `${action.damage}: ${records} records were not synced`),
+          );
+        return;
+      }
+      case 'stop':
+      case 'discard':
+        this.starts.delete(action.node);
+        return node[action.kind]();
+      case 'pause':
+      case 'resume':
+        return node[action.kind]();
+      case 'clock':
+        node.clockOffsetMs = action.offsetMs;
+        return;
+      default:
+        assertNever(action);
+    }
+  }
+
+  private start(node: NodeId, finish: (problem: string | null) => void): void {
+    const { scheduler, start, prng, nodeOf } = this.parts;
+    const token = ++this.startCount;
+    this.starts.set(node, token);
+    scheduler.after(sampleUs(start, prng), () => {
+      if (this.starts.get(node) !== token) return finish(message('killed-before-ready', { node }).text);
+      this.starts.delete(node);
+      nodeOf(node).start(finish);
+    });
+  }
+}

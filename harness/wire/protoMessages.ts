@@ -1,0 +1,184 @@
+/**
+ * Converts between JSON and protobuf messages so that values round-trip. A non-string value in a string field
+ * is encoded as JSON, and integers keep all their digits. Pure.
+ */
+import type { Long } from '@grpc/proto-loader';
+import protobuf, { type Field, type Type } from 'protobufjs';
+import type { Json } from '../base/json.ts';
+import { HarnessError } from '../contract/exit.ts';
+import { isPhrase, joined, message, type Phrase } from '../contract/messages/index.ts';
+import { exactNumber, exactString, exactText, parseResponse, plainText } from '../text/exactJson.ts';
+import { closest } from '../base/closest.ts';
+
+type Fields = Readonly<Record<string, Json>>;
+
+/** A body does not match its message type. */
+export class EncodingError extends HarnessError {
+  override name = 'EncodingError';
+  readonly problems: readonly Phrase[];
+
+  constructor(problems: readonly Phrase[]) {
+    super(joined(problems, '; '));
+    this.problems = problems;
+  }
+}
+
+/** Encodes a body. Throws EncodingError. */
+export function encodeMessage(type: Type, body: Json): Buffer {
+  const problems: Phrase[] = [];
+  const message = messageOf(type, body, '', problems);
+  if (problems.length > 0) throw new EncodingError(problems);
+  return Buffer.from(type.encode(type.fromObject(message as object)).finish());
+}
+
+/** Decodes a message. Absent fields get their default values. */
+export function decodeMessage(type: Type, bytes: Uint8Array): Fields {
+  return fieldsOf(type, type.decode(bytes) as unknown as Record<string, unknown>, []);
+}
+
+/** The named field, or an error message that lists the valid field names. */
+export function fieldNamed(type: Type, name: string): Field | Phrase {
+  const fields = type.fieldsArray.map((field) => field.name);
+  const field = Object.hasOwn(type.fields, name) ? type.fields[name] : undefined;
+  if (field !== undefined) return field;
+  const nearest = closest(name, fields);
+  const hint = nearest === null ? '' : message('nearest-name', { nearest });
+  return message('no-field', {
+    type: type.name,
+    name,
+    hint,
+    fields: fields.length === 0 ? message('none') : fields.join(', '),
+  });
+}
+
+function messageOf(type: Type, body: Json, where: string, problems: Phrase[]): unknown {
+  if (body === null || typeof body !== 'object' || Array.isArray(body)) {
+    problems.push(message('needs-message', { where: where || message('the-body'), type: type.name }));
+    return {};
+  }
+  return Object.fromEntries(
+    Object.entries(body as Fields).flatMap(([name, value]) => {
+      const field = fieldNamed(type, name);
+      if (isPhrase(field)) problems.push(field);
+      if (isPhrase(field) || value === null) return [];
+      return [[name, fieldOf(field, value, where === '' ? name : `${where}.${name}`, problems)]];
+    }),
+  );
+}
+
+function fieldOf(field: Field, value: Json, where: string, problems: Phrase[]): unknown {
+  if (field.map) {
+    if (typeof value === 'object' && !Array.isArray(value))
+      return Object.fromEntries(
+        Object.entries(value as Fields).map(([key, item]) => [
+          key,
+          singleValue(field, item, where, problems),
+        ]),
+      );
+    problems.push(message('needs-map', { where }));
+    return {};
+  }
+  if (!field.repeated) return singleValue(field, value, where, problems);
+  if (Array.isArray(value))
+    return (value as readonly Json[]).map((item) => singleValue(field, item, where, problems));
+  problems.push(message('needs-list', { where }));
+  return [];
+}
+
+/** Converts a single value: a plain field, or one element of a repeated or map field. */
+function singleValue({ type, resolvedType }: Field, value: Json, where: string, problems: Phrase[]): unknown {
+  if (resolvedType instanceof protobuf.Type) return messageOf(resolvedType, value, where, problems);
+  const isEnum = resolvedType instanceof protobuf.Enum;
+  const converted = isEnum ? nameOf(resolvedType, value) : scalarOf(type, value);
+  const expected = isEnum
+    ? message('one-of', { choices: Object.keys(resolvedType.values).join(', ') })
+    : type;
+  if (converted === undefined)
+    problems.push(message('cannot-hold', { where, expected, value: plainText(value) }));
+  return converted;
+}
+
+function nameOf({ values }: protobuf.Enum, value: Json): Json | undefined {
+  return Object.entries(values)
+    .flat()
+    .includes(value as string | number)
+    ? value
+    : undefined;
+}
+
+/** Returns undefined if a field of this type cannot hold the value. */
+function scalarOf(type: string, value: Json): unknown {
+  switch (type) {
+    case 'string':
+      return textOf(value);
+    case 'bytes':
+      return Buffer.from(textOf(value));
+    case 'bool':
+      return typeof value === 'boolean' ? value : undefined;
+    case 'double':
+    case 'float':
+      return typeof value === 'number' ? value : undefined;
+    default: {
+      const digits = exactText(value);
+      return /^-?\d+$/.test(digits) && isWithin(type, BigInt(digits)) ? digits : undefined;
+    }
+  }
+}
+
+function isWithin(type: string, value: bigint): boolean {
+  const bits = type.endsWith('64') ? 64 : 32;
+  const isUnsigned = type.startsWith('u') || type.startsWith('fixed');
+  return value === (isUnsigned ? BigInt.asUintN(bits, value) : BigInt.asIntN(bits, value));
+}
+
+/** Encodes a value for a string field. A string stays as it is unless it would decode as something else. */
+function textOf(value: Json): string {
+  const text = plainText(value);
+  return typeof value === 'string' && valueOf(text) !== value ? JSON.stringify(text) : text;
+}
+
+/** Every JSON value starts with one of these characters. */
+const mayBeJson = /^[-\d"[{tfn]/;
+
+function valueOf(text: string): Json {
+  if (mayBeJson.test(text)) {
+    try {
+      return parseResponse(text);
+    } catch {
+      // Not JSON, so a plain string.
+    }
+  }
+  return exactString(text);
+}
+
+function fieldsOf(type: Type, message: Record<string, unknown>, outer: readonly Type[]): Fields {
+  const types = [...outer, type];
+  return Object.fromEntries(
+    type.fieldsArray.map((field): [string, Json] => {
+      const value = message[field.name];
+      if (field.map)
+        return [field.name, mapped(value as Record<string, unknown>, (item) => read(field, item, types))];
+      if (field.repeated) return [field.name, (value as unknown[]).map((item) => read(field, item, types))];
+      return [field.name, read(field, value, types)];
+    }),
+  );
+}
+
+function mapped(map: Record<string, unknown>, read: (item: unknown) => Json): Fields {
+  return Object.fromEntries(Object.entries(map).map(([key, item]) => [key, read(item)]));
+}
+
+function read({ type, resolvedType }: Field, value: unknown, outer: readonly Type[]): Json {
+  if (resolvedType instanceof protobuf.Type) {
+    // Expanding the defaults of a recursive message type would never terminate.
+    if (value === null && outer.includes(resolvedType)) return null;
+    return fieldsOf(resolvedType, (value ?? resolvedType.create()) as Record<string, unknown>, outer);
+  }
+  if (value === null || value === undefined) return null;
+  if (resolvedType instanceof protobuf.Enum)
+    return resolvedType.valuesById[value as number] ?? (value as number);
+  if (type === 'string' || type === 'bytes')
+    return valueOf(String(Buffer.from(value as Uint8Array | string)));
+  if (typeof value === 'boolean') return value;
+  return typeof value === 'number' ? value : exactNumber((value as Long).toString());
+}

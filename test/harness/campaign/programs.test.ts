@@ -1,0 +1,140 @@
+/** Campaigns with users' programs, which run in worker processes. */
+import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ProgramError, UsageError } from '../../../harness/contract/exit.ts';
+import type { Results } from '../../../harness/contract/results.ts';
+import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
+import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
+
+describe('simulating a program', function () {
+  this.timeout(240_000);
+  let folder = '';
+  before(() => (folder = mkdtempSync(join(tmpdir(), 'ordeal-programs-'))));
+  after(() => rmSync(folder, { recursive: true }));
+
+  const quick = { seed: 1, seeds: 1, jobs: 1, timeLimit: 1 };
+
+  /** An echo node in TypeScript. `onEcho` runs before each response; `busy` is true only at the rate of a real seed. */
+  function echo(name: string, onEcho: string, imports = ''): SimOptions {
+    const maelstrom = join(folder, `${name}.ts`);
+    const source = `import { createInterface } from 'node:readline'; ${imports}
+      let count: number = 0;
+      for await (const line of createInterface({ input: process.stdin })) {
+        const { src, dest, body } = JSON.parse(line);
+        const busy = ++count > 5 && process.uptime() < 0.5;
+        if (body.type === 'echo') { ${onEcho} }
+        const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo };
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      }`;
+    writeFileSync(maelstrom, source);
+    return { ...quick, maelstrom, workload: 'echo', nodes: 1, faults: 'none' };
+  }
+
+  it('stores a crash with its source location, replays it exactly, and passes once it is fixed', async () => {
+    const out = join(folder, 'runs');
+    const options = echo(
+      'crash',
+      `console.error('count', count); if (count > 1) void Promise.reject(new RangeError('no'));`,
+    );
+    const [failure] = (await simulate({ ...options, shrink: true, out })).failures;
+    assert.match(
+      failure?.explanation ?? '',
+      /^n0 crashed with RangeError: no \(at \d+ ms\)\n {2}at crash\.ts:6, column/,
+    );
+    assert.equal(failure?.shrunk?.operations, 1);
+    assert.deepEqual(failure.shrunk.lines?.at(-1), {
+      what: 'n0 crashed with RangeError',
+      calls: [{ file: 'crash.ts', line: 6, name: '' }],
+      before: [],
+    });
+    const read = (run: string | undefined, file: string): string =>
+      readFileSync(join(run ?? '', file), 'utf8');
+    const results = JSON.parse(read(failure.folder, 'results.json')) as Results;
+    assert.deepEqual(schemaProblems('results', results), []);
+    assert.deepEqual([results.valid, results.internalFailure?.kind], [false, 'crash']);
+    assert.match(read(failure.folder, 'nodes/n0/stderr.log'), /count 2\n$/);
+
+    const replay = failure.folder ?? '';
+    const [again] = (await simulate({ replay, out })).failures;
+    for (const file of ['history.jsonl', 'messages.jsonl'])
+      assert.equal(read(again?.folder, file), read(replay, file));
+    echo('crash', '');
+    assert.equal((await simulate({ replay, out })).valid, true);
+  });
+
+  it('stops a seed that loops forever, and continues with the next', async () => {
+    const { seeds, failures } = await simulate({ ...echo('loop', 'while (busy);'), seeds: 2, shrink: true });
+    assert.deepEqual([seeds, ...failures.map(({ kind }) => kind)], [2, 'endless-loop', 'endless-loop']);
+    assert.match(failures[0]?.explanation ?? '', /^n0 ran for 3 s without returning to the event loop/);
+  });
+
+  it('stops a seed that allocates forever', async () => {
+    const { failures } = await simulate(echo('memory', 'const all = []; while (busy) all.push({ body });'));
+    assert.equal(failures[0]?.kind, 'out-of-memory');
+  });
+
+  it('reports a failure that cannot be reproduced as nondeterminism', async () => {
+    // The global object of the worker outlasts its runs.
+    const outside = `const outside = Buffer.constructor('return globalThis')();`;
+    const { failures } = await simulate(
+      echo('leak', 'if (busy) body.echo = outside.leak = (outside.leak ?? 0) + 1;', outside),
+    );
+    assert.equal(failures[0]?.kind, 'nondeterminism');
+  });
+
+  for (const [name, onEcho, imports, named] of [
+    ['module', 'spawn("ls");', `import { spawn } from 'node:child_process';`, /child_process/],
+    ['function', `try { watch('.'); } catch {}`, '', /fs\.watch/],
+    ['method', `performance.mark('echo');`, '', /performance\.mark/],
+  ] as const)
+    it(`names an unsupported ${name}, and the command to use instead`, async () => {
+      // The fallback cannot watch files either.
+      const options = echo(name, `${onEcho} watch('.');`, `${imports} import { watch } from 'node:fs';`);
+      await assert.rejects(simulate(options), (error: Error) => {
+        assert(error instanceof UsageError);
+        assert.match(error.message, named);
+        assert.match(error.message, /npm run jepsen -- --maelstrom \S+\.ts --workload echo/);
+        return true;
+      });
+    });
+
+  it('rejects a program that does not start, instead of failing every seed', async () => {
+    await assert.rejects(simulate(echo('start', '', 'process.exit(2);')), (error: Error) => {
+      assert(error instanceof ProgramError);
+      assert.equal(error.message, 'n0 exited with code 2');
+      return true;
+    });
+  });
+
+  it('finds a missing fsync under power loss, but not under kills', async () => {
+    const kinds = async (submission: string, fault: string): Promise<unknown[]> => {
+      const schedule = join(folder, 'schedule.json');
+      const params = { target: 'all', ...(fault === 'disk' && { damage: 'cut' }) };
+      writeFileSync(
+        schedule,
+        JSON.stringify([{ id: 0, fault, atMs: 900, durationMs: 100, params, seed: '1' }]),
+      );
+      const { failures, operations } = await simulate({
+        ...quick,
+        submission,
+        schedule,
+        profile: 'partition',
+      });
+      assert(operations > 30);
+      return failures.map(({ kind }) => kind);
+    };
+    const [unsynced, synced] = ['test/submissions/eventual-node', join(folder, 'synced')];
+    mkdirSync(synced);
+    cpSync(join(unsynced, 'submission.json'), join(synced, 'submission.json'));
+    const source = readFileSync(join(unsynced, 'store.mjs'), 'utf8');
+    const fixed = source
+      .replace('{ closeSync,', '{ fsyncSync, closeSync,')
+      .replace('  keep(key, item);\n}', 'fsyncSync(journal);$&');
+    writeFileSync(join(synced, 'store.mjs'), fixed);
+    assert.deepEqual(await kinds(unsynced, 'kill'), []);
+    assert.deepEqual(await kinds(unsynced, 'disk'), ['no-lost-writes']);
+    assert.deepEqual(await kinds(synced, 'disk'), []);
+  });
+});

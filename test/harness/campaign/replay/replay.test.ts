@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { campaignJson, campaignSummary } from '../../../../harness/cli/sim/summary.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { readScenario, type ScenarioFile } from '../../../../harness/campaign/failureFolder.ts';
+import type { SimResult } from '../../../../harness/campaign/result.ts';
+import { simulate } from '../../../../harness/campaign/simulate.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { storedFailure } from '../../../failures/stored.ts';
+import { broken, fixed, onlyFaster, writeStore } from './store.ts';
+
+const oneSeed = { seed: 1, seeds: 1, jobs: 1, nodes: 3, timeLimit: 1, rate: 20 };
+
+function triedIn({ replay }: SimResult): readonly string[] {
+  return replay!.tried.map(({ what, runs, failure }) => `${what}: ${failure ?? runs}`);
+}
+
+describe('replaying a store without conflict resolution', function () {
+  const out = temporaryFolder();
+  let root = '';
+  let submission = '';
+  let replay = '';
+  let found: SimResult;
+
+  before(async () => {
+    root = mkdtempSync(join(tmpdir(), 'ordeal-replay-'));
+    submission = join(root, 'store');
+    writeStore(submission, broken);
+    const campaign = { ...oneSeed, submission, profile: 'slow', faults: 'none', guarantee: 'convergence' };
+    found = await storedFailure('crossing-writes', { ...campaign, out: join(root, 'runs') });
+    replay = found.failures[0]!.folder!;
+  });
+  after(() => rmSync(root, { recursive: true }));
+
+  it('starts from two writes, announced apart from the final reads', () => {
+    assert.match(
+      campaignSummary(found),
+      /shrunk to 0 faults and 2 operations on 3 nodes, followed by the final/,
+    );
+  });
+
+  it('fails after an edit that only changes the timing, and stores two writes that still conflict', async () => {
+    writeStore(submission, onlyFaster);
+    const result = await simulate({ replay, out: out() });
+    assert.equal(result.valid, false);
+    assert.deepEqual(triedIn(result).slice(0, 2), ['scenario: 1', 'timings: convergence']);
+    assert.match(campaignSummary(result), /no longer fails, but another timing does/);
+    assert.deepEqual(schemaProblems('sim', JSON.parse(campaignJson(result))), []);
+    const folder = result.failures[0]!.folder!;
+    assert.equal(readScenario(folder).scenario.operations?.length, 2);
+    assert.deepEqual(triedIn(await simulate({ replay: folder, store: false })), ['scenario: convergence']);
+  });
+
+  it('passes once conflicts are resolved, and says what it tried', async () => {
+    writeStore(submission, fixed);
+    const result = await simulate({ replay, out: out() });
+    assert.equal(result.valid, true);
+    assert.deepEqual(triedIn(result), ['scenario: 1', 'timings: 21', 'seed: 1', 'seed-timings: 4']);
+    assert.match(
+      campaignSummary(result),
+      /no violation found in 27 runs[^]*tried the original seed 1: passed/,
+    );
+  });
+});
+
+describe('a replay whose scenario passes', function () {
+  const out = temporaryFolder();
+
+  function edit(folder: string, change: (stored: ScenarioFile) => ScenarioFile): void {
+    writeFileSync(join(folder, 'scenario.json'), JSON.stringify(change(readScenario(folder))));
+  }
+
+  it('runs the original seed under its schedule, even if that file is gone', async () => {
+    const schedule = join(out(), 'schedule.json');
+    writeFileSync(schedule, JSON.stringify([{ fault: 'restart-all', atMs: 600, durationMs: 100 }]));
+    const campaign = { ...oneSeed, model: 'crdt', bug: 'counter-not-durable', schedule };
+    const replay = (await simulate({ ...campaign, store: true, out: out() })).failures[0]!.folder!;
+    rmSync(schedule);
+    edit(replay, (stored) => ({ ...stored, scenario: { ...stored.scenario, schedule: [] } }));
+    const result = await simulate({ replay, out: out() });
+    assert.deepEqual(triedIn(result), ['scenario: 1', 'timings: 21', 'seed: states-inflate']);
+    const historyIn = (folder: string): string => readFileSync(join(folder, 'history.jsonl'), 'utf8');
+    assert.equal(historyIn(result.failures[0]!.folder!), historyIn(replay));
+
+    const exact = await simulate({ replay, exact: true });
+    assert.deepEqual([exact.valid, exact.hash, triedIn(exact)], [true, result.hash, ['scenario: 1']]);
+
+    const stop = new AbortController();
+    const stopped = await simulate({ replay, signal: stop.signal, onRetry: () => stop.abort() });
+    assert.deepEqual([stopped.valid, triedIn(stopped)], ['unknown', ['scenario: 1']]);
+  });
+
+  it('runs a directed test with other seeds', async () => {
+    const campaign = {
+      model: 'quorum',
+      bug: 'ack-before-write',
+      test: 'forgets-after-kill',
+      seed: 1,
+      seeds: 1,
+    };
+    const replay = (await simulate({ ...campaign, store: true, out: out() })).failures[0]!.folder!;
+    edit(replay, ({ options: { bug: _, ...options }, ...stored }) => ({ ...stored, options }));
+    const result = await simulate({ replay, out: out() });
+    assert.deepEqual([result.valid, triedIn(result)], [true, ['scenario: 1', 'timings: 5']]);
+  });
+});

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { refusalCaveatOf } from '../../../harness/campaign/fallback.ts';
+import type { SimOptions } from '../../../harness/campaign/simulate.ts';
+import { simulateTests, type TestResult } from '../../../harness/campaign/simulateTests.ts';
+import { isLong } from '../../depth.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+import { needs } from '../../programs.ts';
+import { missingFor } from '../guests/native/running.ts';
+
+/** Stops the tests once `count` have been reported. */
+async function firstResults(count: number, options: SimOptions): Promise<readonly TestResult[]> {
+  const stop = new AbortController();
+  const results: TestResult[] = [];
+  await simulateTests({ ...options, test: 'all', jobs: 1, signal: stop.signal }, (result) => {
+    if (results.push(result) === count) stop.abort();
+  });
+  return results;
+}
+
+describe('all directed tests in virtual time', () => {
+  const folder = temporaryFolder();
+
+  it('are each reported before the next has run', async () => {
+    const results = await firstResults(2, { model: 'quorum' });
+    assert.deepEqual(
+      results.map(({ test }) => test),
+      ['write-and-read', 'forgets-after-kill'],
+    );
+  });
+
+  it('fall back one by one', async function () {
+    needs(this, await missingFor());
+    this.timeout(240_000);
+    const submission = join(folder(), 'spawns-after-restart');
+    cpSync('test/submissions/quorum-node-forgets', submission, { recursive: true });
+    appendFileSync(
+      join(submission, 'quorum.mjs'),
+      `import { execSync } from 'node:child_process';
+      import { existsSync, writeFileSync } from 'node:fs';
+      if (existsSync('started')) execSync('true');
+      writeFileSync('started', '');`,
+    );
+    const restarts = isLong ? [false, true, true, true, false] : [false, true];
+    const results = await firstResults(restarts.length, { submission });
+    assert.deepEqual(
+      results.map((result) => refusalCaveatOf(result) !== undefined),
+      restarts,
+    );
+    assert.match(results[1]!.failures[0]!.repro, / --native /);
+  });
+});

@@ -1,0 +1,228 @@
+/** A guest must observe what it would observe under Node itself. Each program runs in both, and must print the same. */
+import assert from 'node:assert/strict';
+import { createHook } from 'node:async_hooks';
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { promisify } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
+import type { RunConfig } from '../../../harness/contract/config.ts';
+import { SharedObjects } from '../../../harness/guests/javascript/sharedObjects.ts';
+import { SocketTransport } from '../../../harness/guests/sockets/socketTransport.ts';
+import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
+import { freePort } from '../../../harness/runtime/process/freePort.ts';
+import { quietPersonality } from '../../../harness/simulator/personality.ts';
+import { Trace } from '../../../harness/simulator/trace.ts';
+import { eventually } from '../../eventually.ts';
+
+const folder = resolve('test/harness/guests/programs');
+
+interface Observed {
+  readonly printed: string;
+  readonly failure: string | undefined;
+  readonly hash: unknown;
+}
+
+/** Runs one node for each script. Their own ports never open, so the run ends after `readyMs`. */
+async function simulated(scripts: readonly string[], seed = 1): Promise<Observed> {
+  const nodes = scripts.map((_, at) => nodeId(at + 1));
+  const addresses = new Map(
+    nodes.map((node, at) => [node, { host: '127.0.0.1', address: '127.0.0.1', port: at + 1 }]),
+  );
+  const simulator = new ProgramSimulator({
+    ...{ folder, isResizable: false, readyMs: 5000 },
+    programOf: (node) => ({ command: ['node', scripts[nodes.indexOf(node)] ?? '', '/data', '9000'] }),
+    connect: (parts) => new SocketTransport(parts, addresses),
+  });
+  const trace = new Trace();
+  const setup = {
+    run: { on: () => [] },
+    personality: quietPersonality,
+    prng: createPrng(seed),
+    limitMs: 1000,
+    trace,
+  };
+  const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
+  const { failure, hash } = await simulator.simulate(config, nodes, setup);
+  const printed = trace
+    .recorded()
+    .logs.map(({ text }) => text)
+    .join('');
+  return { printed, failure: failure?.explanation, hash };
+}
+
+async function printedInSimulator(...scripts: string[]): Promise<string> {
+  const { printed, failure } = await simulated(scripts);
+  assert.match(failure ?? '', /^n\d did not listen on its port within 5 s$/, `${printed}${failure}`);
+  return printed;
+}
+
+async function printedByNode(script: string): Promise<string> {
+  const data = mkdtempSync(join(tmpdir(), 'ordeal-guest-'));
+  try {
+    const args = [script, data, String(await freePort())];
+    return (await promisify(execFile)(process.execPath, args, { cwd: folder, env: {} })).stdout;
+  } finally {
+    rmSync(data, { recursive: true });
+  }
+}
+
+describe('a JavaScript guest', () => {
+  let scratch = '';
+  before(() => (scratch = mkdtempSync(join(tmpdir(), 'ordeal-guest-'))));
+  after(() => rmSync(scratch, { recursive: true }));
+  const written = (name: string, source: string): string => {
+    writeFileSync(join(scratch, name), source);
+    return join(scratch, name);
+  };
+
+  const networked = ['web.mjs', 'sockets.mjs', 'connections.mjs', 'http2.mjs'];
+  for (const script of ['eventLoop.cjs', 'files.mjs', 'modules.mjs', 'realms.mjs', ...networked])
+    it(`prints what Node prints: ${script}`, async () => {
+      const expected = await printedByNode(script);
+      assert.match(expected, /\ndone\n$/);
+      assert.equal(await printedInSimulator(script), expected);
+    });
+
+  for (const script of networked)
+    it(`repeats a seed exactly after another, without a real socket or timer: ${script}`, async () => {
+      const real = new Set<string>();
+      const timers = new Set<number>();
+      const hook = createHook({
+        init: (id, type) => (type === 'Timeout' ? timers.add(id) : real.add(type)),
+        destroy: (id) => void timers.delete(id),
+        before: (id) => timers.has(id) && real.add('FIRED'),
+      });
+      const first = await simulated([script]);
+      hook.enable();
+      assert.notEqual((await simulated([script], 2)).hash, first.hash);
+      await new Promise(setImmediate);
+      hook.disable();
+      assert.equal(timers.size, 0);
+      assert.deepEqual(await simulated([script]), first);
+      assert.deepEqual(
+        [...real].filter((type) => /^(FIRED|TCP|UDP|GETADDR|QUERY)/.test(type)),
+        [],
+      );
+    });
+
+  it('leaves nothing in memory, and runs no more code, when it ends with open connections', async () => {
+    const script = written(
+      'open.cjs',
+      `const [http, http2] = [require('node:http'), require('node:http2')];
+      const fail = () => { throw new Error('ran after the end'); };
+      globalThis.ballast = new Array(2 ** 21).fill(0.5);
+      http.createServer((_, response) => response.on('close', fail).write('open')).listen(9000);
+      http.get('http://localhost:9000').on('close', fail);
+      http2.createServer((_, response) => response.write(Buffer.alloc(200_000), fail)).listen(9001);
+      http2.connect('http://localhost:9001').on('close', fail).request().on('close', fail);`,
+    );
+    setFlagsFromString('--expose-gc');
+    const collect = runInNewContext('gc') as () => void;
+    const simulate = async (runs: number): Promise<void> => {
+      for (let run = 0; run < runs; run++) await printedInSimulator(script);
+      await printedInSimulator(written('empty.cjs', ''));
+    };
+    const used = (): number => (collect(), process.memoryUsage().heapUsed);
+    await simulate(1);
+    const before = used();
+    await simulate(6);
+    const ballastBytes = 2 ** 24;
+    // V8 may keep a context for another collection, which a leak would outlast.
+    await eventually('the guests are collected', () => used() - before < 3 * ballastBytes);
+  });
+
+  it('runs nodes that have different scripts', async () => {
+    const scripts = [written('small.js', `console.log('done')`), 'realms.mjs', 'modules.mjs'];
+    assert.equal((await printedInSimulator(...scripts)).match(/^done$/gm)?.length, 3);
+  });
+
+  it("keeps its changes to Node's classes from other nodes and later runs", async () => {
+    for (let run = 0; run < 2; run++)
+      assert.equal(
+        await printedInSimulator('patches.cjs', 'patches.cjs'),
+        'clean true\nclean true\nown true\nown true\n',
+      );
+  });
+
+  it('keeps a late change to a class while another node starts', () => {
+    const [first, second] = [new SharedObjects(), new SharedObjects()];
+    try {
+      first.enter();
+      second.enter();
+      first.enter();
+      Object.assign(Readable.prototype, { late: true });
+      const restarted = new SharedObjects();
+      restarted.enter();
+      first.enter();
+      restarted.release();
+      assert('late' in Readable.prototype);
+    } finally {
+      first.release();
+      second.release();
+    }
+    assert(!('late' in Readable.prototype));
+  });
+
+  it('can call a namespace import in TypeScript that compiles to CommonJS', async () => {
+    written('callable.js', `module.exports = Object.assign(() => 'called', { member: 'read' });`);
+    const source = `import * as callable from './callable.js'; console.log(callable(), callable.member);`;
+    assert.equal(await printedInSimulator(written('star.ts', source)), 'called read\n');
+  });
+
+  it('locates a crash in a file that is not strict, among ES modules', async () => {
+    written('throws.cjs', `\nexports.fail = () => {\n  undeclared = 1;\n  throw new Error('no');\n};`);
+    const { failure } = await simulated([
+      written('calls.mjs', `import { fail } from './throws.cjs';\nfail();`),
+    ]);
+    assert.match(
+      failure ?? '',
+      /^n1 crashed with Error: no\n {2}at throws\.cjs:4, column 9\n {2}at calls\.mjs:2, column 1/,
+    );
+  });
+
+  it('lets installed and linked packages read their own files, and no others', async () => {
+    const root = dirname(written('private.txt', 'private'));
+    for (const name of ['app', 'node_modules/@scope/installed/lib', 'linked/lib'])
+      mkdirSync(join(root, name), { recursive: true });
+    symlinkSync(join(root, 'linked'), join(root, 'node_modules/linked'));
+    for (const name of ['node_modules/@scope/installed', 'linked']) {
+      written(`${name}/package.json`, '{ "main": "lib/index.js" }');
+      written(
+        `${name}/lib/index.js`,
+        `module.exports = require('fs').readFileSync(__dirname + '/../data', 'utf8');`,
+      );
+      written(`${name}/data`, name);
+    }
+    const source = `console.log(require('@scope/installed'), require('linked'));
+      console.log(require('fs').existsSync(__dirname + '/../private.txt'));`;
+    assert.equal(
+      await printedInSimulator(written('app/main.js', source)),
+      'node_modules/@scope/installed linked\nfalse\n',
+    );
+  });
+
+  it('does not find a name outside the cluster', async () => {
+    const source = `fetch('http://nowhere.invalid').catch(({ cause }) => console.log(cause.code));`;
+    assert.equal(await printedInSimulator(written('unknown.js', source)), 'ENOTFOUND\n');
+  });
+
+  for (const [feature, source] of [
+    ['HTTPS', `fetch('https://localhost:9000')`],
+    ['https.get', `require('node:https').get('https://localhost:9000')`],
+    ['HTTP/2 over TLS', `require('node:http2').connect('https://localhost:9000')`],
+    ['tls.TLSSocket', `new (require('node:tls').TLSSocket)().write('x')`],
+    ['Unix domain sockets', `require('node:net').connect(__dirname + '/socket')`],
+    ['UDP multicast', `require('node:dgram').createSocket('udp4').setMulticastTTL(1)`],
+    ['crypto.subtle.digest', `crypto.subtle.digest('SHA-256', Buffer.alloc(1))`],
+  ] as const)
+    it(`is rejected when it uses ${feature}`, async () => {
+      const script = written('rejected.js', source);
+      await assert.rejects(simulated([script]), { name: 'Unsupported', message: feature });
+    });
+});

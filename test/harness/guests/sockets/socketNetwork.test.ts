@@ -1,0 +1,213 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
+import { Addresses } from '../../../../harness/guests/sockets/addresses.ts';
+import { http } from '../../../../harness/wire/decoding.ts';
+import { SocketNetwork } from '../../../../harness/guests/sockets/socketNetwork.ts';
+import type { Stream, StreamEvents } from '../../../../harness/guests/sockets/sockets.ts';
+import type { TransportParts } from '../../../../harness/guests/transport.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
+import { Trace } from '../../../../harness/simulator/trace.ts';
+import { TraceHash } from '../../../../harness/simulator/traceHash.ts';
+
+const [n1, n2] = [nodeId(1), nodeId(2)];
+const server = { host: '10.0.0.2', port: 80 };
+
+/** Two machines on a network that reorders messages. n2 listens. */
+function world(seed = 1) {
+  const scheduler = new Scheduler();
+  const trace = new Trace();
+  const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
+  const personality = {
+    ...quietPersonality,
+    network: { ...quietPersonality.network, latency, ordered: false },
+  };
+  const parts = {
+    simulation: { scheduler, hash: new TraceHash() },
+    personality,
+    prng: createPrng(seed),
+    trace,
+  };
+  const addresses = new Addresses(
+    new Map([
+      [n1, { host: 'alpha', address: '10.0.0.1', port: 80 }],
+      [n2, { host: 'beta', address: '10.0.0.2', port: 80 }],
+    ]),
+  );
+  const sockets = new SocketNetwork(parts as TransportParts, addresses, [http]);
+  const open = (node: typeof n1) => sockets.open({ node, step: (run) => scheduler.after(0, run) });
+  const [one, two] = [open(n1), open(n2)];
+  const heard = { client: [] as string[], server: [] as string[] };
+  const accepted: Stream[] = [];
+  const into = (log: string[]): StreamEvents => ({
+    data: (bytes) => log.push(bytes.toString()),
+    end: () => log.push('<end>'),
+    error: (code) => log.push(`<${code}>`),
+  });
+  two.listen(server.port, (stream) => (accepted.push(stream), into(heard.server)));
+  return {
+    ...{ one, two, heard, accepted, scheduler, trace },
+    connect: (to = server) => one.connect(to, into(heard.client)),
+    settle: () => scheduler.runUntil(scheduler.nowUs + 10e6),
+    rule: (from: typeof n1, to: typeof n1, rule: Partial<LinkRule>) =>
+      sockets.network.setRule(from, to, { ...openLink, ...rule }),
+  };
+}
+
+describe('a virtual stream', () => {
+  it('delivers a prefix of what was written, and all of it unless it is reset', () => {
+    const mode = fc.constantFrom('pass', 'pass', 'hold', 'hold', 'drop', 'reset');
+    const step = fc.oneof(fc.stringMatching(/^[a-z]{1,5}$/), fc.nat(3000), fc.record({ mode }));
+    fc.assert(
+      fc.property(fc.nat(), fc.array(step, { maxLength: 25 }), (seed, steps) => {
+        const { connect, heard, rule, scheduler, settle } = world(seed);
+        const stream = connect();
+        for (const one of steps)
+          if (typeof one === 'string') stream.write(Buffer.from(one));
+          else if (typeof one === 'number') scheduler.runUntil(scheduler.nowUs + one);
+          else rule(n1, n2, one);
+        stream.end();
+        rule(n1, n2, {});
+        settle();
+        const written = `${steps.filter((one) => typeof one === 'string').join('')}<end>`;
+        const received = heard.server.join('');
+        if (!received.endsWith('<ECONNRESET>')) return assert.equal(received, written);
+        assert(written.startsWith(received.replace('<ECONNRESET>', '')), received);
+        assert(steps.some((one) => typeof one === 'object' && ['drop', 'reset'].includes(one.mode)));
+        assert.deepEqual(heard.client, ['<ECONNRESET>']);
+      }),
+      { seed: 1, numRuns: 300 },
+    );
+  });
+
+  it('is refused if nothing listens, and unreachable if there is no such machine', () => {
+    const { connect, heard, settle, trace } = world();
+    connect({ ...server, port: 81 });
+    connect({ ...server, host: '192.0.2.1' });
+    // The loopback address of one machine does not reach another.
+    connect({ ...server, host: '127.0.0.1' });
+    settle();
+    assert.deepEqual(heard, { client: ['<ECONNREFUSED>', '<ENETUNREACH>', '<ECONNREFUSED>'], server: [] });
+    assert.deepEqual(
+      trace.recorded().messages.map(({ message }) => message),
+      [{ type: 'connection refused' }],
+    );
+  });
+
+  it('does not reveal a dead peer across a link that holds traffic, until it heals', () => {
+    const { connect, heard, rule, settle, two } = world();
+    rule(n1, n2, { mode: 'hold' });
+    two.closeAll();
+    connect().write(Buffer.from('hello'));
+    settle();
+    assert.deepEqual(heard.client, []);
+    rule(n1, n2, {});
+    settle();
+    assert.deepEqual(heard.client, ['<ECONNRESET>']);
+  });
+
+  it('is reset while idle by a reset of its own direction only', () => {
+    const { connect, heard, rule, settle } = world();
+    connect();
+    rule(n2, n1, { mode: 'reset' });
+    settle();
+    assert.deepEqual(heard.client, []);
+    rule(n1, n2, { mode: 'reset' });
+    settle();
+    assert.deepEqual(heard, { client: ['<ECONNRESET>'], server: ['<ECONNRESET>'] });
+  });
+
+  it("delivers a process's last words, ends, and resets whatever is sent after that", () => {
+    const { connect, heard, accepted, settle, two } = world();
+    const stream = connect();
+    settle();
+    assert.equal(accepted[0]?.remote.host, '10.0.0.1');
+    accepted[0]?.write(Buffer.from('bye'));
+    two.closeAll();
+    settle();
+    stream.write(Buffer.from('hello?'));
+    settle();
+    assert.deepEqual(heard.client, ['bye', '<end>', '<ECONNRESET>']);
+  });
+
+  it('is read in chunks of at most 64 KiB', () => {
+    const { connect, heard, settle } = world();
+    connect().write(Buffer.alloc(150_000, 'a'));
+    settle();
+    assert.deepEqual(
+      heard.server.map(({ length }) => length),
+      [65_536, 65_536, 18_928],
+    );
+  });
+
+  it('shows no message for the last chunk of a body', () => {
+    const { connect, settle, trace } = world();
+    const stream = connect();
+    for (const burst of [
+      'POST /sync HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n3\r\n[1]\r\n',
+      '0\r\n\r\n',
+    ]) {
+      stream.write(Buffer.from(burst));
+      settle();
+    }
+    assert.deepEqual(
+      trace.recorded().messages.map(({ message }) => message),
+      [{ type: 'POST /sync', body: [1] }],
+    );
+  });
+
+  it('shows an HTTP exchange as two messages, and nothing of the connection itself', () => {
+    const { connect, accepted, settle, trace } = world();
+    const stream = connect();
+    stream.write(Buffer.from('POST /sync HTTP/1.1\r\nContent-Length: 7\r\n\r\n'));
+    stream.write(Buffer.from('{"a":1}'));
+    settle();
+    accepted[0]?.write(
+      Buffer.from('HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n'),
+    );
+    accepted[0]?.close();
+    settle();
+    assert.deepEqual(
+      trace.recorded().messages.map(({ message }) => message),
+      [
+        { type: 'POST /sync', body: { a: 1 } },
+        { type: 'HTTP 200', request: 'POST /sync', body: 'ok' },
+      ],
+    );
+  });
+});
+
+describe('a virtual machine', () => {
+  it("resolves the cluster's names, and no others", () => {
+    const { one } = world();
+    const names = ['BETA', 'localhost', '10.9.9.9', 'example.com'];
+    assert.deepEqual(
+      names.map((name) => one.lookUp(name)),
+      ['10.0.0.2', '127.0.0.1', '10.9.9.9', null],
+    );
+  });
+
+  it('binds a port once', () => {
+    assert.equal(
+      world().two.listen(server.port, () => assert.fail()),
+      'EADDRINUSE',
+    );
+  });
+
+  it("receives datagrams with the sender's address, except across a partition", () => {
+    const { one, two, rule, settle } = world();
+    const received: unknown[] = [];
+    two.bind(53, (bytes, from) => received.push([bytes.toString(), from]));
+    const socket = one.bind(5353, () => undefined);
+    assert(typeof socket !== 'string');
+    socket.send(Buffer.from('first'), { ...server, port: 53 });
+    settle();
+    rule(n1, n2, { mode: 'drop' });
+    socket.send(Buffer.from('second'), { ...server, port: 53 });
+    settle();
+    assert.deepEqual(received, [['first', { host: '10.0.0.1', port: 5353 }]]);
+  });
+});
