@@ -1,0 +1,24 @@
+/** Keeps the published addresses of pages that have moved. A static host cannot redirect, so a small page does. */
+
+/** The present address of each, by its earlier one. */
+const moved: Readonly<Record<string, string>> = {
+  'harness/runtime/guest/isolated/index.html': 'harness/guests/isolated/index.html',
+  'harness/runtime/guest/native/index.html': 'harness/guests/native/index.html',
+  'harness/runtime/guest/source/index.html': 'harness/guests/source/index.html',
+  'harness/runtime/sim/index.html': 'harness/simulator/index.html',
+  'source/harness/engine/sim/trials/trialPlan-ts.html': 'source/harness/campaign/trials/trialPlan-ts.html',
+};
+
+/** The HTML to write at each earlier address. `base` is the site's path on its host, with both slashes. */
+export function redirectPages(base: string): ReadonlyMap<string, string> {
+  return new Map(Object.entries(moved).map(([from, to]) => [from, pageLeadingTo(`${base}${to}`)]));
+}
+
+/** The script keeps the anchor. The link works without scripts, and is checked like any other. */
+function pageLeadingTo(address: string): string {
+  return `<!doctype html>
+<title>Moved</title>
+<script>location.replace(${JSON.stringify(address)} + location.hash)</script>
+<a href="${address}">This page has moved.</a>
+`;
+}
