@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
+import type { JobEnd } from '../../../../harness/runtime/process/job.ts';
 import { build } from '../../../../harness/targets/submission/build.ts';
 import { provideGoCache } from '../../../../harness/targets/submission/goCache.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -27,6 +29,23 @@ describe("Go's cache in a sandboxed build", () => {
       assert.equal(readFileSync(join(built, 'compiled'), 'utf8'), 'own\n');
       assert.doesNotMatch(readFileSync(join(built, 'seen'), 'utf8'), /scribble/);
     }
+  });
+
+  it('is compiled once for builds that start together', async () => {
+    // No earlier run has cached this version.
+    writeFileSync(join(folder(), 'go'), '#!/bin/sh\necho "$0"\n', { mode: 0o755 });
+    const job = { command: ['go', 'build'], env: { PATH: folder() } };
+    let attempts = 0;
+    const compile = async (cache: string): Promise<JobEnd> => {
+      attempts++;
+      await sleep(300);
+      writeFileSync(join(cache, 'compiled'), '');
+      return { kind: 'exited', exit: { code: 0 } } as JobEnd;
+    };
+    const homes = ['ana', 'bo', 'cy'].map((name) => join(folder(), name));
+    await Promise.all(homes.map((home) => provideGoCache(job, home, compile)));
+    assert.equal(attempts, 1);
+    for (const home of homes) assert.ok(existsSync(join(home, '.cache', 'go-build', 'compiled')));
   });
 
   it('is compiled for each version of Go, and not kept if that fails', async () => {
