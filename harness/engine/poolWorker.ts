@@ -67,6 +67,8 @@ function connectTo(worker: ChildProcess): (request: Request<unknown>) => Promise
     new Promise((resolve) => {
       if (failure !== undefined) return resolve(failure);
       respond = resolve;
+      // What it printed about one program must not appear in an error about the next.
+      if ('reset' in request) stderr = '';
       // A failed send means that the worker died, which `close` reports with more detail.
       worker.send(request, () => undefined);
     });

@@ -13,6 +13,8 @@ import { eventually } from '../../eventually.ts';
 const worker = `let isClean = true;
 process.on('message', ({ task, reset }) => {
   if (task === 'soil') isClean = false;
+  if (task === 'print') require('node:fs').writeSync(2, 'about ana');
+  if (task === 'exit') process.exit(1);
   if (task === 'throw') process.send({ error: { message: 'thrown' } });
   else if (task !== 'hang') process.send({ result: reset ? isClean : process.pid });
 });`;
@@ -62,6 +64,11 @@ describe('pools with spare workers and cores in common', () => {
       await eventually('its end', () => !isAlive(pid));
       assert.notEqual(await pidIn(open()), pid);
     });
+
+  it('do not show what a worker printed for another', async () => {
+    await releasedAfter('print');
+    await assert.rejects(open().add('exit').result(), { stderr: '' });
+  });
 
   it('blame no task for a spare that has died', async () => {
     const pid = await releasedAfter('pid');
