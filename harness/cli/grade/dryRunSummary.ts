@@ -43,7 +43,8 @@ const spanish: typeof english = {
   maxima: (maxima) => `Rúbrica: ${maxima.join(' o ')} puntos`,
   kept: 'Se conservaría la nota de la lista (--replace-grades la sustituye)',
   dropped: 'Notas anteriores que se eliminarían, porque sus entregas no están en esta evaluación',
-  time: (time, jobs) => `Tiempo estimado: ${time} con --jobs ${jobs}`,
+  time: (time, jobs) =>
+    `Tiempo estimado: ${time} con ${jobs} ${jobs === 1 ? 'entrega' : 'entregas'} a la vez`,
 };
 
 const wordsIn = (language: string): typeof english => (language === 'es' ? spanish : english);
