@@ -102,7 +102,7 @@ export interface GradedTrial extends Coded {
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */
   readonly brokenInvariant?: string;
-  /** The violation is only a missed deadline, so a rerun might pass. */
+  /** The violation is only a missed deadline, so a rerun might pass. Beside other submissions, it leaves the trial `disturbed`. */
   readonly isLate?: true;
   /** It is undecided only because the situation of its test did not arise. The item's other trials decide without it. */
   readonly isSetAside?: true;

@@ -64,6 +64,11 @@ export class Scheduler implements Runners {
     return new WorkerPool({ program, workers: workersMax, taskTimeoutMs }, { cores, spares, share });
   }
 
+  runBuild<Built>(build: () => Promise<Built>, signal?: AbortSignal): Promise<Built> {
+    this.hasSimulated = true;
+    return this.cores.holding(1, build, signal);
+  }
+
   /** Whatever a crowded attempt does too late is inconclusive. Its retry has all the cores that a cluster needs. */
   runReal(trial: PlannedTrial, context: TrialContext): Promise<GradedTrial | undefined> {
     const { clusters, cores } = demandOf(trial, context);

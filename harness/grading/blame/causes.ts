@@ -88,6 +88,14 @@ export const overloaded: Withholding = {
   cause: { kind: 'overload' },
 };
 
+export const lateInCrowd: Withholding = {
+  why: {
+    en: 'the program missed a deadline while other submissions were being graded, but not in a second run',
+    es: 'el programa incumplió un plazo mientras se evaluaban otras entregas, pero no en una segunda ejecución',
+  },
+  cause: { kind: 'overload' },
+};
+
 /** Whether every other build or start of the program would end in the same way. */
 export function isLasting({ kind }: Cause): boolean {
   return kind === 'missing' || kind === 'import' || kind === 'network' || kind === 'build';

@@ -40,6 +40,8 @@ export interface Observations {
   readonly sawWritten: boolean | null;
   /** Whether the machine was overloaded during the run. */
   readonly isDisturbed: boolean;
+  /** Whether the work on other submissions may have slowed the run, even if no overload was measured. */
+  readonly isCrowded?: boolean;
   /** A folder whose disk was full at some moment of the run. */
   readonly fullFolder?: string | undefined;
   /** Of the run's `failureOf`, if it has one. */
@@ -49,7 +51,7 @@ export interface Observations {
 type Trial = Pick<PlannedTrial, 'hasFaults' | 'options'>;
 
 export function outcomeOf(trial: Trial, results: Results, observed: Observations): TrialFinding {
-  const finding = withUnavailability(classify(trial, results, observed), trial, results);
+  const finding = allowingForCrowd(trial, results, observed);
   // On a full disk, a correct program can neither start nor keep what it is given.
   if (observed.fullFolder !== undefined && finding.outcome !== 'held')
     return { outcome: 'disturbed', ...diskFull(observed.fullFolder) };
@@ -101,6 +103,15 @@ export function paceEvidence(test: string | undefined, history: readonly Op[]): 
 /** Empty unless a node returned its state. */
 export function stateEvidence({ hasState, invariants = [] }: Results): Pick<GradedTrial, 'invariants'> {
   return hasState === true ? { invariants } : {};
+}
+
+/** A crowd raises the same doubts as an overload. A violation that it puts in doubt keeps `isLate`, so that no retry erases it. */
+function allowingForCrowd(trial: Trial, results: Results, observed: Observations): TrialFinding {
+  const findingIf = (isDisturbed: boolean): TrialFinding =>
+    withUnavailability(classify(trial, results, { ...observed, isDisturbed }), trial, results);
+  const alone = findingIf(observed.isDisturbed);
+  if (observed.isCrowded !== true) return alone;
+  return { ...findingIf(true), ...(alone.isLate && { isLate: true }) };
 }
 
 /** A request that was not served violates only a test of availability. It leaves any other test without evidence. */

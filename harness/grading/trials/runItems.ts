@@ -207,7 +207,7 @@ class ItemsRun {
     const simulator =
       this.simulators.get(program) ??
       new Simulator({
-        workers: runners.openWorkers(),
+        runners,
         ...(hidesState && { hidesState }),
         signal: AbortSignal.any([signal, deadline].filter((each) => each !== undefined)),
       });

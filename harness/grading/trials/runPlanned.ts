@@ -4,7 +4,7 @@ import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/gr
 import { withCoded } from '../../contract/messages/index.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
-import { isLasting } from '../blame/causes.ts';
+import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
 import { hasOwnGuest } from '../simulation/language.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
@@ -198,9 +198,12 @@ async function runUnlessObstructed(
 async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<GradedTrial | undefined> {
   const first = await context.runners.runReal(trial, context);
   if (first?.isUnavailable === true && context.isUnavailable === true) return first;
-  return first !== undefined && inconclusive.includes(first.outcome) && !couldNotRun(first)
-    ? context.runners.runReal(trial, { ...context, isRetry: true })
-    : first;
+  if (first === undefined || !inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
+  const second = await context.runners.runReal(trial, { ...context, isRetry: true });
+  // Alone, the first attempt would have cost the points. Its cause may be the crowd, or a bug that shows only at times.
+  const wouldEraseViolation =
+    first.isLate === true && (second?.outcome === 'held' || second?.isSetAside === true);
+  return wouldEraseViolation ? { ...first, ...lateInCrowd } : second;
 }
 
 /** This machine cannot set up the real run, for example because it has no namespaces. */

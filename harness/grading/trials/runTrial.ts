@@ -97,12 +97,12 @@ export async function runTrial(
   // Strip the grader's paths, which mean nothing to a student.
   const relativePaths = (holder: Coded, whole: string): Phrase =>
     rewritten(phraseOf(holder, whole), (text) => text.replaceAll(`${folder}/`, ''));
-  const isDisturbed =
-    machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax || context.wasCrowded?.() === true;
+  const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
   const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
     sawWritten: sawWritten(History.of(history)),
     isDisturbed,
+    isCrowded: context.wasCrowded?.() === true,
     fullFolder,
     circumstances: failure && {
       ...circumstancesOf(failure.explanation, context),

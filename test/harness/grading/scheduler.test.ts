@@ -65,6 +65,16 @@ describe('real runs on two cores', () => {
       assert.deepEqual(seen, expected);
     });
 
+  it('are not retried beside the build for a simulation', async () => {
+    const events: string[] = [];
+    const scheduler = new Scheduler(twoCores, () => Promise.resolve(void events.push('retried')));
+    await Promise.all([
+      scheduler.runBuild(() => nextTurn().then(() => events.push('built'))),
+      scheduler.runReal(full, { ...context, isRetry: true }),
+    ]);
+    assert.deepEqual(events, ['built', 'retried']);
+  });
+
   it("are crowded beside another submission's simulation, for whose end a retry waits", async () => {
     const events: string[] = [];
     const scheduler = new Scheduler(twoCores, async (_, { wasCrowded }) => {

@@ -110,6 +110,24 @@ describe("the grade of a program's start", () => {
   ]);
 });
 
+describe('the retry of a real run', () => {
+  const overloaded: RealResult = { outcome: 'disturbed' };
+  const lateInCrowd: RealResult = { outcome: 'disturbed', isLate: true };
+  const setAside: RealResult = { outcome: 'undecided', isSetAside: true, evidence: 'run' };
+
+  for (const [title, first, retry, line] of [
+    ['decides after an overload', overloaded, held, 'passed, process held'],
+    ['is not made after a violation', { ...violated, isLate: true }, held, 'failed, process violated'],
+    ['can confirm a deadline that was missed in a crowd', lateInCrowd, violated, 'failed, process violated'],
+    ['cannot erase it', lateInCrowd, held, 'withheld, process disturbed'],
+    ['cannot set it aside', lateInCrowd, setAside, 'withheld, process disturbed'],
+  ] as const)
+    it(title, async () => {
+      const grades = await gradeWith({ runtime: 'process', items: [durable] }, correct, first, retry);
+      assert.deepEqual(grades.map(lineOf), [`durable ${line}`]);
+    });
+});
+
 describe('the grade of random runs', () => {
   itGrades(faults, [
     ['needs the seeds and a real run', correct, held, 'passed, sim held, process held'],

@@ -27,14 +27,22 @@ export function recorded(name: RunName, changes: Partial<SimFinding> = {}): Simu
   });
 }
 
-function runnersOf(simulate: Simulate, real: RealResult): Runners {
+function runnersOf(simulate: Simulate, real: RealResult, retry: RealResult): Runners {
   return {
     openWorkers: () => ({
       add: (task) => ({ result: () => Promise.resolve(task).then(simulate), cancel: () => undefined }),
       close: () => undefined,
       release: () => Promise.resolve(),
     }),
-    runReal: ({ name }) => Promise.resolve({ name, runtime: 'process', repeat: '', seconds: 0, ...real }),
+    runBuild: (build) => build(),
+    runReal: ({ name }, { isRetry }) =>
+      Promise.resolve({
+        name,
+        runtime: 'process',
+        repeat: '',
+        seconds: 0,
+        ...(isRetry === true ? retry : real),
+      }),
   };
 }
 
@@ -43,6 +51,7 @@ export function gradeWith(
   fields: Omit<Rubric, 'title'>,
   simulate: Simulate,
   real: RealResult = { outcome: 'held' },
+  retry: RealResult = real,
 ): Promise<readonly ItemGrade[]> {
   return withTemporaryFolder('ordeal-test-', async (folder) => {
     const manifest = { name: 'ana', model: 'raft', run: ['node', 'node.mjs', '{port}', '{peers}'] };
@@ -57,7 +66,7 @@ export function gradeWith(
       runs: join(folder, 'runs'),
       journal,
       workers: 1,
-      runners: runnersOf(simulate, real),
+      runners: runnersOf(simulate, real, retry),
       plan(given, crashes) {
         const { item, ...plan } = planItem({ folder, rubric, teacher }, given, 'links', crashes);
         return { ...plan, trials: trialsOf(rubric, item), identity: [] };

@@ -183,6 +183,9 @@ describe('the outcome of a trial', () => {
     assert.equal(outcomeOf(random, results, busy).outcome, 'disturbed');
     const why = results.reasons[0];
     assert.deepEqual(outcomeOf(random, results, quiet), { outcome: 'violated', why, isLate: true });
+    const crowded = outcomeOf(random, results, { ...quiet, isCrowded: true });
+    assert.deepEqual([crowded.outcome, crowded.isLate], ['disturbed', true]);
+    assert.equal(outcomeOf(random, results, { ...busy, isCrowded: true }).isLate, undefined);
     assert.deepEqual(simulatedOutcomeOf('write-and-read', results, diverged.history), {
       outcome: 'violated',
       why,
