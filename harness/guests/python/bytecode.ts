@@ -8,7 +8,7 @@ let keeping: Promise<void> | undefined;
 
 /** Uses the machine's interpreter, because a program's may be its own code. A failure only makes starts slower. */
 export function keepBytecode(): Promise<void> {
-  const args = ['-I', '-S', projectFile('harness/guests/python/main.py'), 'compile'];
+  const args = ['-B', '-I', '-S', projectFile('harness/guests/python/main.py'), 'compile'];
   return (keeping ??= new Promise((resolve) => {
     execFile('python3', args, { cwd: '/', timeout: timeoutMs }, () => resolve());
   }));

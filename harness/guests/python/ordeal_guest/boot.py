@@ -3,6 +3,10 @@ import os
 import sys
 from importlib.machinery import SourceFileLoader
 
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
 ADDR_NO_RANDOMIZE = 0x40000
 
 
@@ -19,6 +23,22 @@ def main(stage: str, *flags: str) -> None:
     guardian.main()
 
 
+class _WholeFileLoader(SourceFileLoader):
+    """On a full disk, Python's own loader may keep part of a file, which breaks every later import."""
+
+    def set_data(self, path: str, data: "Any", *, _mode: int = 0o644) -> None:
+        unfinished = f"{path}.{os.urandom(8).hex()}"
+        try:
+            os.makedirs(os.path.dirname(path), exist_ok=True)
+            descriptor = os.open(unfinished, os.O_WRONLY | os.O_CREAT | os.O_EXCL, _mode & 0o666)
+            with open(descriptor, "wb") as file:
+                file.write(data)
+            os.replace(unfinished, path)
+        except OSError:
+            if os.path.exists(unfinished):
+                os.remove(unfinished)
+
+
 def _keep_bytecode() -> None:
     """Only for this package. It precedes the second start, whose heap is then the same every time."""
     sys.dont_write_bytecode = False
@@ -27,7 +47,7 @@ def _keep_bytecode() -> None:
         if os.access(cache if os.path.exists(cache) else folder, os.W_OK):
             for name in names:
                 if name.endswith(".py"):
-                    SourceFileLoader(name, os.path.join(folder, name)).get_code(name)
+                    _WholeFileLoader(name, os.path.join(folder, name)).get_code(name)
     sys.dont_write_bytecode = True
 
 
