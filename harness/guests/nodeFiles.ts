@@ -38,7 +38,7 @@ export class NodeFiles {
   readonly folder: string;
   /** Holds the node's own files. */
   readonly root: string;
-  /** For the effects that ordeal_guest/files.py emits. */
+  /** For the effects that ordeal_guest/syncs.py emits. */
   readonly effects: EffectHandlers = {
     sync: (inode: string | null) => this.durable?.sync(inode),
     keepSynced: (paths: readonly string[]) => this.durable?.keepSynced(paths),

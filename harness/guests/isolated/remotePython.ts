@@ -16,20 +16,23 @@ export class RemotePython implements PythonProcess {
   readonly isRemote = true;
   private readonly host: Host;
   private readonly hosted: RemoteGuest;
-  private readonly pipesPath: string;
+  private readonly node: string;
   private pipes: PipePair | undefined;
 
   constructor(machine: Machine, host: Host) {
     this.host = host;
-    this.pipesPath = host.pipesFor(machine.hostname);
+    this.node = machine.hostname;
     this.hosted = new RemoteGuest(machine, host);
   }
 
   start(): LifePaths | undefined {
     if (this.hosted.hasEnded) return undefined;
+    // The pipes end with the host, which another node may have ended.
+    const pipesPath = this.guard(() => this.host.pipesFor(this.node));
+    if (pipesPath === undefined) return undefined;
     let paths: unknown;
-    const pipes = PipePair.offer(this.pipesPath, () => {
-      paths = this.hosted.call(['fork', this.pipesPath]);
+    const pipes = PipePair.offer(pipesPath, () => {
+      paths = this.hosted.call(['fork', pipesPath]);
     });
     if (this.hosted.hasEnded) {
       pipes.close();
