@@ -117,11 +117,7 @@ describe('npm run sim', () => {
         }),
       );
       const merged = await runCommand(['sim', 'merge', ...files, '--json']);
-      assert.equal(
-        merged.code,
-        whole.failures.length > 0 ? exitCodes.invalid : exitCodes.valid,
-        merged.stderr,
-      );
+      assert.equal(merged.code, exitCodes.invalid, merged.stderr);
       const { seedsPerMinute, ...others } = JSON.parse(merged.stdout) as SimJson;
       assert.deepEqual({ ...others, seedsPerMinute: whole.seedsPerMinute }, whole);
       assert(seedsPerMinute > 0);
