@@ -4,15 +4,15 @@
  */
 import assert from 'node:assert/strict';
 import { campaignOf } from '../../harness/campaign/campaign.ts';
-import type { SimResult } from '../../harness/campaign/result.ts';
+import type { SimOptions } from '../../harness/campaign/simulate.ts';
 import { judgeTrial, simulatePlan } from '../../harness/campaign/trials/trial.ts';
 import { planTrial } from '../../harness/campaign/trials/trialPlan.ts';
 import { withoutInvariants } from '../../harness/simulator/invariants.ts';
 import { Trace } from '../../harness/simulator/trace.ts';
 import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
-import { runCommand } from '../command.ts';
 import { temporaryFolder } from '../e2e/folder.ts';
+import { storedFailure } from '../failures/stored.ts';
 import { missingPython } from '../harness/guests/python/running.ts';
 import { needs } from '../programs.ts';
 import { assertNoFalseCause } from './acceptableCauses.ts';
@@ -56,18 +56,18 @@ describe('the cause of a planted bug under random faults', () => {
 });
 
 /** The C counter is missing because it cannot be simulated. */
-const examples: readonly (readonly [folder: string, flags: string, causes: readonly Cause[]])[] = [
-  ['quorum-node-forgets', '--test forgets-after-kill', ['volatile-state']],
-  ['quorum-python-wrong', '--test stale-read', ['no-messages', 'lagging-read', 'local-read']],
-  ['quorum-flask-hasty', '--test partition-during-write', ['minority-write', 'lagging-read']],
-  ['eventual-node-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
-  ['eventual-grpc-wrong', '--test older-arrives', ['older-wins', 'no-total-order']],
-  ['eventual-flask-value-only', '--test older-wins', ['older-wins']],
-  ['eventual-flask-clock', '--test clock-decides', ['wall-clock']],
-  ['counter-flask-larger-sum', '--test sum-overwritten', ['lost-update']],
+const examples: readonly (readonly [folder: string, search: SimOptions, causes: readonly Cause[]])[] = [
+  ['quorum-node-forgets', { test: 'forgets-after-kill' }, ['volatile-state']],
+  ['quorum-python-wrong', { test: 'stale-read' }, ['no-messages', 'lagging-read', 'local-read']],
+  ['quorum-flask-hasty', { test: 'partition-during-write' }, ['minority-write', 'lagging-read']],
+  ['eventual-node-wrong', { test: 'older-arrives' }, ['older-wins', 'no-total-order']],
+  ['eventual-grpc-wrong', { test: 'older-arrives' }, ['older-wins', 'no-total-order']],
+  ['eventual-flask-value-only', { test: 'older-wins' }, ['older-wins']],
+  ['eventual-flask-clock', { test: 'clock-decides' }, ['wall-clock']],
+  ['counter-flask-larger-sum', { test: 'sum-overwritten' }, ['lost-update']],
   [
     'maelstrom-counter',
-    '--seeds 1 --seed 1 --time-limit 0.5 --faults none -- --mistake overwrite',
+    { timeLimit: 0.5, faults: 'none', args: ['--mistake', 'overwrite'] },
     ['lost-update'],
   ],
 ];
@@ -75,15 +75,14 @@ const examples: readonly (readonly [folder: string, flags: string, causes: reado
 describe('the cause of a bug in an example', () => {
   const out = temporaryFolder();
 
-  for (const [folder, flags, causes] of examples)
+  for (const [folder, search, causes] of examples)
     it(`is not false: ${folder}`, async function () {
       if (/python|flask|broadcast/.test(folder))
         needs(this, missingPython(...(folder.includes('flask') ? ['flask', 'requests'] : [])));
-      const args = ['--submission', `test/submissions/${folder}`, '--jobs', '1', '--json', '--out', out()];
-      const { code, stdout, stderr } = await runCommand(['sim', ...args, ...flags.split(' ')]);
-      assert.equal(code, 1, stdout + stderr);
-      const { what, rows } =
-        (JSON.parse(stdout) as SimResult).failures[0]?.shrunk?.diagnosis ?? assert.fail(stdout);
+      const submission = `test/submissions/${folder}`;
+      const options = { ...search, submission, seed: 1, seeds: 1, out: out() };
+      const { failures } = await storedFailure(folder, options);
+      const { what, rows } = failures[0]?.shrunk?.diagnosis ?? assert.fail('no diagnosis');
       const stated = rows.find(({ label }) => label === en.labels.cause)?.text;
       const texts = causes.flatMap((cause) => {
         const text = en.causes[cause].cause;
