@@ -5,9 +5,10 @@ import { temporaryFolder } from '../e2e/folder.ts';
 import { readCosts, writeCosts } from './costs.ts';
 import { allTestFiles, isQuick } from './selection.ts';
 
-/** About twenty minutes on two cores. */
-const suiteCpuSecondsMax = 2200;
-const fileCpuSecondsMax = 60;
+/** A little over twenty minutes on two cores. */
+const suiteCpuSecondsMax = 2600;
+/** The test of the installed package is the largest, and cannot be split without packing twice. */
+const fileCpuSecondsMax = 90;
 const advice = 'replay a stored failure, or move a search to the long run';
 
 describe('the table of costs', () => {
