@@ -18,6 +18,7 @@ import { MessageStream, type FrameItem, type Item } from './messageStream.ts';
  */
 const headerTimeoutMs = 300;
 const nameLengthMax = 60;
+const noBytes = Buffer.alloc(0);
 
 export interface ConnectionContext {
   /** Carries the requests. */
@@ -84,15 +85,21 @@ export class LinkConnection {
 
   /** Closes both sides. With `byReset`, the dialling node sees a reset rather than an orderly close. */
   close(byReset: boolean): void {
+    this.closeResetting(byReset ? this.client : undefined);
+  }
+
+  private closeResetting(side: Socket | undefined): void {
     if (this.isClosed) return;
     this.isClosed = true;
     clearTimeout(this.silenceTimer);
     this.requests.close();
     this.responses.close();
-    if (byReset) this.client.resetAndDestroy();
-    else this.client.destroy();
+    const { client, upstream } = this;
+    if (side === client) reset(client);
+    else client.destroy();
     // Flush the data that was delivered before the connection broke.
-    this.upstream?.destroySoon();
+    if (side === upstream && upstream?.writable) upstream.write(noBytes, () => reset(upstream));
+    else upstream?.destroySoon();
     this.context.outbound.capture?.closed(this.captured);
     this.context.onClosed(this);
   }
@@ -163,7 +170,7 @@ export class LinkConnection {
         else this.upstream.end();
         return true;
       case 'break':
-        this.close(false);
+        this.closeResetting(this.upstream);
         return true;
     }
   }
@@ -174,10 +181,10 @@ export class LinkConnection {
     if (!frame.opaque && outbound.duplicates(item)) this.context.sendDetached(item);
     const upstream = (this.upstream ??= this.openUpstream());
     if (upstream.readableEnded || upstream.destroyed) {
-      // The peer closed the connection while the message was held. `hold` guarantees delivery, so use a new
+      if (frame.opaque) return writeAfterEnd(upstream, item, outbound);
+      // The peer closed the connection while the request was held. `hold` guarantees delivery, so use a new
       // connection.
-      if (frame.opaque) outbound.note('dropped', item);
-      else this.context.sendDetached(item);
+      this.context.sendDetached(item);
       return true;
     }
     if (upstream.connecting) this.unsent.push(item);
@@ -191,7 +198,8 @@ export class LinkConnection {
     switch (item.kind) {
       case 'frame': {
         // An HTTP client that ends its side has given up. In other protocols, that may only end the request.
-        const isGone = this.client.destroyed || (this.client.readableEnded && !item.frame.opaque);
+        const isGone = this.client.destroyed || this.client.readableEnded;
+        if (isGone && item.frame.opaque) return writeAfterEnd(this.client, item, this.context.back);
         this.context.back.note(isGone ? 'dropped' : 'arrived', item);
         return this.client.write(item.frame.bytes);
       }
@@ -212,6 +220,22 @@ export class LinkConnection {
     };
     return upstream.once('connect', settle('arrived')).once('close', settle('dropped'));
   }
+}
+
+/**
+ * Writes to a node that has ended its side, and may or may not still read. If it has closed its socket, the kernel answers with a
+ * reset, which only a further write reveals. The socket's error then breaks the connection for the sender too.
+ */
+function writeAfterEnd(socket: Socket, item: FrameItem, link: DirectedLink): boolean {
+  const hasRoom = socket.write(item.frame.bytes);
+  socket.write(noBytes, (error) => link.note(error ? 'dropped' : 'arrived', item));
+  return hasRoom || !socket.writable;
+}
+
+/** libuv refuses to reset a socket during its shutdown, and would leave it open. Once closed, it resets whatever arrives. */
+function reset(socket: Socket): void {
+  if (socket.writableEnded && !socket.writableFinished) socket.destroy();
+  else if (!socket.destroyed) socket.resetAndDestroy();
 }
 
 /** Names an HTTP request, or the response to one, by method and path. Anything else is named by its size. */

@@ -1,61 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { nodeId } from '../../../../harness/base/ids.ts';
-import { createPrng } from '../../../../harness/base/prng.ts';
-import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
-import { Addresses } from '../../../../harness/guests/sockets/addresses.ts';
-import { http } from '../../../../harness/wire/decoding.ts';
-import { SocketNetwork } from '../../../../harness/guests/sockets/socketNetwork.ts';
-import type { Stream, StreamEvents } from '../../../../harness/guests/sockets/sockets.ts';
-import type { TransportParts } from '../../../../harness/guests/transport.ts';
-import { quietPersonality } from '../../../../harness/simulator/personality.ts';
-import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
-import { Trace } from '../../../../harness/simulator/trace.ts';
-import { TraceHash } from '../../../../harness/simulator/traceHash.ts';
-
-const [n1, n2] = [nodeId(1), nodeId(2)];
-const server = { host: '10.0.0.2', port: 80 };
-
-/** Two machines on a network that reorders messages. n2 listens. */
-function world(seed = 1) {
-  const scheduler = new Scheduler();
-  const trace = new Trace();
-  const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
-  const personality = {
-    ...quietPersonality,
-    network: { ...quietPersonality.network, latency, ordered: false },
-  };
-  const parts = {
-    simulation: { scheduler, hash: new TraceHash() },
-    personality,
-    prng: createPrng(seed),
-    trace,
-  };
-  const addresses = new Addresses(
-    new Map([
-      [n1, { host: 'alpha', address: '10.0.0.1', port: 80 }],
-      [n2, { host: 'beta', address: '10.0.0.2', port: 80 }],
-    ]),
-  );
-  const sockets = new SocketNetwork(parts as TransportParts, addresses, [http]);
-  const open = (node: typeof n1) => sockets.open({ node, step: (run) => scheduler.after(0, run) });
-  const [one, two] = [open(n1), open(n2)];
-  const heard = { client: [] as string[], server: [] as string[] };
-  const accepted: Stream[] = [];
-  const into = (log: string[]): StreamEvents => ({
-    data: (bytes) => log.push(bytes.toString()),
-    end: () => log.push('<end>'),
-    error: (code) => log.push(`<${code}>`),
-  });
-  two.listen(server.port, (stream) => (accepted.push(stream), into(heard.server)));
-  return {
-    ...{ one, two, heard, accepted, scheduler, trace },
-    connect: (to = server) => one.connect(to, into(heard.client)),
-    settle: () => scheduler.runUntil(scheduler.nowUs + 10e6),
-    rule: (from: typeof n1, to: typeof n1, rule: Partial<LinkRule>) =>
-      sockets.network.setRule(from, to, { ...openLink, ...rule }),
-  };
-}
+import { n1, n2, server, world } from './world.ts';
 
 describe('a virtual stream', () => {
   it('delivers a prefix of what was written, and all of it unless it is reset', () => {

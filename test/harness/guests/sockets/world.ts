@@ -1,0 +1,69 @@
+/** A simulated network of sockets, without guests. */
+import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { openLink, type LinkRule } from '../../../../harness/contract/runtime.ts';
+import { Addresses } from '../../../../harness/guests/sockets/addresses.ts';
+import { http } from '../../../../harness/wire/decoding.ts';
+import { SocketNetwork } from '../../../../harness/guests/sockets/socketNetwork.ts';
+import type { SocketAddress, Stream, StreamEvents } from '../../../../harness/guests/sockets/sockets.ts';
+import type { TransportParts } from '../../../../harness/guests/transport.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
+import { Trace } from '../../../../harness/simulator/trace.ts';
+import { TraceHash } from '../../../../harness/simulator/traceHash.ts';
+
+export const [n1, n2] = [nodeId(1), nodeId(2)];
+export const server = { host: '10.0.0.2', port: 80 };
+
+interface World {
+  readonly one: ReturnType<SocketNetwork['open']>;
+  readonly two: ReturnType<SocketNetwork['open']>;
+  readonly heard: Record<'client' | 'server', string[]>;
+  readonly accepted: readonly Stream[];
+  readonly scheduler: Scheduler;
+  readonly trace: Trace;
+  readonly connect: (to?: SocketAddress) => Stream;
+  readonly settle: () => void;
+  readonly rule: (from: NodeId, to: NodeId, rule: Partial<LinkRule>) => void;
+}
+
+/** Two machines on a network that reorders messages. n2 listens. */
+export function world(seed = 1): World {
+  const scheduler = new Scheduler();
+  const trace = new Trace();
+  const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
+  const personality = {
+    ...quietPersonality,
+    network: { ...quietPersonality.network, latency, ordered: false },
+  };
+  const parts = {
+    simulation: { scheduler, hash: new TraceHash() },
+    personality,
+    prng: createPrng(seed),
+    trace,
+  };
+  const addresses = new Addresses(
+    new Map([
+      [n1, { host: 'alpha', address: '10.0.0.1', port: 80 }],
+      [n2, { host: 'beta', address: '10.0.0.2', port: 80 }],
+    ]),
+  );
+  const sockets = new SocketNetwork(parts as TransportParts, addresses, [http]);
+  const open = (node: typeof n1) => sockets.open({ node, step: (run) => scheduler.after(0, run) });
+  const [one, two] = [open(n1), open(n2)];
+  const heard = { client: [] as string[], server: [] as string[] };
+  const accepted: Stream[] = [];
+  const into = (log: string[]): StreamEvents => ({
+    data: (bytes) => log.push(bytes.toString()),
+    end: () => log.push('<end>'),
+    error: (code) => log.push(`<${code}>`),
+  });
+  two.listen(server.port, (stream) => (accepted.push(stream), into(heard.server)));
+  return {
+    ...{ one, two, heard, accepted, scheduler, trace },
+    connect: (to = server) => one.connect(to, into(heard.client)),
+    settle: () => scheduler.runUntil(scheduler.nowUs + 10e6),
+    rule: (from: typeof n1, to: typeof n1, rule: Partial<LinkRule>) =>
+      sockets.network.setRule(from, to, { ...openLink, ...rule }),
+  };
+}
