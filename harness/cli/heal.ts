@@ -36,8 +36,18 @@ export function healCommand(): Command {
 async function heal(file: string, { set = [], language }: Flags): Promise<void> {
   showStatus(phraseIn(message('checking-hosts'), language));
   const healings = await healHostsOf(file, set).finally(clearStatus);
-  print(healings.map((healing) => phraseIn(lineOf(healing), language)).join('\n'));
+  print(
+    healings
+      .flatMap(linesOf)
+      .map((line) => phraseIn(line, language))
+      .join('\n'),
+  );
   if (healings.some(({ problem }) => problem !== undefined)) process.exitCode = exitCodes.unknown;
+}
+
+function linesOf(healing: Healing): readonly Phrase[] {
+  const started = healing.wasStarted ? [message('server-started', { node: healing.node })] : [];
+  return [...started, lineOf(healing)];
 }
 
 function lineOf({ node, undone, problem }: Healing): Phrase {

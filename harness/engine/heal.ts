@@ -15,5 +15,5 @@ export async function healHostsOf(file: string, set: readonly string[]): Promise
   if (!('test' in loaded) || loaded.test.hosts === undefined)
     throw new UsageError(message('no-hosts', { file }));
   const { config } = planRun(loadedTarget(loaded, file, { set, network: 'loopback', faults: 'none' }));
-  return Promise.all(hostsOf(loaded.test, config).map(healHost));
+  return Promise.all(hostsOf(loaded.test, config).map((host) => healHost(host, 'any')));
 }

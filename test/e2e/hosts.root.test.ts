@@ -199,4 +199,21 @@ describe('a cluster on other hosts', () => {
     assert.match(warnings.join(), /n3 is not running.*code 5: no such unit.*ordeal heal/s);
     assert.match((await heal()).stdout, /n3: undid kill/);
   });
+
+  it('starts a server that died by itself, also after an interrupted start', async () => {
+    lab.run('kill -KILL $(cat /run/pid2)');
+    await faultsBecome('n2 down');
+    const killsItsShell = lab.writeTest(`start: () => ['sh', '-c', 'kill -KILL $PPID']`);
+    const impatient = join(lab.folder, 'impatient.mts');
+    writeFileSync(
+      impatient,
+      `import test from '${killsItsShell}'; export default { ...test, readySeconds: 1 };`,
+    );
+    const failed = await lab.ordeal(['heal', impatient]).ended;
+    assert.equal(failed.code, 2, failed.stdout + failed.stderr);
+    const { code, stdout } = await heal();
+    assert.equal(code, 0, stdout);
+    assert.match(stdout, /n2: its server was down, and has been started/);
+    assert.deepEqual(lab.faults(), []);
+  });
 });

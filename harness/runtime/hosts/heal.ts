@@ -9,6 +9,8 @@ export interface Healing {
   readonly node: NodeId;
   /** The faults that the host had not ended by itself. */
   readonly undone: readonly string[];
+  /** The server was down without a fault in the journal, and runs again. */
+  readonly wasStarted?: boolean;
   /** Why the host is not known to be healthy. */
   readonly problem?: Phrase;
 }
@@ -16,12 +18,15 @@ export interface Healing {
 /** A keeper holds the lock for the rest of the lease, and at most as long again while the server starts. */
 const lockMs = (2 * leaseSeconds + 3) * 1000;
 
-export async function healHost(access: HostAccess): Promise<Healing> {
+/** Which servers are started. A run reports one that died by itself, and leaves it for the user to inspect. */
+export type Restart = 'killed' | 'any';
+
+export async function healHost(access: HostAccess, restart: Restart = 'killed'): Promise<Healing> {
   const { node } = access;
   let shell: Shell | undefined;
   try {
     shell = await openSession(access, lockMs);
-    return await healIn(shell, access);
+    return await healIn(shell, access, restart);
   } catch (error) {
     if (!(error instanceof CodedError)) throw error;
     return { node, undone: [], problem: phraseOfError(error) };
@@ -32,15 +37,20 @@ export async function healHost(access: HostAccess): Promise<Healing> {
   }
 }
 
-async function healIn(shell: Shell, { node, pid, readyMs }: HostAccess): Promise<Healing> {
+async function healIn(shell: Shell, access: HostAccess, restart: Restart): Promise<Healing> {
+  const { node, pid, start, readyMs } = access;
   const found = await linesOf(shell, 'remaining_faults');
   await shell.run('undo_faults');
-  const server = pid && (await poll(shell, 'is_started', found.includes('kill') ? readyMs : 0));
+  const wasKilled = found.includes('kill');
+  const mayStart = restart === 'any' && !wasKilled && pid !== undefined && start !== undefined;
+  const wasStarted = mayStart && (await shell.run('read_named_process')).code !== 0;
+  if (wasStarted) await shell.run('start_server');
+  const server = pid && (await poll(shell, 'is_started', wasKilled || wasStarted ? readyMs : 0));
   const remaining = await linesOf(shell, 'remaining_faults');
   const undone = found.filter((fault) => !remaining.includes(fault));
   if (server && server.code !== 0)
     return { node, undone, problem: message('server-not-back', { node, why: server.output }) };
   if (remaining.length > 0)
     return { node, undone, problem: message('faults-remain', { node, faults: remaining.join(', ') }) };
-  return { node, undone };
+  return { node, undone, wasStarted };
 }

@@ -146,15 +146,35 @@ is_gone() {
 
 # Does not wait for the user's command, which may itself wait for other nodes. Its exit code appears in start.status.
 start_server() {
-  [[ -e $journal/start.status && ! -s $journal/start.status ]] && return 0
+  is_starting && return 0
   rm -f "$journal/start.status"
   if read_named_process >/dev/null 2>&1; then
     echo "already running"
     return
   fi
-  # shellcheck disable=SC2016
-  setsid -f bash -c '"$@" 3>&-; echo $? >&3' start "${start_command[@]}" \
-    </dev/null >"$journal/start.log" 2>&1 3>"$journal/start.status" 8>&- 9>&-
+  setsid -f bash -c "$(declare -f read_process run_starter); run_starter \"\$@\"" start "${start_command[@]}" \
+    4>&1 </dev/null >"$journal/start.log" 2>&1 3>"$journal/start.status" 8>&- 9>&- | head -n 2 >"$journal/starter"
+}
+
+# Whether the user's command, or the shell that waits for it, still runs. Either may have been killed.
+is_starting() {
+  local one
+  for one in $(journalled starter); do
+    is_alive "$one" && return 0
+  done
+  return 1
+}
+
+# Runs the arguments, and writes their exit code to descriptor 3. First prints the two identities for is_starting to descriptor 4.
+run_starter() {
+  read_process $$
+  echo "$identity" >&4
+  (
+    read_process "$BASHPID"
+    echo "$identity" >&4
+    exec "$@" 3>&- 4>&-
+  )
+  echo $? >&3
 }
 
 # Returns 2 if there is no point in asking again.
@@ -162,7 +182,7 @@ is_started() {
   local status
   status=$(journalled start.status)
   if find_server; then
-    rm -f "$journal/down" "$journal/start.status" "$journal/start.log"
+    rm -f "$journal/down" "$journal/starter" "$journal/start.status" "$journal/start.log"
   elif ((${status:-0} != 0)); then
     echo "hosts.start exited with code $status: $(tail -c 1000 "$journal/start.log")"
     return 2

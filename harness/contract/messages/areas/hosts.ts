@@ -131,6 +131,10 @@ export const hostMessages = {
     en: ({ node }) => `${node}: no fault remains`,
     es: ({ node }) => `${node}: no queda ningún fallo`,
   }),
+  'server-started': entry<Texts<'node'>>({
+    en: ({ node }) => `${node}: its server was down, and has been started`,
+    es: ({ node }) => `${node}: su servidor estaba caído y se ha arrancado`,
+  }),
   'host-healed': entry<Texts<'node' | 'faults'>>({
     en: ({ node, faults }) => `${node}: undid ${faults}; no fault remains`,
     es: ({ node, faults }) => `${node}: se deshizo ${faults}; no queda ningún fallo`,
