@@ -71,7 +71,7 @@ export async function writeRunFolder(
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),
     repro: spell(replayLine(paths.folder)),
   });
-  await writeResults(plan, folder, { history, output: writeLogs(paths.nodes, run) }, results, {
+  await writeResults(plan, folder, { ...run, output: writeLogs(paths.nodes, run) }, results, {
     trace: run,
     language,
   });

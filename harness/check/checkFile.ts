@@ -10,7 +10,6 @@ import { exportEdn } from './exportEdn.ts';
 import { checkInputOf } from './input.ts';
 import { defaultBudgetSeconds, inputOptionsOf, type CheckFileOptions } from './options.ts';
 import { mergedSource, readRecording, sourceAt, type Recording, type Source } from './recording.ts';
-import { withFailure } from '../results/internalFailure.ts';
 import { message } from '../contract/messages/index.ts';
 
 /**
@@ -78,15 +77,7 @@ function checkSource(located: Source, paths: readonly string[], given: CheckFile
       ),
   });
   signal?.throwIfAborted();
-  return withStoredFailure(withBudgetAdvice(checked, budget));
-}
-
-/** A run folder gets the verdict of its run. A question about one guarantee is about the history alone. */
-function withStoredFailure(checked: CheckedFile): CheckedFile {
-  const { recording, options } = checked.input;
-  const { internalFailure } = recording.source;
-  if (internalFailure === undefined || options.guarantee !== undefined) return checked;
-  return { ...checked, row: withFailure(checked.row, internalFailure) };
+  return withBudgetAdvice(checked, budget);
 }
 
 /** Checkers do not know how their budget is measured, or how to raise it. */

@@ -1,13 +1,12 @@
-/** Runs the checkers on one input, and describes the result. */
+/** Runs the checkers on a history that no run folder describes, and describes the result. */
 import type { Guarantee } from '../contract/guarantee.ts';
 import { atMost, shareOf } from '../checkers/budget.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
-import { message, phrase, phraseOf, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
+import { message, phrase, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import type { Gap, InternalFailure, Problem } from '../contract/results.ts';
 import type { Anomaly, Validity } from '../contract/verdict.ts';
-import { History } from '../history/columns/history.ts';
 import { ignoredColumns, type Mapping } from '../history/tables/mapping.ts';
 import { specNameOf } from '../history/operationNames.ts';
 import { requiringEvidence } from '../results/evidence/index.ts';
@@ -18,7 +17,6 @@ import { runChecks, unknownReasons, type CheckOutcome } from '../verdict/runChec
 import { isOrderProven, relaxedPlan } from './coarseTimes.ts';
 import { checkInputOf, isInitialUnspecified, type CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
-import { runFactsOf } from './storedRun.ts';
 import { isKeyValue, observes, valueFlow } from './valueFlow.ts';
 import { zeroStartOf } from './zeroStart.ts';
 
@@ -72,50 +70,23 @@ interface Evaluation {
 type PlanOf = (input: CheckInput) => CheckPlan;
 
 const asPlanned: PlanOf = ({ plan }) => plan;
-const withEvidence: PlanOf = ({ plan, history, spec, recording: { source } }) =>
-  requiringEvidence(
-    plan,
-    history,
-    spec,
-    source.config && {
-      ...runFactsOf(source.config),
-      abandoned: source.abandoned,
-      interrupted: source.interrupted,
-    },
-  );
+const withEvidence: PlanOf = ({ plan, history, spec }) => requiringEvidence(plan, history, spec);
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();
-  const { problem, internalFailure: failure } = given.recording.source;
-  // If clients could not communicate with the program, the history says nothing about its correctness.
-  const { input, outcome } = evaluateProvenOrder(
-    problem ? { ...given, history: History.of([]) } : given,
-    effort,
-    problem ? asPlanned : withEvidence,
-  );
-  const milliseconds = Math.round(1000 * (performance.now() - startedMs)) / 1000;
-  const simulatorNote =
-    failure &&
-    input.options.guarantee !== undefined &&
-    message('check.failed-inside', {
-      kind: failure.kind,
-      explanation: phraseOf(failure, failure.explanation),
-    });
-  const writeOrder = input.recording.source.run?.claim.writeOrder;
-  const assumptions = [
-    ...singleNodeWarnings(outcome.checkers.get('convergence')),
-    ...conflictWarnings(outcome.checkers.get('no-lost-writes'), writeOrder),
-  ];
+  const { input, outcome } = evaluateProvenOrder(given, effort, withEvidence);
+  const milliseconds = millisecondsSince(startedMs);
   const hints = [
-    ...(simulatorNote ? [simulatorNote] : []),
-    ...assumptions,
+    ...singleNodeWarnings(outcome.checkers.get('convergence')),
+    ...conflictWarnings(outcome.checkers.get('no-lost-writes'), undefined),
     ...hintsFor(input, outcome.valid, effort),
   ].map((hint) => phrase`${input.recording.source.path}: ${hint}`);
-  const result = checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
-  if (problem === undefined) return result;
-  const reasons = [message('first-line', { text: phraseOf(problem, problem.explanation) })];
-  const operations = given.history.operations.length;
-  return { ...result, row: withCoded({ ...result.row, valid: 'unknown', operations, reasons, problem }) };
+  return checkedFileOf({ ...input, warnings: [...input.warnings, ...hints] }, outcome, milliseconds);
+}
+
+/** To the microsecond. */
+export function millisecondsSince(startedMs: number): number {
+  return Math.round(1000 * (performance.now() - startedMs)) / 1000;
 }
 
 /** What the checkers find, without explanations. It ignores missing evidence, which must not hide an ambiguity. */
@@ -207,8 +178,7 @@ const hintNodesMax = 1_000_000;
 
 /** Suggests flags that would change the verdict, but are too unlikely to justify withholding it. */
 function hintsFor(input: CheckInput, valid: Validity, { startBudget }: Effort): Phrase[] {
-  const { history, spec, options, recording } = input;
-  if (recording.source.run !== undefined) return [];
+  const { history, spec, options } = input;
   const hasRegisters = isKeyValue(history, spec) || spec.name === 'rw-register';
   if (valid === false && isInitialUnspecified(input) && hasRegisters) {
     const [id] = [...valueFlow(history, spec).unwritten].find(([, isEarly]) => isEarly) ?? [];

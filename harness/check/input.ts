@@ -52,8 +52,9 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const relevant = readingAsNull(final ?? translated, spec, nulls);
   const canonical = run ? relevant : normalizeOutputs(relevant, spec);
   const history = run ? relevant : withElementsOfRows(canonical, spec);
+  // In a run, a response that the workload's spec does not expect is the program's doing, and the file is sound.
   const mismatch =
-    mismatchOf(history, spec) ??
+    (spec.name === run?.workload.spec ? undefined : mismatchOf(history, spec)) ??
     (recording.repeatsArguments && !run ? changedWrite(history, spec) : undefined);
   if (mismatch) throw new HistoryFileError(file, recording.lineOf(mismatch.index), mismatch.problem);
   const caveat = name === undefined ? inferenceCaveat(history, spec, initial) : undefined;

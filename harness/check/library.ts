@@ -1,6 +1,5 @@
 /** The library's `readHistory` and `check`. A history from a file gets its verdict from `decide`, as in the command. */
-import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
 import { unknownOption } from '../text/optionNames.ts';
 import type { History } from '../history/columns/history.ts';
@@ -9,11 +8,14 @@ import { historyFormats, recognisedFormat } from '../history/formats/index.ts';
 import { overridden } from '../history/tables/mapping.ts';
 import { requiringEvidence } from '../results/evidence/index.ts';
 import { specs } from '../specs/index.ts';
+import { runPaths } from '../store/runFolder.ts';
+import { storedPath } from '../store/storedFile.ts';
 import { requestOf, resultOf, type CheckOptions, type CheckResult } from '../verdict/check.ts';
 import { recordedCheckPlan } from '../verdict/checkPlan.ts';
 import { runChecks } from '../verdict/runChecks.ts';
 import { decide } from './ambiguity/decide.ts';
 import { checkInputOf } from './input.ts';
+import { isRunHistory } from './locate.ts';
 import { inputOptionsOf, type CheckFileOptions, type InputOptions } from './options.ts';
 import { readRecording, type Recording } from './recording.ts';
 
@@ -46,7 +48,7 @@ export function readHistory(
   if (isTimeless)
     throw new UsageError(`${file} has no invocation times; use the check command, which supports such files`);
   // Ordeal's own runs are unambiguous.
-  if (basename(file) !== 'history.jsonl' || !existsSync(join(dirname(file), 'config.json')))
+  if (!isRunHistory(file) || storedPath(runPaths(dirname(file)).config) === undefined)
     origins.set(history, { recording, options });
   const tieWarning = `${file}: some operations start at exactly the time at which others end, so their order had to be assumed`;
   return { history, warnings: looser === undefined ? warnings : [...warnings, tieWarning] };

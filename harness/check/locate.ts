@@ -19,8 +19,12 @@ export function locate(path: string): { readonly file: string; readonly config: 
   if (!isFolder && !found.isFile() && !found.isFIFO())
     throw new UsageError(`${path} is not a regular file; expected a history file or a run folder`);
   const file = isFolder ? historyIn(path) : path;
-  const isRunHistory = basename(file) === 'history.jsonl';
-  return { file, config: isRunHistory ? readConfig(dirname(file)) : undefined };
+  return { file, config: isRunHistory(file) ? readConfig(dirname(file)) : undefined };
+}
+
+/** Whether the file is named as the history of an Ordeal run is. */
+export function isRunHistory(file: string): boolean {
+  return basename(file, '.gz') === 'history.jsonl';
 }
 
 /** The history in a folder, or in the run that its `latest` points to. */

@@ -1,12 +1,9 @@
 /** A history as read from a file, with details of its origin. No spec has been applied to it yet. */
 import { realpathSync } from 'node:fs';
-import { dirname } from 'node:path';
-import type { Phrase } from '../contract/messages/index.ts';
 import { choose } from '../text/choice.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import { orElse } from '../base/orElse.ts';
-import type { InternalFailure, Problem } from '../contract/results.ts';
 import type { History } from '../history/columns/history.ts';
 import { nullId } from '../history/columns/interner.ts';
 import { okOutcome } from '../history/columns/operations.ts';
@@ -23,7 +20,6 @@ import { inferMapping } from '../history/tables/infer.ts';
 import type { MappedTable } from '../history/tables/mapping.ts';
 import { Table } from '../history/tables/table.ts';
 import { isRead, possibleOutput } from '../history/tables/unmapped.ts';
-import { readFindings } from '../store/runFolder.ts';
 import { locate } from './locate.ts';
 import type { InputOptions } from './options.ts';
 import { runOf, type StoredRun } from './storedRun.ts';
@@ -37,12 +33,6 @@ export interface Source {
   /** Set for the history of an Ordeal run. */
   readonly run?: StoredRun | undefined;
   readonly config?: RunConfig | undefined;
-  /** Why the run's program could not be tested. */
-  readonly problem?: Problem | undefined;
-  readonly internalFailure?: InternalFailure;
-  /** Why the simulator gave the run up. */
-  readonly abandoned?: Phrase;
-  readonly interrupted?: boolean;
   readonly onBytes?: OnBytes | undefined;
 }
 
@@ -59,7 +49,7 @@ export function sourceAt(path: string, formatName: string): Source {
     path,
     file,
     format,
-    ...(config && { config, run: runOf(config), ...readFindings(dirname(file)) }),
+    ...(config && { config, run: runOf(config) }),
   };
 }
 

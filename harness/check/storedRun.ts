@@ -5,7 +5,7 @@ import type { Guarantee } from '../contract/guarantee.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { directedTestNamed, withExpectations } from '../directed/index.ts';
-import type { RunFacts } from '../results/evidence/index.ts';
+import type { System } from '../contract/system.ts';
 import type { Workload } from '../generator/workload.ts';
 import { modelOf } from '../targets/submission/asModel.ts';
 
@@ -18,32 +18,22 @@ export interface StoredRun {
 }
 
 /** Undefined if the model or workload is not registered. */
-export function runOf({
-  model: name,
-  submission,
-  system,
-  maelstrom,
-  options,
-  workload,
-  guarantee,
-  test,
-}: RunConfig): StoredRun | undefined {
+export function runOf(config: RunConfig): StoredRun | undefined {
+  const { model: name, system, maelstrom, options, workload, guarantee, test } = config;
   const registered = workloadNamed(workload);
   if (registered === undefined) return undefined;
   const described = system ?? maelstrom;
   if (described !== undefined)
     return { model: name, workload: registered, claim: described.claim, guarantee };
-  const base = modelNamed(name);
-  if (base === undefined) return undefined;
-  const model = submission === undefined ? base : modelOf(submission.manifest, base);
+  const model = storedModelOf(config);
+  if (model === undefined) return undefined;
   const directed = directedTestNamed(test ?? '');
   const checked = directed === undefined ? registered : withExpectations(registered, directed);
   return { model: name, workload: checked, claim: model.claim(options), guarantee };
 }
 
-/** What the rule for evidence needs to know about a stored run. */
-export function runFactsOf(config: RunConfig): RunFacts {
-  const { model, submission, system, maelstrom } = config;
+/** Undefined for a database, a user's test or a Maelstrom program, whose definitions a folder does not hold. */
+export function storedModelOf({ model, submission, system, maelstrom }: RunConfig): System | undefined {
   const base = (system ?? maelstrom) === undefined ? modelNamed(model) : undefined;
-  return { config, model: base && submission ? modelOf(submission.manifest, base) : base };
+  return base && submission ? modelOf(submission.manifest, base) : base;
 }

@@ -1,21 +1,22 @@
-/** Writes the results and the report of a run to its folder. */
+/** Writes the record, the results and the report of a run to its folder. */
 import type { ReportInput } from '../../reports/data/view.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Language } from '../contract/language.ts';
 import type { Results } from '../contract/results.ts';
-import type { SimTrace } from '../contract/trace.ts';
+import type { NodeState, SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { History } from '../history/columns/history.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { meaningsOf } from '../results/checkRun.ts';
 import { changedOptions } from '../results/repro.ts';
+import { writeRecorded } from '../store/recorded.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import { commandIn } from '../text/commandIn.ts';
 import { linearizationsOf, linearizeBudgetMs } from '../verdict/linearizations.ts';
 import { environment } from './environment.ts';
-import type { Execution, RunFailure } from './execute.ts';
+import type { Execution } from './execute.ts';
 import { messagesIn } from './messageLog.ts';
 import { nodeFilesIn } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
@@ -31,13 +32,21 @@ export function resultsOf(plan: JudgedPlan, recorded: Recorded): Results {
   return judge(plan, recorded, { budget: deadlineBudget(() => performance.now(), checkBudgetMs) });
 }
 
+interface ReportExtras {
+  readonly trace?: SimTrace;
+  /** The samples of a real run. */
+  readonly states?: readonly NodeState[] | undefined;
+  readonly language?: Language;
+}
+
 export async function writeResults(
   { config, model, workload }: Pick<Plan, 'config' | 'model' | 'workload'>,
   folder: RunFolder,
-  outcome: Pick<Execution, 'history' | 'output' | 'sampled'> | RunFailure,
+  outcome: Recorded & Partial<Pick<Execution, 'output'>>,
   results: Results,
-  { trace, language = 'en' }: { readonly trace?: SimTrace; readonly language?: Language } = {},
+  { trace, states, language = 'en' }: ReportExtras = {},
 ): Promise<void> {
+  writeRecorded(folder.paths.folder, outcome);
   folder.writeResults(results);
   // Loading the renderer takes as long as rendering, so it must not delay the start of the run.
   const { renderReport } = await import('../../reports/report.tsx');
@@ -55,9 +64,9 @@ export async function writeResults(
       changedOptions: changedOptions(config, model),
       mistake: directedTestNamed(config.test ?? '')?.mistake,
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),
-      ...('output' in outcome && { printedBy: outcome.output.by }),
+      ...(outcome.output && { printedBy: outcome.output.by }),
       ...(messages !== undefined && { messages }),
-      ...('sampled' in outcome && outcome.sampled && { states: outcome.sampled.states }),
+      ...(states !== undefined && { states }),
       ...(trace !== undefined && { trace }),
     }),
   );

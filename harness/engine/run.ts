@@ -70,7 +70,9 @@ async function runIn(
   // The verdict does not depend on the log, so a log that cannot be written is left out.
   await capture?.writeLog(plan, outcome.history, results).catch(() => undefined);
   // The verdict is reported even if it cannot be stored.
-  const [written] = await Promise.allSettled([writeResults(plan, folder, outcome, results, { language })]);
+  const [written] = await Promise.allSettled([
+    writeResults(plan, folder, outcome, results, { language, states: outcome.sampled?.states }),
+  ]);
   const explanation = explainStored(languages[language], result.folder, outcome.history, results);
   onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
   if (execution?.writeError)

@@ -16,7 +16,9 @@ import { claimsToSurvive } from '../faults/survival.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { withCodedAnomalies } from '../verdict/codedAnomalies.ts';
-import { runChecks, unknownReasons } from '../verdict/runChecks.ts';
+import type { SequentialSpec } from '../specs/spec.ts';
+import type { CheckPlan } from '../verdict/checkPlan.ts';
+import { runChecks, unknownReasons, type CheckOutcome, type Effort } from '../verdict/runChecks.ts';
 import { claimCheckers } from './claimCheckers.ts';
 import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
@@ -38,6 +40,10 @@ export interface CheckRunInput extends RunFacts {
    * Compute only the verdict and one small counterexample. After a violation, do not look for other levels that held.
    */
   readonly isBrief?: boolean;
+  /** Replaces the searches and measurements that `isBrief` selects. */
+  readonly depth?: Omit<Effort, 'budget'>;
+  /** Default: whether the history meets the claim. */
+  readonly question?: Question | undefined;
   /** The report for each fault, by name. */
   readonly faults: Readonly<Record<string, FaultReport>>;
   readonly probes?: Readonly<Record<string, number>>;
@@ -47,21 +53,47 @@ export interface CheckRunInput extends RunFacts {
   readonly model?: ModelDefaults;
 }
 
+/** What to check. The flags of `check` can ask for another spec or level, or read responses in another way. */
+interface Question {
+  readonly history: History;
+  readonly spec: SequentialSpec | undefined;
+  readonly plan: CheckPlan;
+}
+
+export interface Judgement {
+  readonly results: Results;
+  /** What the checkers found in the history. */
+  readonly outcome: CheckOutcome;
+}
+
+const briefDepth = { strongest: 'never', measured: 'never', minimisedMax: 1 } as const;
+const fullDepth = { strongest: 'extra', measured: 'always' } as const;
+
 export function checkRun(input: CheckRunInput): Results {
-  const { config, claim, workload, budget, isBrief = false } = input;
-  const history = History.of(input.history);
-  const spec = specOfWorkload(workload);
-  const plan = requiringEvidence(claimPlan(workload, claim, config.guarantee), history, spec, input);
-  const outcome = runChecks(history, plan, {
+  return judgeHistory(input).results;
+}
+
+function claimQuestion({ history, workload, claim, config }: CheckRunInput): Question {
+  const plan = claimPlan(workload, claim, config.guarantee);
+  return { history: History.of(history), spec: specOfWorkload(workload), plan };
+}
+
+export function judgeHistory(input: CheckRunInput): Judgement {
+  const {
+    config,
+    claim,
+    workload,
     budget,
-    ...(isBrief
-      ? { strongest: 'never', measured: 'never', minimisedMax: 1 }
-      : { strongest: 'extra', measured: 'always' }),
-  });
+    isBrief = false,
+    depth = isBrief ? briefDepth : fullDepth,
+  } = input;
+  const { history, spec, plan: asked } = input.question ?? claimQuestion(input);
+  const plan = requiringEvidence(asked, history, spec, input);
+  const outcome = runChecks(history, plan, { ...depth, budget });
   const { valid, levels, deciding } = outcome;
   const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
-  return withCoded({
+  const results: Results = withCoded({
     valid,
     reasons:
       valid === false
@@ -103,6 +135,7 @@ export function checkRun(input: CheckRunInput): Results {
     ]),
     repro: reproLine(config, input.model),
   });
+  return { results, outcome };
 }
 
 /** A description of each of the run's checkers, by name. */

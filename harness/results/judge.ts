@@ -15,7 +15,7 @@ import { stallKind, type Problem, type Results } from '../contract/results.ts';
 import type { System } from '../contract/system.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
-import { checkRun, type CheckRunInput } from './checkRun.ts';
+import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { withFailure } from './internalFailure.ts';
 
 /** The parts of a plan that say what a run has to show. */
@@ -30,13 +30,27 @@ export interface JudgedPlan extends Pick<CheckRunInput, 'config' | 'workload' | 
   };
 }
 
+/** A plan as a run folder holds it: with the system's claim, but not always with its definition. */
+export type ClaimedPlan = Omit<JudgedPlan, 'model'> & Pick<CheckRunInput, 'model' | 'claim' | 'question'>;
+
 /** How much work to spend. Too little makes a verdict unknown, but never wrong. */
-export type JudgeEffort = Pick<CheckRunInput, 'budget' | 'isBrief'>;
+export type JudgeEffort = Pick<CheckRunInput, 'budget' | 'isBrief' | 'depth'>;
 
 export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
-  const { problem, failure, linkCounts, interrupted = false } = recorded;
-  if (problem !== undefined) return untested(plan, recorded, problem, effort);
-  const checked = withSamples(checkHistory(plan, recorded, effort), recorded);
+  return judgement({ ...plan, claim: plan.model.claim(plan.config.options) }, recorded, effort).results;
+}
+
+/** The results, with the findings behind them. */
+export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+  if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
+  const { results, outcome } = checkHistory(plan, recorded, effort);
+  return { results: withObservations(results, plan, recorded), outcome };
+}
+
+/** Adds what the history does not show. */
+function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recorded): Results {
+  const { failure, linkCounts, interrupted = false } = recorded;
+  const checked = withSamples(ofHistory, recorded);
   const results =
     failure?.kind === stallKind && checked.valid === false
       ? withCoded({
@@ -51,19 +65,20 @@ export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
   return plan.target?.extendResults?.(results, { config: plan.config, interrupted }) ?? results;
 }
 
-function checkHistory(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort): Results {
-  const { config, model, workload, inCampaign } = plan;
+function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
+  const { config, model, workload, inCampaign, claim, question } = plan;
   const { history, abandoned, interrupted, probes, linkCounts, warnings = [] } = recorded;
-  return checkRun({
+  return judgeHistory({
     ...effort,
     history,
     config,
-    model,
+    ...(model && { model }),
     workload,
     inCampaign,
     abandoned,
     interrupted,
-    claim: model.claim(config.options),
+    claim,
+    question,
     faults: faultReports(history, config),
     probes: { ...probes, ...linkCounts },
     warnings: [
@@ -90,9 +105,20 @@ function withSamples(results: Results, { sampled, failure }: Recorded): Results 
   return invariants.length === 0 ? noted : { ...noted, invariants };
 }
 
-function untested(plan: JudgedPlan, { history }: Recorded, problem: Problem, effort: JudgeEffort): Results {
-  return withCoded({
-    ...checkHistory(plan, { history: [], failure: null }, effort),
+function untested(
+  plan: ClaimedPlan,
+  { history }: Recorded,
+  problem: Problem,
+  effort: JudgeEffort,
+): Judgement {
+  const question = plan.question && { ...plan.question, history: History.of([]) };
+  const { results: empty, outcome } = checkHistory(
+    { ...plan, question },
+    { history: [], failure: null },
+    effort,
+  );
+  const results: Results = withCoded({
+    ...empty,
     valid: 'unknown',
     reasons: [message('first-line', { text: phraseOf(problem, problem.explanation) })],
     gaps: [],
@@ -101,4 +127,5 @@ function untested(plan: JudgedPlan, { history }: Recorded, problem: Problem, eff
     faults: {},
     warnings: [],
   });
+  return { results, outcome: { ...outcome, plan: { ...outcome.plan, gaps: [] } } };
 }

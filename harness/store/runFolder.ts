@@ -7,6 +7,7 @@
  *     messages.jsonl  the messages between nodes, and those of clients
  *     coverage.json   the times for which that log is complete
  *     states.jsonl    the nodes' states, if they serve any
+ *     recorded.json   what else the run observed (recorded.ts)
  *     results.json    the verdict
  *     report.html     the verdict, explained
  *     nodes/<id>/     output and data of each node
@@ -24,7 +25,6 @@ import {
 import { basename, join, resolve } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import type { RunConfig } from '../contract/config.ts';
-import { textOf } from '../text/encoding.ts';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { describeTarget, type TargetConfig } from '../contract/target.ts';
 import type { NodeState } from '../contract/trace.ts';
@@ -33,7 +33,7 @@ import { makeFolder } from './makeFolder.ts';
 import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
-import type { Recorded } from '../contract/recorded.ts';
+import { storedJson, storedPath, storedText } from './storedFile.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 
 /** In UTF-16 units, of up to three bytes each. A file name may have 255 bytes. */
@@ -47,6 +47,7 @@ export interface RunPaths {
   readonly messages: string;
   readonly coverage: string;
   readonly states: string;
+  readonly recorded: string;
   readonly results: string;
   readonly report: string;
   readonly nodes: string;
@@ -61,6 +62,7 @@ export function runPaths(folder: string): RunPaths {
     messages: join(root, 'messages.jsonl'),
     coverage: join(root, 'coverage.json'),
     states: join(root, 'states.jsonl'),
+    recorded: join(root, 'recorded.json'),
     results: join(root, 'results.json'),
     report: join(root, 'report.html'),
     nodes: join(root, 'nodes'),
@@ -137,12 +139,12 @@ export function newFolder(
 
 /** Reads a run's configuration, or returns undefined if this is not a run folder. Throws UsageError. */
 export function readConfig(folder: string): RunConfig | undefined {
-  const { config: file } = runPaths(folder);
+  const { config: file, recorded } = runPaths(folder);
   let config: unknown;
   try {
-    config = JSON.parse(textOf(readFileSync(file)));
+    config = JSON.parse(storedText(file));
   } catch (error) {
-    if (codeOf(error) === 'ENOENT') return undefined;
+    if (codeOf(error) === 'ENOENT' && storedJson(recorded, 'recorded') === undefined) return undefined;
     throw new UsageError(`${file} cannot be read: ${messageOf(error)}`);
   }
   const problems = schemaProblems('config', config);
@@ -150,48 +152,21 @@ export function readConfig(folder: string): RunConfig | undefined {
   return config as RunConfig;
 }
 
-/**
- * The findings in a run's results that its history does not show. They may be missing, since checking does not need
- * them.
- */
-export function readFindings(
-  folder: string,
-): Pick<Results, 'problem' | 'internalFailure'> & Pick<Recorded, 'abandoned' | 'interrupted'> {
-  const { problem, internalFailure, gaps, warnings = [] } = readResults(folder) ?? {};
-  const end = gaps?.find(({ code }) => code === 'no-end');
-  return {
-    ...(problem && { problem }),
-    ...(internalFailure && { internalFailure }),
-    ...(end && { abandoned: end.text }),
-    ...(warnings.includes(message('run-interrupted').text) && { interrupted: true }),
-  };
-}
-
 /** Undefined if the run has no results, or malformed ones. */
 export function readResults(folder: string): Results | undefined {
-  try {
-    const results: unknown = JSON.parse(textOf(readFileSync(runPaths(folder).results)));
-    return schemaProblems('results', results).length === 0 ? (results as Results) : undefined;
-  } catch {
-    return undefined;
-  }
+  return storedJson(runPaths(folder).results, 'results') as Results | undefined;
 }
 
 /** Undefined if the run has none. A malformed one covers nothing. */
 export function readCoverage(folder: string): MessageCoverage | undefined {
-  try {
-    const coverage: unknown = JSON.parse(textOf(readFileSync(runPaths(folder).coverage)));
-    return schemaProblems('coverage', coverage).length === 0
-      ? (coverage as MessageCoverage)
-      : { complete: [] };
-  } catch (error) {
-    return codeOf(error) === 'ENOENT' ? undefined : { complete: [] };
-  }
+  const { coverage: file } = runPaths(folder);
+  if (storedPath(file) === undefined) return undefined;
+  return (storedJson(file, 'coverage') as MessageCoverage | undefined) ?? { complete: [] };
 }
 
 /** Empty if the run has none. Malformed lines are skipped. */
 export function readStates(folder: string): readonly NodeState[] {
-  return orElse(() => textOf(readFileSync(runPaths(folder).states)), '')
+  return orElse(() => storedText(runPaths(folder).states), '')
     .split('\n')
     .map((line) => orElse((): unknown => JSON.parse(line), undefined))
     .filter((state) => state !== undefined && schemaProblems('nodeState', state).length === 0) as NodeState[];

@@ -7,6 +7,7 @@ import type { Phrase } from '../../contract/messages/index.ts';
 import { levelsIn } from '../../verdict/strongest.ts';
 import { checkedFileOf, evaluate, verdictOf, type CheckedFile } from '../evaluate.ts';
 import type { CheckInput } from '../input.ts';
+import { judgeFolder } from '../judgeFolder.ts';
 import type { Effort } from '../options.ts';
 import { unlessRejected } from '../recording.ts';
 import {
@@ -37,9 +38,11 @@ const kinds: readonly Alternatives[] = [
 
 /** Computes the verdict on a recorded history. Shared by the command and the library. */
 export function decide(input: CheckInput, effort: Effort): CheckedFile {
+  const { config } = input.recording.source;
+  // Ordeal's own runs are unambiguous.
+  if (config !== undefined) return judgeFolder(input, config, effort);
   const result = evaluate(input, effort);
   const { valid: judged, gaps, milliseconds } = result.row;
-  if (input.recording.source.config !== undefined) return result;
   // Operations may seem to have failed only because the file was read in the wrong way.
   const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
   if (valid === 'unknown') return result;

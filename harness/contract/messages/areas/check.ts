@@ -10,6 +10,20 @@ export const checkMessages = {
     en: () => 'invalid',
     es: () => 'inválido',
   }),
+  'check.unreadable-record': entry<Texts<'file'>>({
+    en: ({ file }) => `${file} cannot be read, so it is unknown how the run ended`,
+    es: ({ file }) => `no se puede leer ${file}, así que no se sabe cómo terminó la ejecución`,
+  }),
+  'check.history-cut-short': entry({
+    en: () => 'the stored history is shorter than the one that the run recorded',
+    es: () => 'el historial guardado es más corto que el que registró la ejecución',
+  }),
+  'check.no-record': entry({
+    en: () =>
+      'the folder has neither recorded.json nor results.json, so only its configuration and history were judged; they need not show a crash, a broken invariant or a fault without effect',
+    es: () =>
+      'la carpeta no tiene recorded.json ni results.json, así que solo se evaluaron su configuración y su historial, que pueden no mostrar una caída, un invariante roto o un fallo sin efecto',
+  }),
   'check.order-matters': entry<Texts<'inFileOrder' | 'inTimeOrder'>>({
     en: ({ inFileOrder, inTimeOrder }) =>
       `the history is ${inFileOrder} in file order but ${inTimeOrder} in time order; pass --sort file or --sort time`,

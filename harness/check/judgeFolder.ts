@@ -1,0 +1,69 @@
+/** Checks a run folder: gives the judge what the run recorded, and describes its results as those of a file. */
+import { dirname } from 'node:path';
+import type { RunConfig } from '../contract/config.ts';
+import { message, phrase, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { InternalFailure } from '../contract/results.ts';
+import { judgement, type ClaimedPlan } from '../results/judge.ts';
+import { readRecorded } from '../store/recorded.ts';
+import { checkedFileOf, millisecondsSince, type CheckedFile } from './evaluate.ts';
+import type { CheckInput } from './input.ts';
+import type { Effort } from './options.ts';
+import { storedModelOf } from './storedRun.ts';
+
+export function judgeFolder(
+  input: CheckInput,
+  config: RunConfig,
+  { startBudget, ...depth }: Effort,
+): CheckedFile {
+  const startedMs = performance.now();
+  const { recording, options, history, spec, plan } = input;
+  const { file, path } = recording.source;
+  const operations = history.operations.length;
+  const recorded = readRecorded(dirname(file), [...recording.history.ops()]);
+  // A question about one guarantee is about the history alone.
+  const ignored = options.guarantee === undefined ? null : recorded.failure;
+  const { results, outcome } = judgement(
+    { ...storedPlanOf(input, config), question: { history, spec, plan } },
+    ignored === null ? recorded : { ...recorded, failure: null },
+    { budget: startBudget(operations), isBrief: true, depth },
+  );
+  const notes = [
+    ...(ignored === null ? [] : [failureNote(ignored)]),
+    ...phrasesOf(results, results.warnings),
+  ];
+  const warnings = [...input.warnings, ...notes.map((note) => phrase`${path}: ${note}`)];
+  const checked = checkedFileOf({ ...input, warnings }, outcome, millisecondsSince(startedMs));
+  const { valid, problem, internalFailure } = results;
+  if (problem === undefined && internalFailure === undefined) return checked;
+  // The checkers' outcome shows neither of these.
+  const row = withCoded({
+    ...checked.row,
+    valid,
+    reasons: phrasesOf(results, results.reasons.slice(0, 1)),
+    ...(problem && { problem }),
+    ...(internalFailure && { internalFailure }),
+  });
+  return { ...checked, row };
+}
+
+/** A folder does not hold a user's own workload, so the checks that were requested stand for it. */
+function storedPlanOf({ recording, spec, plan }: CheckInput, config: RunConfig): ClaimedPlan {
+  const { run } = recording.source;
+  const model = storedModelOf(config);
+  return {
+    config,
+    ...(model && { model }),
+    claim: run?.claim ?? config.system?.claim ?? { guarantees: plan.levels, because: '' },
+    workload: run?.workload ?? {
+      name: config.workload,
+      spec: spec.name,
+      checker: plan.checkerOf,
+      always: plan.always,
+    },
+  };
+}
+
+function failureNote(failure: InternalFailure): Phrase {
+  const explanation = phraseOf(failure, failure.explanation);
+  return message('check.failed-inside', { kind: failure.kind, explanation });
+}
