@@ -6,7 +6,7 @@ export { guarantees, type Guarantee } from './contract/guarantee.ts';
 export type { Json } from './base/json.ts';
 export { CheckError, type CheckOptions, type CheckResult, type FoundAnomaly } from './verdict/check.ts';
 export { deadlineBudget, nodeBudget, unlimited } from './checkers/budget.ts';
-export type { Budget, Checker } from './checkers/checker.ts';
+export type { Budget, UserChecker as Checker } from './checkers/checker.ts';
 export type { Anomaly, Validity, Verdict } from './contract/verdict.ts';
 export { checkerOf, implies, strongest, type Subject } from './verdict/levels.ts';
 export { linearizable, type LinearizableOptions } from './checkers/linearizable/linearizable.ts';

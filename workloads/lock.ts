@@ -53,6 +53,7 @@ function fencingTokens(): Checker {
   return {
     name: 'fencing-tokens',
     ...withCoded({ meaning: message('checks-lock') }),
+    evidence: tokens.evidence,
     check: (history, budget) => {
       const verdict = tokens.check(history, budget);
       return verdict.stats['tokens'] === 0 ? { valid: true, anomalies: [], stats: verdict.stats } : verdict;

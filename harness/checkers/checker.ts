@@ -2,6 +2,7 @@
  * A checker computes a verdict from a history alone. It is pure, with no clock and no I/O. If the caller's budget
  * runs out, it returns `unknown`.
  */
+import type { Evidence } from '../contract/evidence.ts';
 import type { Coded } from '../contract/messages/index.ts';
 import type { History } from '../history/columns/history.ts';
 import type { Linearization } from '../contract/linearization.ts';
@@ -15,7 +16,13 @@ export interface Budget {
   share?(part: number): Budget;
 }
 
-export interface Checker extends Coded {
+export interface Checker extends UserChecker {
+  /** What must have been observed for its valid verdict to count. */
+  readonly evidence: Evidence;
+}
+
+/** A checker as users write it. It gets the default evidence (evidence.ts). */
+export interface UserChecker extends Coded {
   /** The checker's key in results.json: the guarantee that it checks, or a name of its own. */
   readonly name: string;
   readonly meaning: string;

@@ -23,6 +23,7 @@ import { nameOfValue } from '../specs/describe.ts';
 import type { Checker } from './checker.ts';
 import { indicesOf, operationPhrase } from './describe.ts';
 import { conclude } from './conclude.ts';
+import { storedData } from './evidence.ts';
 
 export interface Expected {
   /** The index of the invocation. */
@@ -43,6 +44,7 @@ export function expectedEvent(expected: Expected): NemesisEvent {
 export const expectations: Checker = {
   name: 'expectations',
   ...withCoded({ meaning: message('checks-expectations') }),
+  evidence: storedData,
   check,
 };
 

@@ -23,7 +23,7 @@ function discardedIn(
 }
 
 /** Whether an operation's error describes a response that had a success status. */
-function followsSuccess(stored: string): boolean {
+export function followsSuccess(stored: string): boolean {
   const error = decodeError(stored);
   return error.code === 'unusable' || (error.code === 'status' && error.status >= 200 && error.status < 300);
 }

@@ -1,5 +1,6 @@
 /** What a runtime observed during one run. It is plain JSON, and with the plan it is all that a verdict depends on. */
 import type { Op } from './event.ts';
+import type { Observed } from './evidence.ts';
 import type { Phrase } from './messages/message.ts';
 import type { InternalFailure, Problem } from './results.ts';
 import type { StateFindings } from './state.ts';
@@ -20,6 +21,10 @@ export interface Recorded {
   readonly probes?: Readonly<Record<string, number>>;
   /** Counts of what the links did to messages. Absent in virtual time. */
   readonly linkCounts?: Readonly<Record<string, number>>;
+  /** Absent in the runs of earlier releases, whose faults are taken to have done what their history says. */
+  readonly observed?: Observed | undefined;
+  /** The faults that Ordeal chose, because nobody named any. One that cannot apply leaves no gap. */
+  readonly defaultFaults?: readonly string[] | undefined;
   /** Observations that do not affect the verdict. */
   readonly warnings?: readonly Phrase[];
 }

@@ -1,4 +1,5 @@
 /** The verdict of a run: results.json. */
+import type { Need } from './evidence.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Coded } from './messages/message.ts';
@@ -100,9 +101,10 @@ export interface InternalFailure extends Coded {
 
 /**
  * The kinds of evidence that a pass can lack.
- * - `no-fault`: faults were requested, and none was injected, or a host ended them early.
+ * - `no-fault`: faults were requested, and none was injected, one did nothing, or a host ended them early.
  * - `no-success`: a kind of operation never succeeded.
  * - `no-final`: the final operations did not succeed.
+ * - `no-read`: a node gave no usable answer to reads, or a replica none to the final ones.
  * - `no-write`: no write succeeded after the faults were healed.
  * - `no-response`: a node never responded.
  * - `no-situation`: the situation of a directed test did not arise, through no fault of the program.
@@ -114,6 +116,7 @@ export type GapCode =
   | 'no-fault'
   | 'no-success'
   | 'no-final'
+  | 'no-read'
   | 'no-write'
   | 'no-response'
   | 'no-situation'
@@ -121,9 +124,14 @@ export type GapCode =
   | 'no-restart'
   | 'no-end';
 
+/** Whose doing a gap is: the program's, or that of the test, its settings or the machine. Only the first costs points. */
+export type GapOwner = 'program' | 'setup';
+
 /** Evidence that a pass requires, and that the history lacks. */
 export interface Gap extends Coded {
   readonly code: GapCode;
+  /** Absent in older results. Read it through `ownerOf`. */
+  readonly owner?: GapOwner;
   /** What is missing and why, in one English sentence. */
   readonly text: string;
   /** The kinds of operation concerned. */
@@ -138,6 +146,20 @@ export interface Gap extends Coded {
   readonly error?: string;
 }
 
+/** The counts of one witness. */
+export interface Sighting {
+  /** The node or fault, if each must have the witness. */
+  readonly subject?: string;
+  readonly seen: number;
+  /** The occasions on which it should have been seen. 0 if it does not apply. */
+  readonly due: number;
+  /** What to report if it was seen too rarely. */
+  readonly otherwise?: Gap;
+}
+
+/** A witness that is absent was not looked for, and meets no need. */
+export type Ledger = Readonly<Partial<Record<Need['witness'], readonly Sighting[]>>>;
+
 export interface Results extends Coded {
   /** Whether the system met its claim, or the level given with --guarantee. */
   readonly valid: Validity;
@@ -145,6 +167,8 @@ export interface Results extends Coded {
   readonly reasons: readonly string[];
   /** The evidence that is missing for a pass. With any gap, `valid` is not true. Absent in older results. */
   readonly gaps?: readonly Gap[];
+  /** What one seed adds to the evidence of its campaign. */
+  readonly ledger?: Ledger;
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;

@@ -4,6 +4,7 @@
  * and the simulator (harness/simulator) execute the same commands.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { RunObservations } from './evidence.ts';
 import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
@@ -224,6 +225,8 @@ export interface Run {
   readonly followUpsMs?: number;
   /** True while it sends requests that the nodes need not understand. A node that exits then is not at fault. */
   readonly isProbing?: boolean;
+  /** Set if it will be judged. */
+  readonly observed?: RunObservations;
   /** Set if it takes samples of the nodes' state. */
   readonly states?: SampledStates | undefined;
   /** Set if it looks for stalls, which only a simulated run does. */

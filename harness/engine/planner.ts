@@ -17,6 +17,7 @@ import { describeTarget } from '../contract/target.ts';
 import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
 import { losesPower } from '../faults/disk.ts';
+import { possibleAmong } from '../faults/index.ts';
 import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
@@ -33,6 +34,8 @@ import type { Guarantee } from '../contract/guarantee.ts';
 
 export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly target: SystemUnderTest<Model>;
+  /** See `Recorded`. */
+  readonly defaultFaults?: readonly string[] | undefined;
   /** See `RunnerOptions`. */
   readonly hasLiteralFaults?: boolean;
   readonly stalls?: StallSearch | undefined;
@@ -103,7 +106,7 @@ export function planSeeded<Model extends System>(
   const isClaimed = level !== undefined && model.claim(options).guarantees.some((one) => implies(one, level));
   const guarantee = isClaimed ? (settings.guarantee ?? null) : requested;
 
-  const { faults, schedule } = planFaults(target, settings, runtime, {
+  const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
     name: describeTarget({ model: model.name, ...identity }).name,
     hasLeader: profile.leader !== undefined || model.leaderless !== true,
@@ -135,7 +138,14 @@ export function planSeeded<Model extends System>(
     ...(settings.directed && { test: settings.directed.name }),
   };
   const claim = target.claimFor?.(options, workload.name);
-  return { target, model: claim ? { ...model, claim: () => claim } : model, workload, profile, config };
+  return {
+    target,
+    model: claim ? { ...model, claim: () => claim } : model,
+    workload,
+    profile,
+    config,
+    defaultFaults,
+  };
 }
 
 /** A slow program gets the same operations and faults in slow motion. Otherwise no fault would outlast its timeouts. */
@@ -167,7 +177,7 @@ function planFaults(
   settings: SeededSettings,
   runtime: RuntimeAbilities,
   { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, hasLeader }: Decided,
-): Pick<RunConfig, 'faults' | 'schedule'> {
+): Pick<RunConfig, 'faults' | 'schedule'> & Pick<Plan, 'defaultFaults'> {
   const { model } = target;
   const roster = rosterOf(model, options, nodes);
   const { all: members } = roster;
@@ -186,9 +196,12 @@ function planFaults(
 
   const applicable = applicableFaults(target, options, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
-  const faults =
+  const wanted =
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model);
+  const defaultFaults = (settings.faults ?? model.faultsDefault) === undefined ? wanted : undefined;
+  // A profile keeps its run for each seed, and its campaign names what it did not inject.
+  const faults = defaultFaults && !mix ? possibleAmong(members.length, wanted) : wanted;
   requireInjectable(faults, target, runtime, name);
   const scheduleOptions: ScheduleOptions = {
     ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
@@ -214,7 +227,11 @@ function planFaults(
     declared: aimed,
     firstId: Math.max(-1, ...entries.map(({ id }) => id)) + 1,
   });
-  return { faults, schedule: adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]) };
+  return {
+    faults,
+    defaultFaults,
+    schedule: adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]),
+  };
 }
 
 /** Few programs claim to survive torn writes, so real ones get them only on request. Throws UsageError. */

@@ -4,14 +4,12 @@ import { nsPerMs, type Op } from '../contract/event.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { StateFindings } from '../contract/state.ts';
-import { injectedFaults } from '../results/evidence/faults.ts';
 import { failureWarnings, type PrintedBy } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { Runner } from '../run/runner.ts';
-import { linkProbes, linkWarnings } from '../runtime/process/linkReport.ts';
+import { linkProbes } from '../runtime/process/linkReport.ts';
 import type { RunningSystem } from '../targets/systemUnderTest.ts';
 import type { Plan } from './plan.ts';
-import { faultEventsIn } from '../contract/faultEvent.ts';
 
 /** A run on real processes that has just ended. Its system is still up. */
 interface EndedRun {
@@ -28,7 +26,7 @@ export interface RecordedOnProcesses extends Recorded {
 }
 
 export async function recordedOf(
-  { target, config, workload, profile }: Plan,
+  { target, config, workload, profile, defaultFaults }: Plan,
   { run, system, history, interrupted, durationMs, printedBy }: EndedRun,
 ): Promise<RecordedOnProcesses> {
   const view = run.view(durationMs * nsPerMs);
@@ -36,7 +34,8 @@ export async function recordedOf(
   const linkCounts = linkProbes(await system.cluster.traffic());
   const sampled = run.states?.findings();
   const service = serviceOf(profile);
-  const injected = injectedFaults(faultEventsIn(history));
+  const { applied, seesOnlyCuts } = system.cluster;
+  const linkMessages = Object.values(linkCounts).reduce((sum, count) => sum + count, 0);
   return {
     history,
     failure: sampled?.failure ?? null,
@@ -44,13 +43,19 @@ export async function recordedOf(
     sampled,
     probes: view.probes,
     linkCounts,
+    observed: {
+      ...run.observed,
+      applied: applied.counts,
+      linkMessages,
+      ...(seesOnlyCuts && { seesOnlyCuts }),
+    },
+    ...(defaultFaults && { defaultFaults }),
     warnings: [
       ...(target.warnings?.(config) ?? []),
       ...phrasesOf(view, view.warnings),
       ...systemWarnings,
       ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), printedBy),
       ...unreadWarnings(history, profile),
-      ...linkWarnings(linkCounts, (fault) => Number(injected.has(fault))),
     ],
   };
 }

@@ -37,6 +37,7 @@ export const clock: Fault = {
   name: 'clock',
   meaning: 'wall clocks drift, or jump forwards or backwards; monotonic clocks are unaffected',
   kind: 'clocks',
+  evidence: ['clock-shifted'],
   simulated: 'seldom',
   plot: { color: '#00798c', label: 'clock' },
   lasts: { min: 0.4, max: 1 },

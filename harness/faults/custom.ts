@@ -11,6 +11,7 @@ export function customFault(name: string): Fault {
     meaning: 'defined by the test',
     // Like a pause, it counts as effective only if clients are active while it lasts.
     kind: 'pauses',
+    evidence: { exempt: 'only its author knows what it does, so it counts once its `start` has succeeded' },
     simulated: 'never',
     plot: { color: 'gray', label: name },
     // Shorter than the gap between entries, because an entry that overlaps another on the same node does nothing.

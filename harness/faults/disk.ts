@@ -16,6 +16,7 @@ export const disk: Fault = {
   name: 'disk',
   meaning: 'kills a node, then truncates, tears or corrupts its unsynced writes before it restarts',
   kind: 'disks',
+  evidence: ['power-lost', 'data-reached'],
   simulated: 'seldom',
   plot: { color: '#5a6c1d', label: 'disk' },
   lasts: { min: 0.08, max: 0.6 },

@@ -7,6 +7,7 @@
  * (harness/faults/nemesis.ts takes the union). Ending one entry therefore undoes only its own effect.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Evidence } from '../contract/evidence.ts';
 import { message } from '../contract/messages/index.ts';
 import type { FaultKind } from '../contract/system.ts';
 import type { Prng } from '../base/prng.ts';
@@ -105,6 +106,8 @@ export interface Fault {
   readonly meaning: string;
   /** Models declare which kinds they tolerate. */
   readonly kind: FaultKind;
+  /** What must have been observed, besides its start, for it to count as tested. */
+  readonly evidence: Evidence;
   /** How often simulated runs include this fault by default. */
   readonly simulated: 'often' | 'seldom' | 'never';
   /** Colour and label of its band in plots. */

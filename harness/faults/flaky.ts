@@ -9,6 +9,7 @@ export const flaky: Fault = {
   name: 'flaky',
   meaning: 'resets connections at random; in reference models, also duplicates requests',
   kind: 'poor-links',
+  evidence: ['link-flaky', 'links-used'],
   simulated: 'often',
   plot: { color: '#7a5c99', label: 'flaky' },
   lasts: { min: 0.4, max: 0.9 },

@@ -41,6 +41,12 @@ export function faultsOf(...kinds: readonly FaultKind[]): readonly string[] {
   return kinds.flatMap((kind) => faults.filter((fault) => fault.kind === kind)).map(({ name }) => name);
 }
 
+/** Those of these faults that so many processes can have. A single one has no links. */
+export function possibleAmong(processes: number, names: readonly string[]): readonly string[] {
+  const needLinks = faultsOf('partitions', 'poor-links');
+  return names.filter((name) => processes > 1 || !needLinks.includes(name));
+}
+
 /** The names of the faults that the model claims to survive with these options. */
 export function survivedBy(
   model: Pick<System, 'survives' | 'customFaults'>,

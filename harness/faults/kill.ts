@@ -9,6 +9,7 @@ const keepingData = nodeFault({
   name: 'kill',
   meaning: 'kills a node with SIGKILL, and later restarts it on the same data',
   kind: 'crashes',
+  evidence: ['node-down'],
   simulated: 'often',
   plot: { color: '#d1495b', label: 'kill' },
   lasts: { min: 0.08, max: 0.6 },

@@ -20,6 +20,7 @@ export const membership: Fault = {
   name: 'membership',
   meaning: 'adds, removes or replaces a member, if the system supports it',
   kind: 'members',
+  evidence: ['member-changed'],
   simulated: 'never',
   plot: { color: '#2a9d8f', label: 'membership' },
   lasts: { min: 0.4, max: 0.9 },

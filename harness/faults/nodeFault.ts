@@ -5,7 +5,7 @@ import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target
 
 /** Defines a node fault. Targets are chosen at random with the given weights. */
 export function nodeFault(
-  description: Pick<Fault, 'name' | 'meaning' | 'kind' | 'simulated' | 'plot' | 'lasts'> & {
+  description: Pick<Fault, 'name' | 'meaning' | 'kind' | 'evidence' | 'simulated' | 'plot' | 'lasts'> & {
     readonly weights: Readonly<Record<Target, number>>;
     readonly take: (nodes: readonly NodeId[]) => Pick<FaultEffect, 'down' | 'paused'>;
   },

@@ -8,6 +8,7 @@ export const pause = nodeFault({
   name: 'pause',
   meaning: 'pauses a node with SIGSTOP, and later resumes it',
   kind: 'pauses',
+  evidence: ['node-paused'],
   simulated: 'often',
   plot: { color: '#edae49', label: 'pause' },
   lasts: { min: 0.2, max: 0.7 },

@@ -10,6 +10,7 @@ export const rejoinEmpty: Fault = {
   name: 'rejoin-empty',
   meaning: 'kills a node and erases its disk; an empty node later replaces it',
   kind: 'members',
+  evidence: ['node-down'],
   simulated: 'never',
   plot: { color: '#6a4c93', label: 'rejoin-empty' },
   lasts: { min: 0.1, max: 0.6 },

@@ -11,6 +11,7 @@ export const restartAll: Fault = {
   name: 'restart-all',
   meaning: 'kills or stops all nodes at once, and restarts them on the same data',
   kind: 'crashes',
+  evidence: ['node-down'],
   simulated: 'never',
   plot: { color: '#8f2d56', label: 'restart-all' },
   lasts: { min: 0.05, max: 0.25 },

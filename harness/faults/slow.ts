@@ -7,6 +7,7 @@ export const slow: Fault = {
   name: 'slow',
   meaning: 'adds latency and jitter to links, and sometimes limits their bandwidth',
   kind: 'poor-links',
+  evidence: ['link-slowed', 'links-used'],
   simulated: 'often',
   plot: { color: '#8d96a3', label: 'slow' },
   lasts: { min: 0.4, max: 0.9 },

@@ -5,6 +5,7 @@ export const stop = nodeFault({
   name: 'stop',
   meaning: 'stops a node with SIGTERM, and later restarts it on the same data',
   kind: 'crashes',
+  evidence: ['node-down'],
   simulated: 'never',
   plot: { color: '#b56576', label: 'stop' },
   lasts: { min: 0.08, max: 0.6 },

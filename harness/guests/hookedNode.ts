@@ -16,6 +16,10 @@ export class HookedNode implements VirtualNode {
     this.client = client;
   }
 
+  get isRunning(): boolean {
+    return this.process.isRunning;
+  }
+
   get clockOffsetMs(): number {
     return this.process.clockOffsetMs;
   }

@@ -264,6 +264,7 @@ function clusterOf(
     run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
   return {
     network,
+    applied: actions.applied,
     perform(list, done, damaged) {
       const onDone = (problems: readonly string[]): void => {
         for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);

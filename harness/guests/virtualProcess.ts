@@ -100,6 +100,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return this.instance?.isTerminating === false;
   }
 
+  get isRunning(): boolean {
+    return this.instance?.backlog === null;
+  }
+
   get isMidUpdate(): boolean {
     return this.instance?.guest?.isMidUpdate === true;
   }

@@ -8,7 +8,7 @@ import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
 import type { Op } from '../contract/event.ts';
 import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
-import type { FaultReport, Results } from '../contract/results.ts';
+import type { FaultReport, Ledger, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
 import { faultWarnings } from '../faults/faultReports.ts';
@@ -24,7 +24,9 @@ import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { diskAssumptions } from './evidence/disks.ts';
+import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
+import { linkWarnings } from './evidence/links.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
@@ -93,13 +95,16 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const { valid, levels, deciding } = outcome;
   const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
+  const faults = confirmedReports(input.faults, plan.ledger);
+  const events = faultEventsIn(input.history);
   const results: Results = withCoded({
     valid,
     reasons:
       valid === false
         ? deciding.flatMap((name) => reasonOf(name, checkers.get(name)))
         : unknownReasons(outcome),
-    gaps: plan.gaps ?? [],
+    gaps: plan.gaps,
+    ...(input.inCampaign && { ledger: plan.ledger }),
     model: config.model,
     ...describeTarget(config).resultFields,
     workload: config.workload,
@@ -120,7 +125,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     deciding,
     operations: outcomesOf(history),
     figures: metricsOf({ history, spec, held, checkers }),
-    faults: input.faults,
+    faults,
     probes: input.probes ?? {},
     warnings: distinct([
       ...(input.warnings ?? []),
@@ -130,12 +135,23 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...discardWarnings(input.history, plan.observers),
       ...silenceWarnings(history),
       ...unclaimedFaultWarnings(input),
-      ...faultWarnings(input.history, input.faults, input.model?.leaderless),
-      ...diskAssumptions(faultEventsIn(input.history)),
+      ...faultWarnings(input.history, faults, input.model?.leaderless),
+      ...linkWarnings(input, events, plan.ledger),
+      ...diskAssumptions(events),
     ]),
     repro: reproLine(config, input.model),
   });
   return { results, outcome };
+}
+
+/** A history shows only what was attempted, so a fault is effective only if the ledger agrees. */
+function confirmedReports(reports: Results['faults'], ledger: Ledger): Results['faults'] {
+  return Object.fromEntries(
+    Object.entries(reports).map(([fault, report]) => [
+      fault,
+      { ...report, effective: report.effective && tookEffect(fault, ledger) },
+    ]),
+  );
 }
 
 /** A description of each of the run's checkers, by name. */

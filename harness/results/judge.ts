@@ -19,7 +19,10 @@ import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts'
 import { withFailure } from './internalFailure.ts';
 
 /** The parts of a plan that say what a run has to show. */
-export interface JudgedPlan extends Pick<CheckRunInput, 'config' | 'workload' | 'inCampaign'> {
+export interface JudgedPlan extends Pick<
+  CheckRunInput,
+  'config' | 'workload' | 'inCampaign' | 'defaultFaults'
+> {
   readonly model: System;
   readonly target?: {
     /** Adds metrics of the links' traffic. It must not change the verdict. */
@@ -79,6 +82,9 @@ function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort
     interrupted,
     claim,
     question,
+    linkCounts,
+    observed: recorded.observed,
+    defaultFaults: recorded.defaultFaults ?? plan.defaultFaults,
     faults: faultReports(history, config),
     probes: { ...probes, ...linkCounts },
     warnings: [

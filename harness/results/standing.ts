@@ -1,5 +1,5 @@
 /** Tells the kinds of unknown verdict apart. Campaigns count seeds by their standing, and grading maps it to points. */
-import type { GapCode, Results } from '../contract/results.ts';
+import type { Gap, GapCode, GapOwner, Results } from '../contract/results.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
 /**
@@ -21,11 +21,12 @@ export type Standing =
   | 'unresponsive'
   | 'undecided';
 
-/** The standing of a run that has only this gap. */
-export const standingOfGap: Readonly<Record<GapCode, Standing>> = {
+/** The standing of a run that has only this gap, unless the gap names another owner. */
+const standingOfCode: Readonly<Record<GapCode, Standing>> = {
   'no-end': 'abandoned',
   'no-success': 'vacuous',
   'no-final': 'stuck',
+  'no-read': 'unresponsive',
   'no-write': 'stuck',
   'no-restart': 'stuck',
   'no-response': 'unresponsive',
@@ -34,10 +35,18 @@ export const standingOfGap: Readonly<Record<GapCode, Standing>> = {
   'no-failover': 'stuck',
 };
 
+export function ownerOf({ code, owner }: Gap): GapOwner {
+  return owner ?? (['abandoned', 'undecided'].includes(standingOfCode[code]) ? 'setup' : 'program');
+}
+
+export function standingOfGap(gap: Gap): Standing {
+  return ownerOf(gap) === 'program' || gap.code === 'no-end' ? standingOfCode[gap.code] : 'undecided';
+}
+
 export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
   if (problem !== undefined) return 'broken';
   if (valid !== 'unknown') return valid ? 'held' : 'violated';
-  const found = new Set(gaps.map(({ code }) => standingOfGap[code]));
+  const found = new Set(gaps.map(standingOfGap));
   if (found.has('abandoned')) return 'abandoned';
   if (found.has('stuck')) return found.has('vacuous') ? 'unresponsive' : 'stuck';
   if (found.has('unresponsive')) return 'unresponsive';

@@ -40,6 +40,7 @@ export interface FinishedRun {
   /** Whether each key is stored on only some of the nodes. */
   readonly isPartlyReplicated: boolean;
   readonly warn: (warning: Phrase) => void;
+  readonly onViewProbed: (hasChanged: boolean) => void;
 }
 
 /** Lasts until `dispatch` returns `done`, but at most until `endNs`. */

@@ -12,15 +12,17 @@ import { recoveryWrite } from './recoveryWrite.ts';
 import { replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
 import { recoveryWriteMs, type RunTimings } from './runnerOptions.ts';
+import { viewProbe } from './viewProbe.ts';
 
 /** The writes come last, because they could repair what the reads should show. */
-const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite, finalDemand];
+const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite, finalDemand, viewProbe];
 
 /** The longest that all of them can take. `behindProxy` is the timing of replicas that may be read directly. */
 export function followUpsMs(timings: RunTimings, behindProxy: ConvergenceTiming | undefined): number {
   const { finalReadsTimeoutMs } = timings;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
-  return finalReadsTimeoutMs + (replicasMs ?? 0) + recoveryWriteMs(timings);
+  // Late writes and the view's probe each get the time of the final reads.
+  return 2 * finalReadsTimeoutMs + (replicasMs ?? 0) + recoveryWriteMs(timings);
 }
 
 export class FollowUps {

@@ -14,6 +14,7 @@
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
+import type { RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
@@ -67,6 +68,7 @@ export class Runner implements Run {
   private readonly history: Op[] = [];
   private readonly overtime: Overtime | undefined;
   private followUps: FollowUps | undefined;
+  private viewChanged: boolean | undefined;
   private phase: Phase = 'warm-up';
   private interrupted = false;
   private recoveryOverdue = false;
@@ -203,6 +205,11 @@ export class Runner implements Run {
 
   get stall(): Run['stall'] {
     return this.progress.stall;
+  }
+
+  get observed(): RunObservations {
+    const { port, viewChanged } = this;
+    return { ordered: port.ordered.counts, ...(viewChanged !== undefined && { viewChanged }) };
   }
 
   get isProbing(): boolean {
@@ -398,6 +405,7 @@ export class Runner implements Run {
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       isPartlyReplicated: Number(config.options['n']) < config.nodes,
       warn: (warning) => this.warnings.push(warning),
+      onViewProbed: (hasChanged) => (this.viewChanged = hasChanged),
     });
     this.advance();
   }

@@ -3,6 +3,7 @@
  * buffered until a report has been handled, and all timers share one wake-up.
  */
 import type { NodeId } from '../base/ids.ts';
+import { EffectCounter } from '../contract/effects.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
@@ -16,6 +17,7 @@ export type FaultTimer = 'nemesis' | 'perform' | 'leader' | 'members';
 
 export class RuntimePort<Name = TimerName> {
   readonly timers = new Timers<Name>();
+  readonly ordered = new EffectCounter();
   private latestNs = 0;
   private startNs = 0;
   private commands: Command[] = [];
@@ -80,6 +82,7 @@ export class RuntimePort<Name = TimerName> {
   /** Requests actions and returns the id under which their completion is reported. */
   perform(actions: readonly ClusterAction[]): number {
     const id = this.nextId++;
+    for (const action of actions) this.ordered.add(action);
     this.commands.push({ kind: 'perform', id, actions });
     return id;
   }

@@ -66,6 +66,7 @@ function endCall({ call, outcome }: { call: Call; outcome: WireOutcome }): void 
 
 export class SimCluster implements VirtualCluster {
   readonly network: SimNetwork;
+  readonly applied: VirtualCluster['applied'];
   readonly perform: VirtualCluster['perform'];
   private readonly hosts = new Map<NodeId, SimHost>();
   private readonly ports: HostPorts;
@@ -110,12 +111,13 @@ export class SimCluster implements VirtualCluster {
     };
     const create = (id: NodeId): void => void this.hosts.set(id, new SimHost(this.hostSetup(id), this.ports));
     for (const id of [...this.roster.all, ...(setup.joining ?? [])]) create(id);
-    const { perform } = new ClusterActions({
+    const { perform, applied } = new ClusterActions({
       ...{ scheduler, network, create },
       start: personality.start,
       prng: this.startPrng,
       nodeOf: (id) => this.host(id),
     });
+    this.applied = applied;
     this.perform = (actions, done, damaged) => {
       if (actions.some((action) => action.kind === 'kill' && action.erases === true)) observer.erased?.();
       perform(actions, done, damaged);

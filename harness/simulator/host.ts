@@ -102,6 +102,10 @@ export class SimHost implements VirtualNode {
     return this.backlog !== null;
   }
 
+  get isRunning(): boolean {
+    return this.isUp && !this.isPaused;
+  }
+
   get incarnation(): number | undefined {
     return this.instance?.incarnation;
   }

@@ -117,6 +117,8 @@ export class SimNetwork {
   private quietFromUs: number;
   private gate: MessageGate | null = null;
   readonly traps: Traps | undefined;
+  /** The packets that were handed to a link, whatever became of them. */
+  sentCount = 0;
   trace: Trace | undefined;
   /** If set, messages travel through it, so that each can be watched, held or dropped. */
   flights: Flights | undefined;
@@ -148,6 +150,7 @@ export class SimNetwork {
   /** Sends arbitrary content. `arrive` is called for each copy that is delivered. */
   dispatch(from: NodeId, to: NodeId, content: unknown, arrive: Deliver, leg: Leg = 'other'): void {
     const link = this.link(from, to);
+    this.sentCount++;
     const kind = this.traps && trappedKindOf(content);
     if (kind !== undefined) {
       this.traps?.onSend({ kind, from, to });

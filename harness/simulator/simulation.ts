@@ -151,7 +151,14 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
     const failure = this.failure ?? this.run.stall ?? null;
     const { history, nowNs: timeNs } = driver;
     const probes = Object.fromEntries(this.probes);
-    return { history, failure, probes, steps, hash: this.hash.digest(), timeNs };
+    const { applied, network } = this.cluster;
+    const observed = {
+      ordered: {},
+      ...this.run.observed,
+      applied: applied.counts,
+      linkMessages: network.sentCount,
+    };
+    return { history, failure, observed, probes, steps, hash: this.hash.digest(), timeNs };
   }
 }
 

@@ -2,6 +2,7 @@
 import { assertNever } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
+import { EffectCounter } from '../contract/effects.ts';
 import { message } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { ClusterAction, Damage, WireOutcome } from '../contract/runtime.ts';
@@ -11,6 +12,8 @@ import type { Scheduler } from './scheduler.ts';
 
 export interface VirtualCluster {
   readonly network: SimNetwork;
+  /** What `perform` has done so far. */
+  readonly applied: EffectCounter;
   /** Starts every node. The run begins when `ready` is called. */
   startAll(ready: () => void): void;
   /** One client attempt. `done` is called once. */
@@ -26,6 +29,8 @@ export interface VirtualCluster {
 export interface VirtualNode {
   /** The error of its wall clock. It persists while the node is down. */
   clockOffsetMs: number;
+  /** False while it is down or paused. */
+  readonly isRunning: boolean;
   /** Does nothing but call `ready` if the node is up. `ready` receives the problem if it does not come up. */
   start(ready: (problem: string | null) => void): void;
   /** With `damage`, the node also loses power. Returns how many unsynced records were damaged. */
@@ -49,6 +54,7 @@ export interface ActionParts {
 }
 
 export class ClusterActions {
+  readonly applied = new EffectCounter();
   private readonly parts: ActionParts;
   /** Starts in progress. A kill before the node is up cancels its start. */
   private readonly starts = new Map<NodeId, number>();
@@ -70,10 +76,23 @@ export class ClusterActions {
       if (action.kind === 'start' || action.kind === 'create') {
         open++;
         this.start(action.node, finish);
-      } else this.apply(action, damaged);
+      } else {
+        this.apply(action, damaged);
+        if (this.isInForce(action)) this.applied.add(action);
+      }
     }
     this.parts.scheduler.after(1, () => finish(null));
   };
+
+  /** Asks the link or the node, so that an action which did nothing is no evidence. */
+  private isInForce(action: ClusterAction): boolean {
+    const { network, nodeOf } = this.parts;
+    if (action.kind === 'link') return network.ruleOf(action.from, action.to) === action.rule;
+    const node = nodeOf(action.node);
+    if (action.kind === 'clock') return node.clockOffsetMs === action.offsetMs;
+    // A node that is asked to stop may take its time.
+    return action.kind === 'stop' || !node.isRunning;
+  }
 
   private apply(
     action: Exclude<ClusterAction, { kind: 'start' | 'create' }>,

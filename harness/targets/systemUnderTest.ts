@@ -3,6 +3,7 @@
  * a database. Code outside a target uses these capabilities and never branches on the kind of target.
  */
 import type { Claim } from '../contract/claim.ts';
+import type { Observed } from '../contract/evidence.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { OptionValues, System } from '../contract/system.ts';
@@ -119,7 +120,9 @@ export interface StartContext {
 }
 
 /** Usually a `ProcessCluster`. Differs if the target extends the cluster's actions or did not start the nodes. */
-export type RunningCluster = DrivenCluster & Pick<ProcessCluster, 'nodes' | 'url' | 'traffic'>;
+export type RunningCluster = DrivenCluster &
+  Pick<ProcessCluster, 'nodes' | 'url' | 'traffic' | 'applied'> &
+  Pick<Observed, 'seesOnlyCuts'>;
 
 export interface RunningSystem {
   readonly cluster: RunningCluster;

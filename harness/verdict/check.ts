@@ -3,7 +3,7 @@ import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import { closest } from '../base/closest.ts';
 import type { Json } from '../base/json.ts';
 import { nodeBudget } from '../checkers/budget.ts';
-import type { Budget, Checker } from '../checkers/checker.ts';
+import type { Budget, UserChecker } from '../checkers/checker.ts';
 import { inEnglish } from '../contract/messages/index.ts';
 import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
@@ -40,7 +40,7 @@ export interface CheckOptions extends Partial<Reading> {
   /** The maximum number of search nodes for all checkers together (default: 100 million), or a Budget. */
   readonly budget?: number | Budget;
   /** Additional checkers, each with a unique name. */
-  readonly checkers?: readonly Checker[];
+  readonly checkers?: readonly UserChecker[];
 }
 
 /** An anomaly and the checker that found it. */
@@ -208,7 +208,7 @@ function readingOf(given: CheckOptions): Partial<Reading> {
 
 function validateCheckers(extra: unknown = []): void {
   const isChecker = (one: unknown): boolean => {
-    const { name, check: decide } = (one ?? {}) as Partial<Checker>;
+    const { name, check: decide } = (one ?? {}) as Partial<UserChecker>;
     return typeof name === 'string' && typeof decide === 'function';
   };
   if (!Array.isArray(extra) || !extra.every(isChecker))

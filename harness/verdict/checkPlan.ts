@@ -1,8 +1,9 @@
 /** Which checkers to run on a history. The commands, the library and the benchmarks all build such a plan. */
+import { withDefaultEvidence } from '../checkers/evidence.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { Gap } from '../contract/results.ts';
-import type { Checker } from '../checkers/checker.ts';
+import type { Checker, UserChecker } from '../checkers/checker.ts';
 import { anyReplica } from '../checkers/objects/index.ts';
 import { isQueue } from '../checkers/objects/totalQueue.ts';
 import { boundedCounter, counter, summingCounter } from '../specs/counter.ts';
@@ -41,7 +42,7 @@ export interface CheckPlan {
 export function checkPlanOf(
   subject: Subject,
   levels: readonly Guarantee[],
-  extra: readonly Checker[] = [],
+  extra: readonly UserChecker[] = [],
 ): CheckPlan {
   const { spec } = subject;
   const invariants = objectCheckers(subject, levels);
@@ -52,7 +53,7 @@ export function checkPlanOf(
       return level === 'no-lost-writes' && checker ? anyReplica(checker) : checker;
     },
     whyNot: (level) => message('spec-lacks-checker', { name: spec.name, level }),
-    always: [...invariants, ...extra],
+    always: [...invariants, ...extra.map(withDefaultEvidence)],
     ...(ignoreRealTime(levels) && { settledByLevels: namesOf(invariants) }),
     measures: measuresOf(subject),
     observers: spec.observers,
@@ -63,7 +64,7 @@ export function checkPlanOf(
 export function recordedCheckPlan(
   subject: Subject,
   levels: readonly Guarantee[],
-  extra: readonly Checker[] = [],
+  extra: readonly UserChecker[] = [],
 ): CheckPlan {
   const { spec } = subject;
   const isSummed = [counter, boundedCounter, summingCounter].some(({ name }) => name === spec.name);

@@ -1,7 +1,8 @@
 /** `sim --replay` of one scenario, with the current code. It passes only if the failure cannot be brought back. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { message } from '../../contract/messages/index.ts';
+import { stoppedGaps } from '../../results/evidence/campaign.ts';
 import type { CampaignOptions } from '../campaign.ts';
 import { originalSchedulePath, readScenario, replayLine, type ScenarioFile } from '../failureFolder.ts';
 import { withCaveat } from '../fallback.ts';
@@ -96,7 +97,7 @@ function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): S
     unknown: firstUnknown === null ? 0 : 1,
     firstUnknown,
     notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
-    gaps: isStopped ? [withCoded({ code: 'no-end', text: message('replay-stopped') })] : gaps,
+    gaps: isStopped ? stoppedGaps(message('replay-stopped')) : gaps,
   };
 }
 

@@ -12,13 +12,13 @@ import {
   withCoded,
   type Coded,
 } from '../../contract/messages/index.ts';
+import type { Ledger, Results } from '../../contract/results.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
-import type { Results } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { FileStatements } from '../../contract/source.ts';
-import { seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
+import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
@@ -53,6 +53,8 @@ export interface Trial extends Coded {
   readonly probes: Readonly<Record<string, number>>;
   /** Absent if the worker crashed, and in the shards of older releases. */
   readonly faults?: SeedFaults;
+  /** The witnesses that the campaign needs of all its seeds together. */
+  readonly ledger?: Ledger;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
   /** The invariants that were checked on samples of a program's state. */
@@ -134,7 +136,8 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
     hash,
     probes,
-    faults: seedFaults(plan, history),
+    faults: seedFaults(plan, history, results.ledger),
+    ...(results.ledger && { ledger: pooledIn(results.ledger) }),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),
     kind: null,

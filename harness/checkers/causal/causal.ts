@@ -8,6 +8,7 @@ import type { Json } from '../../base/json.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import { groupBy } from '../graph/groups.ts';
 import { budgetUsedUp, checkReadsFrom } from '../conclude.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
@@ -49,6 +50,7 @@ export function causal(level: CausalLevel, spec: SequentialSpec, options: Causal
   return {
     name: level,
     meaning: meanings[level],
+    evidence: storedData,
     check: (history, budget) =>
       checkReadsFrom(readsFromOf(history, spec, options.initial), (readsFrom) => {
         const thinAir = explainThinAir(readsFrom);

@@ -13,6 +13,7 @@ import { partitioned } from '../../history/partitioned.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { specialCases } from './fast/index.ts';
 import { registers } from './fast/registers.ts';
 import type { Decision, SpecialCase } from './fast/specialCase.ts';
@@ -41,6 +42,7 @@ export function linearizable(spec: SequentialSpec, options: LinearizableOptions 
   return {
     name: 'linearizable',
     meaning: `every operation takes effect atomically between its invocation and its completion (${spec.name})`,
+    evidence: storedData,
     check: (history, budget) => new Check(partitioned(history, spec), budget, spec, options).verdict(),
     linearize: (history, budget) => linearize(partitioned(history, spec), spec, options.initial, budget),
   };

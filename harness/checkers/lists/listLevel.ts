@@ -3,6 +3,7 @@ import type { Guarantee } from '../../contract/guarantee.ts';
 import { isPhrase, type Phrase } from '../../contract/messages/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import type { SessionLevel } from '../sessions/sessionGuarantee.ts';
 import { refuteConvergent } from './convergent.ts';
 import { anomalyOf, type Finding } from './finding.ts';
@@ -32,7 +33,12 @@ export function isListLevel(level: Guarantee): level is ListLevel {
  * Checks a level on histories in which every element is appended once. O(elements read), times sessions for `ccv`.
  */
 export function listLevel(level: ListLevel): Checker {
-  return { name: level, meaning: meanings[level], check: (history, budget) => check(level, history, budget) };
+  return {
+    name: level,
+    meaning: meanings[level],
+    evidence: storedData,
+    check: (history, budget) => check(level, history, budget),
+  };
 }
 
 function check(level: ListLevel, history: History, budget: Budget): Verdict {

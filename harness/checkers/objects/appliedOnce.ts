@@ -10,6 +10,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { readGroupsOf, describeBriefly } from './responses.ts';
 import { Elements } from './elements.ts';
 import type { Findings } from './findings.ts';
@@ -20,7 +21,7 @@ import { rowsByKey } from './rows.ts';
 /** Checks append-only lists. O(elements read). */
 export function appliedOnce(spec: SequentialSpec, options: { readonly initial?: Json } = {}): Checker {
   return objectChecker(
-    { name: 'applied-once', meaning: message('checks-applied-once'), requires: spec },
+    { name: 'applied-once', evidence: storedData, meaning: message('checks-applied-once'), requires: spec },
     (history, findings, budget) => {
       for (const rows of rowsByKey(history, spec))
         if (!checkList(history, rows, budget, options.initial ?? null, findings))

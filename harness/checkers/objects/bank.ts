@@ -11,6 +11,7 @@ import { bank as bankSpec } from '../../specs/bank.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { describeOperation } from '../describe.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { readGroupsOf, describeBriefly, type ReadGroup } from './responses.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
@@ -28,7 +29,7 @@ export interface BankOptions {
 /** Checks the balances that reads return. O(balances read). */
 export function bank(options: BankOptions = {}): Checker {
   return objectChecker(
-    { name: 'bank', meaning: message('checks-bank'), requires: bankSpec },
+    { name: 'bank', evidence: storedData, meaning: message('checks-bank'), requires: bankSpec },
     (history, findings, budget) => check(history, findings, budget, options),
   );
 }

@@ -18,6 +18,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { listed } from '../describe.ts';
+import { storedData } from '../evidence.ts';
 import { appendTo } from '../graph/groups.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { ResponseNames } from './responseNames.ts';
@@ -48,7 +49,11 @@ const roundsDefault = 2;
 export function convergence(spec: SequentialSpec, options: ConvergenceOptions = {}): Checker {
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
   return objectChecker(
-    { name: 'convergence', meaning: 'after the last update, all replicas converge to the same value' },
+    {
+      name: 'convergence',
+      evidence: [...storedData, 'replica-read', 'view-changed'],
+      meaning: 'after the last update, all replicas converge to the same value',
+    },
     (history, findings, budget) =>
       check(history, findings, budget, spec, { rounds, isExact: options.isExact === true }),
   );

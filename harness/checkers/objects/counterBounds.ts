@@ -12,6 +12,7 @@ import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import { StockBounds, type Bounds } from './bounds.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
@@ -31,7 +32,7 @@ export function counterBounds(spec: SequentialSpec, options: CounterOptions = {}
   const { scope = 'replica' } = options;
   const name = scope === 'global' ? 'counter-bounds' : 'replica-counter-bounds';
   const meaning = message('checks-counter-bounds');
-  return objectChecker({ name, meaning }, (history, findings) => {
+  return objectChecker({ name, evidence: storedData, meaning }, (history, findings) => {
     const stocks = stocksOf(history, spec, options.initial);
     if (isPhrase(stocks)) return stocks;
     let reads = 0;

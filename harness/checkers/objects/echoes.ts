@@ -11,6 +11,7 @@ export function echoes(): Checker {
   return {
     name: 'echoes',
     ...withCoded({ meaning: message('checks-echoes') }),
+    evidence: ['success'],
     check: (history) => {
       const succeeded = [...history.pairs()].filter(({ completion }) => completion?.type === 'ok');
       const anomalies = succeeded

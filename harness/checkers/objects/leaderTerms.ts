@@ -13,7 +13,7 @@ import { rowsByKey } from './rows.ts';
 /** Checks `leader` operations, which return `{leader, term}`. A null leader is ignored. O(operations). */
 export function leaderTerms(): Checker {
   return objectChecker(
-    { name: 'leader-terms', meaning: message('checks-leader-terms') },
+    { name: 'leader-terms', evidence: ['success'], meaning: message('checks-leader-terms') },
     (history, findings) => {
       let terms = 0;
       for (const rows of rowsByKey(history, leaderSpec)) terms += checkGroup(history, rows, findings);

@@ -13,6 +13,7 @@ import { log as logSpec } from '../../specs/log.ts';
 import type { Offset } from '../../specs/offsets.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { reportCommitted } from './committedOffsets.ts';
 import type { Findings } from './findings.ts';
 import { ascending, logOf, partOf, positionOf, uniqueSends, type Log, type Poll } from './logs.ts';
@@ -23,7 +24,7 @@ import { rowsByKey } from './rows.ts';
 /** Checks logs. Messages need not be unique. O(n log n) in operations and polled messages. */
 export function logOffsets(): Checker {
   const meaning = message('checks-log-offsets');
-  return objectChecker({ name: 'log-offsets', meaning, requires: logSpec }, check);
+  return objectChecker({ name: 'log-offsets', evidence: storedData, meaning, requires: logSpec }, check);
 }
 
 function check(history: History, findings: Findings, budget: Budget): Stats | Phrase {

@@ -17,6 +17,7 @@ import { ownerIn, ownerLock, reentrantLock } from '../../specs/ownerLock.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { processName, reference } from '../describe.ts';
+import { storedData } from '../evidence.ts';
 import { failedRelease } from '../failedRelease.ts';
 import { budgetUsedUp } from '../conclude.ts';
 import { checkTokens } from './fencingTokens.ts';
@@ -43,6 +44,7 @@ export function mutualExclusion(
   return {
     name: 'mutual-exclusion',
     meaning: `a lock has at most one holder at a time${heldLocks.includes(spec.name) ? `; ${holdingRule}` : ''}`,
+    evidence: storedData,
     check: (history, budget) => check(history, budget, spec, initial),
   };
 }

@@ -10,6 +10,7 @@ import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
+import { storedData } from '../evidence.ts';
 import { Amounts } from './amounts.ts';
 import { describeBriefly } from './responses.ts';
 import type { Findings } from './findings.ts';
@@ -25,7 +26,7 @@ export interface StockOptions {
 /** Checks inventories, per product, and bounded counters. O(n log n) in operations. */
 export function neverOversold(spec: SequentialSpec, options: StockOptions = {}): Checker {
   return objectChecker(
-    { name: 'never-oversold', meaning: 'sales never exceed the stock' },
+    { name: 'never-oversold', evidence: storedData, meaning: 'sales never exceed the stock' },
     (history, findings) => {
       if (!hasStocks(spec) || spec.name === 'counter') return message('no-sales', { name: spec.name });
       const stocks = stocksOf(history, spec, options.initial);

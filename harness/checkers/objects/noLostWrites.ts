@@ -17,6 +17,7 @@ import { log as logSpec } from '../../specs/log.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { Findings, type KeysChecked } from './findings.ts';
 import { findLostAmounts } from './lostAmounts.ts';
 import { findLostMembers, holdsMembers } from './lostMembers.ts';
@@ -42,6 +43,7 @@ export function noLostWrites(spec: SequentialSpec, options: LostOptions = {}): C
   return {
     name: 'no-lost-writes',
     meaning: 'every acknowledged write survives to the end, unless it was overwritten',
+    evidence: storedData,
     check: (history, budget) => check(history, budget, spec, options),
   };
 }

@@ -10,7 +10,7 @@ import { unsupportedOperation } from './rows.ts';
 
 export type Stats = Verdict['stats'];
 
-interface Definition extends Pick<Checker, 'name'> {
+interface Definition extends Pick<Checker, 'name' | 'evidence'> {
   readonly meaning: Phrase;
   /** If given, a history with an operation that this spec lacks is `unknown`. */
   readonly requires?: SequentialSpec;
@@ -21,12 +21,13 @@ interface Definition extends Pick<Checker, 'name'> {
  * cannot be checked. One pass over the operations is charged to the budget in advance.
  */
 export function objectChecker(
-  { name, meaning, requires }: Definition,
+  { name, meaning, evidence, requires }: Definition,
   find: (history: History, findings: Findings, budget: Budget) => Stats | Phrase,
 ): Checker {
   return {
     name,
     ...withCoded({ meaning }),
+    evidence,
     check(history, budget) {
       const unsupported = requires && unsupportedOperation(history, requires);
       if (unsupported !== undefined) return unknownVerdict(unsupported);

@@ -15,6 +15,7 @@ import { accessesOf, noValue, readAccess, writeAccess, type Accesses } from '../
 import type { Budget, Checker } from '../checker.ts';
 import { reference } from '../describe.ts';
 import { budgetUsedUp, notAccesses } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { Writers, noWriter } from '../writers.ts';
 import { siblingIds } from './responseNames.ts';
 import type { Findings } from './findings.ts';
@@ -26,6 +27,7 @@ export function onlyConcurrent(spec: SequentialSpec): Checker {
   return objectChecker(
     {
       name: 'only-concurrent',
+      evidence: storedData,
       meaning: message('checks-only-concurrent'),
     },
     (history, findings, budget) => check(accessesOf(history, spec), findings, budget),

@@ -4,6 +4,7 @@
  * The check covers each element of a list, and the value or each sibling (`{values}`) of a register.
  */
 import { message } from '../../contract/messages/index.ts';
+import { storedData } from '../evidence.ts';
 import { explainUnwritten } from '../explain.ts';
 import type { History } from '../../history/columns/history.ts';
 import type { Json } from '../../base/json.ts';
@@ -34,6 +35,7 @@ export function onlyWritten(spec: SequentialSpec, options: OnlyWrittenOptions = 
   return objectChecker(
     {
       name: 'only-written',
+      evidence: storedData,
       meaning: message('checks-only-written'),
       ...(isList && { requires: spec }),
     },

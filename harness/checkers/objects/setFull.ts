@@ -16,6 +16,7 @@ import type { Json } from '../../base/json.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
+import { storedData } from '../evidence.ts';
 import { traceElements } from './traceElements.ts';
 import type { Findings } from './findings.ts';
 import { Latencies } from './latencies.ts';
@@ -32,7 +33,7 @@ export interface SetOptions extends SetRules {
 /** Checks sets with add, remove and read operations. Roughly O(elements read). */
 export function setFull(spec: SequentialSpec, options: SetOptions = {}): Checker {
   return objectChecker(
-    { name: 'set-full', meaning: message('checks-set-full'), requires: spec },
+    { name: 'set-full', evidence: storedData, meaning: message('checks-set-full'), requires: spec },
     (history, findings, budget) => check(history, findings, budget, spec, options),
   );
 }

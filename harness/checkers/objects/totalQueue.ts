@@ -19,6 +19,7 @@ import { queue as queueSpec } from '../../specs/queue.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { atLeastOnceQueue, unorderedQueue } from '../../specs/unorderedQueue.ts';
 import type { Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import { asList } from './responses.ts';
 import type { Findings } from './findings.ts';
 import { reportLost } from './lostElements.ts';
@@ -53,37 +54,40 @@ export function queueChecker(
   checkMore?: (history: History, queue: QueueRows, findings: Findings) => void,
 ): Checker {
   const meaning = message('checks-total-queue');
-  return objectChecker({ name: 'total-queue', meaning, requires: spec }, (history, findings) => {
-    const { values } = history.events;
-    const initial = (asList(options.initial ?? null) ?? []).map((element) => values.idOf(element));
-    // `missing` counts acknowledged elements that were never dequeued, `lost` those of them that are provably lost.
-    const stats = { enqueued: 0, dequeued: 0, openDequeues: 0, missing: 0, lost: 0 };
-    for (const rows of rowsByKey(history, spec)) {
-      const queue = queueRows(history, rows, initial);
-      stats.enqueued += queue.enqueues.length;
-      stats.dequeued += queue.dequeues.length;
-      stats.openDequeues += queue.open.length;
-      const holdsNull =
-        initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
-      if (holdsNull) {
-        findings.markUnknown(
-          'null was enqueued, and a dequeue of null cannot be distinguished from an empty queue',
-        );
-        continue;
+  return objectChecker(
+    { name: 'total-queue', evidence: storedData, meaning, requires: spec },
+    (history, findings) => {
+      const { values } = history.events;
+      const initial = (asList(options.initial ?? null) ?? []).map((element) => values.idOf(element));
+      // `missing` counts acknowledged elements that were never dequeued, `lost` those of them that are provably lost.
+      const stats = { enqueued: 0, dequeued: 0, openDequeues: 0, missing: 0, lost: 0 };
+      for (const rows of rowsByKey(history, spec)) {
+        const queue = queueRows(history, rows, initial);
+        stats.enqueued += queue.enqueues.length;
+        stats.dequeued += queue.dequeues.length;
+        stats.openDequeues += queue.open.length;
+        const holdsNull =
+          initial.includes(nullId) || queue.enqueues.some((row) => history.operations.input[row] === nullId);
+        if (holdsNull) {
+          findings.markUnknown(
+            'null was enqueued, and a dequeue of null cannot be distinguished from an empty queue',
+          );
+          continue;
+        }
+        checkMore?.(history, queue, findings);
+        const { missing, lost } = reportLost(history, queue, findings);
+        stats.missing += missing;
+        stats.lost += lost;
       }
-      checkMore?.(history, queue, findings);
-      const { missing, lost } = reportLost(history, queue, findings);
-      stats.missing += missing;
-      stats.lost += lost;
-    }
-    if (stats.enqueued + stats.dequeued === 0) findings.markUnknown(message('nothing-enqueued'));
-    return {
-      ...stats,
-      unexpected: findings.count('unexpected'),
-      duplicated: findings.count('duplicated'),
-      overtaking: findings.count('overtaking'),
-    };
-  });
+      if (stats.enqueued + stats.dequeued === 0) findings.markUnknown(message('nothing-enqueued'));
+      return {
+        ...stats,
+        unexpected: findings.count('unexpected'),
+        duplicated: findings.count('duplicated'),
+        overtaking: findings.count('overtaking'),
+      };
+    },
+  );
 }
 
 function queueRows({ operations, events }: History, rows: Int32Array, initial: readonly number[]): QueueRows {

@@ -10,7 +10,10 @@ import { objectChecker, type Stats } from './objectChecker.ts';
 
 /** Checks that all generated ids are distinct. O(operations). */
 export function uniqueIds(): Checker {
-  return objectChecker({ name: 'unique-ids', meaning: message('checks-unique-ids') }, check);
+  return objectChecker(
+    { name: 'unique-ids', evidence: ['success'], meaning: message('checks-unique-ids') },
+    check,
+  );
 }
 
 function check(history: History, findings: Findings): Stats {

@@ -12,21 +12,25 @@ import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { versionIn } from '../../specs/versionedRegister.ts';
 import type { Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker } from './objectChecker.ts';
 import { rowsByKey } from './rows.ts';
 
 /** Checks `versioned-register`. O(operations). */
 export function versions(spec: SequentialSpec): Checker {
-  return objectChecker({ name: 'versions', meaning: message('checks-versions') }, (history, findings) => {
-    const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
-    const given = keys.flatMap((key) => [...key.given]);
-    const isGlobal = keys.length > 1 && new Set(given).size === given.length;
-    const skipping = isGlobal ? [] : keys.filter((key) => skippedOf(key) > 0);
-    const [first] = skipping;
-    if (first) findings.markUnknown(reasonOf(history, first));
-    return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
-  });
+  return objectChecker(
+    { name: 'versions', evidence: storedData, meaning: message('checks-versions') },
+    (history, findings) => {
+      const keys = rowsByKey(history, spec).map((rows) => versionsOf(history, rows, findings));
+      const given = keys.flatMap((key) => [...key.given]);
+      const isGlobal = keys.length > 1 && new Set(given).size === given.length;
+      const skipping = isGlobal ? [] : keys.filter((key) => skippedOf(key) > 0);
+      const [first] = skipping;
+      if (first) findings.markUnknown(reasonOf(history, first));
+      return { keys: keys.length, skipping: skipping.length, reused: findings.count('version-reused') };
+    },
+  );
 }
 
 interface Versions {

@@ -9,6 +9,7 @@ import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
 import { budgetUsedUp } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { readGroupsOf, describeBriefly, asList, notAList } from './responses.ts';
 import { Elements } from './elements.ts';
 import type { Findings } from './findings.ts';
@@ -20,6 +21,7 @@ export function writeOrder(spec: SequentialSpec): Checker {
   return objectChecker(
     {
       name: 'write-order',
+      evidence: storedData,
       meaning: message('checks-write-order'),
       requires: spec,
     },

@@ -15,6 +15,7 @@ import { causal } from '../causal/causal.ts';
 import { sharedFindingsOf } from '../causal/findings.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp, setAsideReason } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { readsFromOf } from '../readsFrom.ts';
 import { bySpec, verdictOf } from './bySpec.ts';
 import { coherenceViolations } from './coherence.ts';
@@ -32,6 +33,7 @@ export function sequential(spec: SequentialSpec, options: SequentialOptions = {}
   return {
     name: 'sequential',
     meaning: `all operations fit one total order that respects each process’s order (${spec.name})`,
+    evidence: storedData,
     check: (history, budget) => check(history, spec, options, budget),
   };
 }

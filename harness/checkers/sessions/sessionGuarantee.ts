@@ -10,6 +10,7 @@ import { KeyWrites } from '../causal/keyWrites.ts';
 import { Explainer } from '../causal/explainer.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp, checkReadsFrom } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { readsFromOf, type ReadsFrom } from '../readsFrom.ts';
 import type { SessionViolation } from './violation.ts';
 import { monotonicReads } from './monotonicReads.ts';
@@ -44,6 +45,7 @@ export function sessionGuarantee(
   return {
     name: level,
     meaning: meanings[level],
+    evidence: storedData,
     check: (history, budget) =>
       checkReadsFrom(
         readsFromOf(history, spec, options.initial),

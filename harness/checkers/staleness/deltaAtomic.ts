@@ -13,6 +13,7 @@ import { accessesOf, initialId } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { counted } from '../describe.ts';
 import { budgetUsedUp, notAccesses, conclude } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { scratchOf } from '../linearizable/fast/scratch.ts';
 import { noWriter } from '../writers.ts';
 import { clockOf } from './clock.ts';
@@ -41,6 +42,7 @@ export function deltaAtomic(
   return {
     name: `delta-atomic-${deltaMs}ms`,
     meaning: `reads are at most ${deltaMs} ms stale (${spec.name})`,
+    evidence: storedData,
     check: (history, budget) => check(history, budget, spec, { initial: options.initial ?? null, deltaMs }),
   };
 }

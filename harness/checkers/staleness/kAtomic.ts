@@ -15,6 +15,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, noValue, type Accesses } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { notAccesses } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import { partsOf } from '../linearizable/parts.ts';
 import { listed } from '../describe.ts';
@@ -41,6 +42,7 @@ export function kAtomic(k: number, spec: SequentialSpec, options: KAtomicOptions
   return {
     name: `${k}-atomic`,
     meaning: `every read returns one of the last ${k} values (${spec.name})`,
+    evidence: storedData,
     check: (history, budget) => check(history, budget, spec, k, options.initial),
   };
 }

@@ -19,6 +19,7 @@ import type { SequentialSpec } from '../../specs/spec.ts';
 import { accessesOf, initialId, mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget, Checker } from '../checker.ts';
 import { budgetUsedUp, notAccesses } from '../conclude.ts';
+import { storedData } from '../evidence.ts';
 import { noWriter, Writers } from '../writers.ts';
 import { anomalyOf, type IrregularRead } from './regularWitness.ts';
 import { timelineOf } from './timeline.ts';
@@ -38,6 +39,7 @@ export function regular(spec: SequentialSpec, options: RegularOptions = {}): Che
   return {
     name: 'regular',
     meaning: `a read returns the latest completed write or a concurrent one (${spec.name})`,
+    evidence: storedData,
     check: (history, budget) => check(history, budget, spec, options.initial),
   };
 }

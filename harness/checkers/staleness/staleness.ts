@@ -17,6 +17,7 @@ export function staleness(spec: SequentialSpec, options: Omit<StalenessOptions, 
   return {
     name: 'staleness',
     ...withCoded({ meaning: message('checks-staleness', { spec: spec.name }) }),
+    evidence: { exempt: 'it measures, and decides no verdict' },
     check: (history, budget) => check(history, budget, spec, options, true),
     checkForSummary: (history, budget) => check(history, budget, spec, options, false),
   };

@@ -12,6 +12,7 @@ import type { Json } from '../../base/json.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Budget, Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import {
   corruption,
   g1Classes,
@@ -136,6 +137,7 @@ export function isolation(level: IsolationLevel, spec: SequentialSpec, initial: 
   return {
     name: level,
     meaning,
+    evidence: storedData,
     check: (history, budget) =>
       dialect === undefined
         ? unknownVerdict(message('no-transactions', { name: spec.name }))

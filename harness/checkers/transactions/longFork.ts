@@ -9,6 +9,7 @@ import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import { message, withCoded } from '../../contract/messages/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { Checker } from '../checker.ts';
+import { storedData } from '../evidence.ts';
 import { eventsOfRows } from '../explain.ts';
 import { readMicro } from '../../history/columns/microScanner.ts';
 import { checkTransactions } from './phenomena.ts';
@@ -27,6 +28,7 @@ export function longFork(
   return {
     name: 'long-fork',
     ...withCoded({ meaning: message('checks-long-fork') }),
+    evidence: storedData,
     check: (history, budget) =>
       spec.name === 'long-fork' || spec.name === 'rw-register'
         ? checkTransactions(history, { dialect: 'registers', initial }, budget, verdictOf)

@@ -2,8 +2,9 @@
 import { stallAdvice } from '../../../reports/grade/stall.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
-import { stallKind, type Problem, type Results } from '../../contract/results.ts';
+import { stallKind, type Gap, type Problem, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
+import { markGaps } from '../../results/evidence/marks.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
 import { isOnlyUnavailable } from '../../results/unavailability.ts';
 import { testsAvailability } from '../../directed/directedTest.ts';
@@ -27,8 +28,6 @@ export interface TrialFinding extends Coded {
   readonly cause?: Cause;
 }
 
-/** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
-const successesMin = 20;
 /** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
 const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'too-slow', 'not-repaired'];
 /** Failures that end a simulated run, but not a real one. */
@@ -152,8 +151,14 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
       return { outcome: 'undecided', why };
     case 'held':
     case 'undecided': {
-      const shortfall = shortfallOf(trial, results, observed);
-      if (shortfall !== null) return tooLittle(shortfall);
+      const [lacking] = markGaps(results, {
+        isRandom: trial.options.test === undefined,
+        hasFaults: trial.hasFaults,
+        sawWritten: observed.sawWritten,
+      });
+      if (lacking?.owner === 'program') return tooLittle(textOf(lacking));
+      if (lacking !== undefined && standing === 'held')
+        return observed.isDisturbed ? disturbed : { outcome: 'undecided', why: textOf(lacking) };
       if (results.gaps?.some(({ code }) => code === 'no-situation') === true)
         return observed.isDisturbed ? disturbed : { outcome: 'undecided', why, isSetAside: true };
       return standing === 'held' ? { outcome: 'held' } : { outcome: 'undecided', why };
@@ -163,8 +168,12 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
 
 /** The first reason against a pass. A gap that is the program's doing comes before one that is not. */
 function whyOf({ valid, reasons: [reason = ''], gaps = [] }: Results): Text {
-  const gap = gaps.find(({ code }) => standingOfGap[code] !== 'undecided') ?? gaps[0];
-  return valid === false || gap === undefined ? reason : inEveryLanguage(phraseOf(gap, gap.text));
+  const gap = gaps.find((one) => standingOfGap(one) !== 'undecided') ?? gaps[0];
+  return valid === false || gap === undefined ? reason : textOf(gap);
+}
+
+function textOf(gap: Gap): Text {
+  return inEveryLanguage(phraseOf(gap, gap.text));
 }
 
 /** The failure of a build or a start, which may also be a later one of a node that was stopped. */
@@ -185,32 +194,6 @@ function hasOnlyMissedDeadlines(results: Results): boolean {
     .filter(([, { valid }]) => valid === false)
     .flatMap(([, { anomalies }]) => anomalies.map(({ kind }) => kind));
   return kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
-}
-
-/** Points take more than a pass, for which one success of each kind is enough. Null if the run showed enough. */
-function shortfallOf(
-  { hasFaults, options }: Trial,
-  { operations, faults }: Results,
-  { sawWritten }: Observations,
-): Text | null {
-  if (options.test === undefined && operations.ok < successesMin)
-    return {
-      en: `too few operations succeeded (${operations.ok})`,
-      es: `muy pocas operaciones tuvieron éxito (${operations.ok})`,
-    };
-  if (sawWritten === false)
-    return {
-      en: 'no read returned a written value',
-      es: 'ninguna lectura devolvió un valor escrito',
-    };
-  // A fault that could not be injected is not the program's doing.
-  const injected = Object.values(faults).filter((fault) => fault.injected > 0);
-  if (hasFaults && injected.length > 0 && injected.every(({ effective }) => !effective))
-    return {
-      en: 'none of the injected faults took effect',
-      es: 'ninguno de los fallos inyectados tuvo efecto',
-    };
-  return null;
 }
 
 const reads: readonly string[] = ['read', 'get'];

@@ -5,13 +5,16 @@
 import type { RunConfig } from '../../contract/config.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
-import type { Gap } from '../../contract/results.ts';
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import type { Gap, Ledger } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
-import { faultsOf } from '../../faults/index.ts';
+import { possibleAmong } from '../../faults/index.ts';
 import { messageFault } from '../../faults/triggered.ts';
-import { injectedFaults } from './faults.ts';
+import { injectedFaults, tookEffect } from './faults.ts';
+import { seenUnless, sumOf, unmet } from './ledger.ts';
+import { leftOutFaults } from './links.ts';
+import { needOf, observers, witnesses } from './witnesses.ts';
 
 /** The faults of one seed, by name. */
 export interface SeedFaults {
@@ -21,6 +24,7 @@ export interface SeedFaults {
   readonly planned: readonly string[];
   /** Those of them that the user named, or that the schedule had room for. */
   readonly due: readonly string[];
+  /** Those that took effect. */
   readonly injected: readonly string[];
 }
 
@@ -29,15 +33,17 @@ interface SeedPlan {
   readonly config: RunConfig;
   /** The faults of the seed's profile. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
+  readonly defaultFaults?: readonly string[] | undefined;
 }
 
 /** One seed can miss a fault by chance, for example if no leader exists just then. This many seeds cannot. */
 const seedsPerFaultMin = 5;
 
-export function seedFaults({ model, config, profileFaults }: SeedPlan, history: readonly Op[]): SeedFaults {
-  const hasLinks = rosterOf(model, config.options, config.nodes).all.length > 1;
-  const needLinks = faultsOf('partitions', 'poor-links');
-  const planned = config.faults.filter((fault) => hasLinks || !needLinks.includes(fault));
+export function seedFaults(plan: SeedPlan, history: readonly Op[], ledger: Ledger = {}): SeedFaults {
+  const { model, config, profileFaults } = plan;
+  const processes = rosterOf(model, config.options, config.nodes).all.length;
+  const leftOut = leftOutFaults(plan, ledger);
+  const planned = possibleAmong(processes, config.faults).filter((fault) => !leftOut.includes(fault));
   const isDue = (name: string): boolean =>
     profileFaults === undefined || config.schedule.some(({ fault }) => fault === name);
   return {
@@ -45,8 +51,25 @@ export function seedFaults({ model, config, profileFaults }: SeedPlan, history: 
     planned,
     // Nodes need not exchange messages: a Maelstrom program may use only the services.
     due: planned.filter((fault) => fault !== messageFault && isDue(fault)),
-    injected: [...injectedFaults(faultEventsIn(history))],
+    injected: [...injectedFaults(faultEventsIn(history))].filter((fault) => tookEffect(fault, ledger)),
   };
+}
+
+/** The part of a seed's ledger that its campaign adds up. */
+export function pooledIn(ledger: Ledger): Ledger {
+  const pooled = witnesses.filter((witness) => observers[witness].isPooled && ledger[witness]?.length);
+  return Object.fromEntries(pooled.map((witness) => [witness, ledger[witness]]));
+}
+
+/** The gaps of a campaign that was stopped too early for any verdict. */
+export function stoppedGaps(text: Phrase): readonly Gap[] {
+  return unmet([needOf('end')], { end: seenUnless(withCoded({ code: 'no-end', text })) });
+}
+
+interface SeedEvidence {
+  readonly vacuous: boolean;
+  readonly faults?: SeedFaults;
+  readonly ledger?: Ledger;
 }
 
 /** Collects the evidence of seeds, in any order and in constant space. */
@@ -56,12 +79,14 @@ export class CampaignEvidence {
   /** The number of seeds in which each fault was due. */
   private readonly due = new Map<string, number>();
   private readonly injected = new Set<string>();
+  private pooled: Ledger = {};
   private hasSeed = false;
   /** Whether some seed was not vacuous, and whether one of those had a fault. */
   private hasCheckedSeed = false;
   private hasCheckedFault = false;
 
-  add({ vacuous, faults }: { readonly vacuous: boolean; readonly faults?: SeedFaults }): void {
+  add({ vacuous, faults, ledger = {} }: SeedEvidence): void {
+    this.pooled = sumOf(this.pooled, ledger);
     this.hasSeed = true;
     if (!vacuous) this.hasCheckedSeed = true;
     if (!vacuous && faults?.injected.length !== 0) this.hasCheckedFault = true;
@@ -78,28 +103,34 @@ export class CampaignEvidence {
 
   /** What is missing for a pass. */
   get gaps(): readonly Gap[] {
-    if (!this.hasSeed) return [withCoded({ code: 'no-end', text: message('no-seed-ended') })];
-    return [...this.successGaps, ...this.faultGaps];
+    if (!this.hasSeed) return stoppedGaps(message('no-seed-ended'));
+    const pooled = witnesses.filter((witness) => witness in this.pooled);
+    const needs = (['success', 'fault', ...pooled] as const).map(needOf);
+    return unmet(needs, {
+      ...this.pooled,
+      success: seenUnless(this.successGap),
+      fault: seenUnless(this.faultGap),
+    });
   }
 
   /** Seeds that happened to have no fault cannot make up for the others. */
-  private get successGaps(): readonly Gap[] {
-    if (this.injected.size > 0 ? this.hasCheckedFault : this.hasCheckedSeed) return [];
+  private get successGap(): Gap | undefined {
+    if (this.injected.size > 0 ? this.hasCheckedFault : this.hasCheckedSeed) return undefined;
     const text = this.hasCheckedSeed ? message('only-calm-seeds') : message('every-seed-vacuous');
-    return [withCoded({ code: 'no-success', text })];
+    return withCoded({ code: 'no-success', text });
   }
 
-  private get faultGaps(): readonly Gap[] {
+  private get faultGap(): Gap | undefined {
     const { notInjected, planned, due, injected } = this;
     const missed = notInjected.filter((fault) =>
       injected.size === 0 ? planned.has(fault) : (due.get(fault) ?? 0) >= seedsPerFaultMin,
     );
     if (missed.length > 0) {
       const text = message('no-seed-injected', { faults: missed.join(', ') });
-      return [withCoded({ code: 'no-fault', text, faults: missed })];
+      return withCoded({ code: 'no-fault', text, faults: missed });
     }
-    if (injected.size > 0 || notInjected.length === 0) return [];
+    if (injected.size > 0 || notInjected.length === 0) return undefined;
     const text = message('no-fault-claimed', { faults: notInjected.join(', ') });
-    return [withCoded({ code: 'no-fault', text, faults: notInjected })];
+    return withCoded({ code: 'no-fault', text, faults: notInjected });
   }
 }

@@ -3,36 +3,28 @@
  * Every command and the library therefore pass their plan through `requiringEvidence`. The gaps depend only on the
  * history and on what is stored with it, so checking a run folder again gives the run's verdict.
  */
-import type { RunConfig } from '../../contract/config.ts';
+import { witnessesOf, type Witness } from '../../contract/evidence.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
-import { message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import type { Gap } from '../../contract/results.ts';
-import { claimsToSurvive, type Claimant } from '../../faults/survival.ts';
+import { message, phraseOf } from '../../contract/messages/index.ts';
+import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { implies } from '../../verdict/levels.ts';
-import { diskGap } from './disks.ts';
-import { faultGap, injectedFaults } from './faults.ts';
-import { finalGap } from './finals.ts';
-import { memberGap } from './members.ts';
+import { injectedFaults, witnessesOfFault } from './faults.ts';
+import { unmet } from './ledger.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
-import { restartGap } from './restarts.ts';
-import { silenceGap } from './silentNodes.ts';
-import { situationGap } from './situation.ts';
-import { blankGap, kindGap, roleGap, stats } from './successes.ts';
+import type { RunFacts, Scene } from './scene.ts';
 import { withoutFinalReads } from './unsettled.ts';
-import { writeGap } from './writes.ts';
+import { needOf, observers, witnesses, witnessesOfRun } from './witnesses.ts';
 
-/** What is known about a history that Ordeal recorded. */
-export interface RunFacts extends Claimant {
-  readonly config: RunConfig;
-  /** The run is one seed of many. Faults are then required of the whole campaign, not of this run. */
-  readonly inCampaign?: true | undefined;
-  /** Why the runtime gave the run up. */
-  readonly abandoned?: Phrase | undefined;
-  readonly interrupted?: boolean | undefined;
+export type { RunFacts } from './scene.ts';
+
+export interface PlanWithEvidence extends CheckPlan {
+  readonly gaps: readonly Gap[];
+  /** Has every witness that the run, its faults or its deciding checkers need. */
+  readonly ledger: Ledger;
 }
 
 /** The plan, with the history's gaps. It can still find a violation, but cannot pass if there is a gap. O(events). */
@@ -41,54 +33,61 @@ export function requiringEvidence(
   history: History,
   spec: SequentialSpec | undefined,
   run?: RunFacts,
-): CheckPlan {
-  const gaps = gapsOf(plan, history, spec, run).filter((gap) => gap !== undefined);
-  // If nothing at all succeeded, every checker says so itself.
-  if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps };
-  const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
-  const weakened = gaps.reduce(
-    (rest, gap) => inconclusive(rest, phraseOf(gap, gap.text), (level) => undermines(gap, level)),
-    unfinished === undefined ? plan : withoutFinalReads(plan, unfinished),
-  );
-  return { ...weakened, gaps };
-}
-
-/** Causes come before their effects, because the first gap becomes the headline. */
-function gapsOf(
-  plan: CheckPlan,
-  history: History,
-  spec: SequentialSpec | undefined,
-  run: RunFacts | undefined,
-): readonly (Gap | undefined)[] {
-  // A workload needs every operation that it generates. Another tool's history may have incidental ones.
-  const unsuccessful = plan.always.includes(stats) ? kindGap(history) : roleGap(history, plan);
-  if (run === undefined) return [unsuccessful];
-  const events = faultEventsOf(history);
-  const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
-  const comparesOwnReads = run.config.workload === 'custom' && plan.levels.includes('convergence');
-  const gaps = [
-    run.config.system === undefined ? undefined : memberGap(events),
-    silenceGap(history, events),
-    unsuccessful ?? (comparesOwnReads ? blankGap(history, plan.observers) : undefined),
-    finalGap(history, events, spec),
-    mustRecover ? writeGap(history, events, plan.observers) : undefined,
-    situationGap(events),
-    run.inCampaign ? undefined : faultGap(events, run.config.faults),
-    diskGap(events),
-  ];
+): PlanWithEvidence {
+  const scene = sceneOf(plan, history, spec, run);
+  const needed = neededIn(scene);
+  const ledger = ledgerOf(scene, needed);
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
-  const isRelevant = mustRecover || gaps.some((gap) => gap !== undefined);
-  return [endGap(run), isRelevant ? restartGap(history, events) : undefined, ...gaps];
+  const gaps = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
+  // If nothing at all succeeded, every checker says so itself.
+  if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps, ledger };
+  const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
+  const settled = unfinished === undefined ? plan : withoutFinalReads(plan, unfinished);
+  return { ...settled, checkerOf: (level) => weakened(settled, level, scene).checkerOf(level), gaps, ledger };
 }
 
-function endGap({ abandoned }: RunFacts): Gap | undefined {
-  return abandoned === undefined ? undefined : withCoded({ code: 'no-end', text: abandoned });
+function sceneOf(plan: CheckPlan, history: History, spec: Scene['spec'], run: Scene['run']): Scene {
+  const found = new Map<Witness, readonly Sighting[]>();
+  const sightingsOf = (witness: Witness): readonly Sighting[] => {
+    if (!found.has(witness)) found.set(witness, observers[witness].observe(scene));
+    return found.get(witness)!;
+  };
+  const events = run === undefined ? [] : faultEventsOf(history);
+  const scene: Scene = { plan, history, spec, run, events, sightingsOf };
+  return scene;
+}
+
+function neededIn(scene: Scene): readonly Witness[] {
+  const { plan, events } = scene;
+  const checkers = [...plan.always, ...plan.levels.flatMap((level) => plan.checkerOf(level) ?? [])];
+  return [
+    ...witnessesOfRun(scene),
+    ...[...injectedFaults(events)].flatMap(witnessesOfFault),
+    ...checkers.flatMap(({ evidence }) => witnessesOf(evidence)),
+  ];
+}
+
+function ledgerOf({ sightingsOf }: Scene, needed: readonly Witness[]): Ledger {
+  return Object.fromEntries(needed.map((witness) => [witness, sightingsOf(witness)]));
+}
+
+function gapsIn(scene: Scene, needed: readonly Witness[]): readonly Gap[] {
+  const isLeftToCampaign = (witness: Witness): boolean =>
+    scene.run?.inCampaign === true && observers[witness].isPooled === true;
+  const own = witnesses.filter((witness) => needed.includes(witness) && !isLeftToCampaign(witness));
+  return unmet(own.map(needOf), ledgerOf(scene, own));
 }
 
 /**
- * Whether a level holds only because of this gap. A search for an order ignores failed reads, so it cannot show that
- * acknowledged data survived. The other gaps limit what the run tested, not what its history shows.
+ * A level is not reported as held without the witnesses of its checker, even if nobody claimed it. Final reads matter only
+ * to a level which says that acknowledged data survived.
  */
-function undermines({ code }: Gap, level: Guarantee): boolean {
-  return code === 'no-success' || (code === 'no-final' && implies(level, 'no-lost-writes'));
+function weakened(plan: CheckPlan, level: Guarantee, scene: Scene): CheckPlan {
+  const checker = plan.checkerOf(level);
+  if (checker === null) return plan;
+  const needed = witnessesOf(checker.evidence).filter(
+    (witness) => witness !== 'final-read' || implies(level, 'no-lost-writes'),
+  );
+  const [gap] = gapsIn(scene, needed);
+  return gap === undefined ? plan : inconclusive(plan, phraseOf(gap, gap.text));
 }

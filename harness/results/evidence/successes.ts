@@ -16,6 +16,7 @@ import { transactionGap } from './transactions.ts';
 export const stats: Checker = {
   name: 'stats',
   ...withCoded({ meaning: message('checks-successes') }),
+  evidence: ['success', 'final-read'],
   check: (history) => {
     const counts = [...outcomesByF(history)].flatMap(([f, outcomes]) =>
       Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number] as const),
@@ -69,22 +70,6 @@ export function roleGap(
     gapOf(history, [...(readRows.some(isOk) ? [] : reads), ...(isWritten ? [] : writes)]) ??
     transactionGap(history)
   );
-}
-
-/** The JSON of a function that returns nothing, and of an object whose fields are private. */
-const blankValues: ReadonlySet<string> = new Set(['null', '{}']);
-
-/** The gap of a history whose reads would agree whatever the replicas held. O(operations). */
-export function blankGap(history: History, observers: readonly string[]): Gap | undefined {
-  const { operations, events } = history;
-  const kinds = [...outcomesByF(history)].filter(([f]) => observers.includes(f));
-  const reads = rowsOf(history, kinds).filter((row) => operations.outcome[row] === okOutcome);
-  const valueOf = (row: number): string => JSON.stringify(events.values.get(operations.output[row] ?? 0));
-  const [first] = reads;
-  if (first === undefined || !reads.every((row) => blankValues.has(valueOf(row)))) return undefined;
-  const names = kinds.map(([f]) => f);
-  const text = message('blank-reads', { names: listOf(names, 'and'), value: valueOf(first) });
-  return withCoded({ code: 'no-success', text, operations: names });
 }
 
 type Kinds = readonly (readonly [f: string, outcomes: Outcomes])[];

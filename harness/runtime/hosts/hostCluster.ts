@@ -1,6 +1,7 @@
 /** Performs a run's actions on the hosts of a running cluster, and confirms at the end that they have healed. */
 import { join } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
+import { EffectCounter } from '../../contract/effects.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
@@ -27,6 +28,8 @@ type NodeAction = Exclude<ClusterAction, { kind: 'link' }>;
 
 export class HostCluster {
   readonly readyClock = new ReadyClock();
+  /** What the hosts have confirmed so far. */
+  readonly applied = new EffectCounter();
   private readonly options: HostClusterOptions;
   private readonly hosts: Host[] = [];
   private readonly watchers: ClusterWatcher[] = [];
@@ -109,12 +112,9 @@ export class HostCluster {
 
   private async performOn(host: Host, actions: readonly ClusterAction[]): Promise<readonly string[]> {
     const { node } = host.access;
-    const cuts = new Map<NodeId, boolean>();
-    const own: NodeAction[] = [];
-    for (const action of actions) {
-      if (action.kind === 'link' && action.to === node) cuts.set(action.from, action.rule.mode !== 'pass');
-      if (action.kind !== 'link' && action.node === node) own.push(action);
-    }
+    const links = actions.filter((action) => action.kind === 'link').filter(({ to }) => to === node);
+    const own = actions.filter((action) => action.kind !== 'link').filter((action) => action.node === node);
+    const cuts = new Map(links.map(({ from, rule }) => [from, rule.mode !== 'pass']));
     const problems: string[] = [];
     const attempt = async (
       kind: ClusterAction['kind'],
@@ -122,7 +122,8 @@ export class HostCluster {
       act: Promise<void>,
     ): Promise<void> => {
       const problem = await this.problemOf(host, act, isUndoing);
-      if (problem !== undefined) problems.push(`${kind}: ${problem}`);
+      if (problem !== undefined) return void problems.push(`${kind}: ${problem}`);
+      for (const action of [...links, ...own]) if (action.kind === kind) this.applied.add(action);
     };
     if (cuts.size > 0) await attempt('link', ![...cuts.values()].includes(true), host.cut(cuts));
     for (const action of own)

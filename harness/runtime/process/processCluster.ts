@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { nodeId, nodeNumber, type NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
+import { EffectCounter } from '../../contract/effects.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import { inEnglish, message } from '../../contract/messages/index.ts';
@@ -86,6 +87,8 @@ export async function startCluster(options: ClusterOptions): Promise<ProcessClus
 
 export class ProcessCluster implements DrivenCluster {
   readonly readyClock = new ReadyClock();
+  /** What `perform` has done so far. */
+  readonly applied = new EffectCounter();
   private readonly options: ClusterOptions;
   private readonly mark = `${process.pid}-${randomUUID()}`;
   private readonly slots = new Map<NodeId, NodeSlot>();
@@ -275,6 +278,7 @@ export class ProcessCluster implements DrivenCluster {
     try {
       if (action.kind === 'create') return (await this.create(action.node)).join('; ') || null;
       await this.execute(action);
+      if (this.isInForce(action)) this.applied.add(action);
       const isBack = action.kind === 'start' || action.kind === 'resume';
       return isBack && this.hasGrown && this.slot(action.node).state === 'up'
         ? await this.announcePeers(action.node)
@@ -285,6 +289,11 @@ export class ProcessCluster implements DrivenCluster {
       if (error instanceof HarnessError && !isStart) throw error;
       return `${action.kind}: ${(error as Error).message}`;
     }
+  }
+
+  /** A link's rule and a clock's offset are confirmed when they are set. */
+  private isInForce(action: ClusterAction): boolean {
+    return action.kind === 'link' || action.kind === 'clock' || this.state(action.node) !== 'up';
   }
 
   private execute(action: Exclude<ClusterAction, { kind: 'create' }>): Promise<void> {

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { nodeId, nodeNumber, type NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
+import { EffectCounter } from '../../contract/effects.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { ClusterClient } from '../deployment/clusterClient.ts';
 import type { RoleClient, RoleNode } from '../deployment/deployment.ts';
@@ -42,6 +43,7 @@ export async function attach(
     perform: () => Promise.resolve([]),
     isDown: () => false,
     watch: () => undefined,
+    applied: new EffectCounter(),
     traffic: () => Promise.resolve([]),
     close,
   };

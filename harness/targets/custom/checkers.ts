@@ -1,5 +1,6 @@
 /** The checkers of a user's test. */
-import type { Checker } from '../../checkers/checker.ts';
+import type { Checker, UserChecker } from '../../checkers/checker.ts';
+import { withDefaultEvidence } from '../../checkers/evidence.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { guarantees } from '../../contract/guarantee.ts';
 import { unknownVerdict, type Anomaly } from '../../contract/verdict.ts';
@@ -15,14 +16,14 @@ export function checkersOf(test: TestDefinition): readonly Checker[] {
   const { checkers = [] } = test;
   const nextFinal = test.workload === undefined ? nextFinalOf(test) : undefined;
   const own = Array.isArray(checkers)
-    ? (checkers as readonly Checker[])
+    ? (checkers as readonly UserChecker[])
     : Object.entries(checkers).map(([name, check]) => asChecker(name, check as RunCheck));
   const all = nextFinal ? [...own, finishes].map((checker) => onceDrained(checker, nextFinal)) : own;
   // Verdicts are stored by name, so a second checker of the same name would never run.
   const names: readonly string[] = [...guarantees, 'stats', 'staleness', ...all.map(({ name }) => name)];
   const duplicate = names.find((name, at) => names.indexOf(name) !== at);
   if (duplicate !== undefined) throw new UsageError(`the checker name '${duplicate}' is already in use`);
-  return all;
+  return all.map(withDefaultEvidence);
 }
 
 /** Verdicts are stored by name, so a checker that shares a name with a workload checker would never run. */
@@ -34,13 +35,13 @@ export function withCheckers(workload: Workload, checkers: readonly Checker[]): 
 }
 
 /** A test that has only a spec needs a checker to report an unfinished drain. */
-const finishes: Checker = {
+const finishes: UserChecker = {
   name: 'final',
   meaning: 'the final operations finished on every key',
   check: () => ({ valid: true, anomalies: [], stats: {} }),
 };
 
-function onceDrained(checker: Checker, nextFinal: NextFinal): Checker {
+function onceDrained(checker: UserChecker, nextFinal: NextFinal): UserChecker {
   return {
     name: checker.name,
     meaning: checker.meaning,
@@ -51,7 +52,7 @@ function onceDrained(checker: Checker, nextFinal: NextFinal): Checker {
   };
 }
 
-function asChecker(name: string, check: RunCheck): Checker {
+function asChecker(name: string, check: RunCheck): UserChecker {
   return {
     name,
     meaning: 'defined by the test',

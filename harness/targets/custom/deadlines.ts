@@ -1,5 +1,5 @@
 /** Puts deadlines on the functions of a user's definition that run outside `guard.ts`: specs, checkers and `url`. */
-import type { Checker } from '../../checkers/checker.ts';
+import type { UserChecker } from '../../checkers/checker.ts';
 import { allowBlockingFor, withDeadline } from '../../runtime/userCode.ts';
 import { deadlinesMs } from '../../runtime/watch/deadlines.ts';
 import { specs } from '../../specs/index.ts';
@@ -46,7 +46,7 @@ function allowOwnTimeouts({
 function checkersWithDeadline(checkers: NonNullable<TestDefinition['checkers']>, budgetMs: number): object {
   // A `Checker` is given the budget, and may use all of it before it returns.
   if (Array.isArray(checkers))
-    return (checkers as readonly Checker[]).map((checker) =>
+    return (checkers as readonly UserChecker[]).map((checker) =>
       methodsWithDeadline(checker, () => `checker ${checker.name}`, budgetMs + deadlinesMs.blocking),
     );
   return Object.fromEntries(

@@ -1,7 +1,7 @@
 /** `defineTest` and the types of a user-defined test. The library exports this file, so it imports only types. */
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Json } from '../../base/json.ts';
-import type { Checker } from '../../checkers/checker.ts';
+import type { UserChecker } from '../../checkers/checker.ts';
 import type { Connector, NodeAddress, Operations } from '../../contract/clientDefinition.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import type { CommandOutput, MemberControl, NodeControl, ServerProgram } from '../database/database.ts';
@@ -340,7 +340,7 @@ export interface CustomTest<
   readonly spec?: TestSpec<State, NoInfer<Ops>> | Pick<SequentialSpec, 'name' | 'describe'> | string;
   /** The guarantee to check against `spec`. Default: linearizable. `convergence` needs only a `final` that reads. */
   readonly guarantee?: Guarantee;
-  readonly checkers?: Readonly<Record<string, RunCheck<NoInfer<Ops>>>> | readonly Checker[];
+  readonly checkers?: Readonly<Record<string, RunCheck<NoInfer<Ops>>>> | readonly UserChecker[];
 }
 
 /**
@@ -356,7 +356,7 @@ export interface WorkloadTest<
   readonly workload: string;
   readonly guarantee: Guarantee;
   readonly operations: Operations<Connection, NodeOf<Role, Option>>;
-  readonly checkers?: Readonly<Record<string, RunCheck>> | readonly Checker[];
+  readonly checkers?: Readonly<Record<string, RunCheck>> | readonly UserChecker[];
 }
 
 export type TestDefinition = CustomTest | WorkloadTest;

@@ -154,6 +154,8 @@ function performedBy(hosts: HostCluster, running: RunningRoles): RunningRoles {
       perform: (actions) => hosts.perform(actions),
       isDown: (node) => hosts.isDown(node),
       watch: (watcher) => hosts.watch(watcher),
+      applied: hosts.applied,
+      seesOnlyCuts: true,
       traffic: () => Promise.resolve(hosts.traffic()),
     },
   };

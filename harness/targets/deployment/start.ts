@@ -177,6 +177,8 @@ export function withPerform(
     url: (node) => cluster.url(node),
     isDown: (node) => cluster.isDown(node),
     watch: (watcher) => cluster.watch(watcher),
+    applied: cluster.applied,
+    ...(cluster.seesOnlyCuts && { seesOnlyCuts: true }),
     traffic: () => cluster.traffic(),
     close: () => cluster.close(),
   };

@@ -24,6 +24,7 @@ const unsure: Verdict = { valid: 'unknown', anomalies: [], stats: {}, reason: 't
 const checkerWith = (name: string, verdict: Verdict): Checker => ({
   name,
   meaning: '',
+  evidence: ['success', 'final-read'],
   check: () => verdict,
 });
 
@@ -89,6 +90,7 @@ describe('checking a run', () => {
     const greedy: Checker = {
       name: 'linearizable',
       meaning: '',
+      evidence: ['success', 'final-read'],
       check: (_, budget) => {
         while (budget.spend(100));
         return unsure;
@@ -97,6 +99,7 @@ describe('checking a run', () => {
     const frugal: Checker = {
       name: 'only-written',
       meaning: '',
+      evidence: ['success', 'final-read'],
       check: (_, budget) => (budget.spend(1) ? bad : unsure),
     };
     const given = input({}, { always: [frugal] });
@@ -109,6 +112,7 @@ describe('checking a run', () => {
     const broken: Checker = {
       name: 'broken',
       meaning: '',
+      evidence: ['success', 'final-read'],
       check: () => {
         throw new Error('no such value');
       },
@@ -356,8 +360,14 @@ describe('checking a run', () => {
       return { valid: true, anomalies: [], stats: {} };
     };
     const checkers: Partial<Record<Guarantee, Checker>> = {
-      linearizable: { name: 'linearizable', meaning: '', check },
-      'strict-serializable': { name: 'strict-serializable', meaning: '', sameAs: 'linearizable', check },
+      linearizable: { name: 'linearizable', meaning: '', evidence: ['success', 'final-read'], check },
+      'strict-serializable': {
+        name: 'strict-serializable',
+        meaning: '',
+        evidence: ['success'],
+        sameAs: 'linearizable',
+        check,
+      },
     };
     const claims = ['linearizable', 'strict-serializable'] as const;
     const given = input({}, { claims });
@@ -368,7 +378,12 @@ describe('checking a run', () => {
 
   it('gives every checker the whole history', () => {
     const seen: (readonly Op[])[] = [];
-    const spy: Checker = { name: 'spy', meaning: '', check: (given) => (seen.push([...given.ops()]), good) };
+    const spy: Checker = {
+      name: 'spy',
+      meaning: '',
+      evidence: ['success', 'final-read'],
+      check: (given) => (seen.push([...given.ops()]), good),
+    };
     checkRun(input({ linearizable: good }, { always: [spy] }));
     assert.deepEqual(seen, [history]);
   });

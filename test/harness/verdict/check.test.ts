@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { check } from '../../../harness/check/library.ts';
 import { CheckError, type CheckOptions } from '../../../harness/verdict/check.ts';
 import { nodeBudget, unlimited } from '../../../harness/checkers/budget.ts';
-import type { Checker } from '../../../harness/checkers/checker.ts';
+import type { UserChecker } from '../../../harness/checkers/checker.ts';
 import type { EventInput } from '../../../harness/history/eventInput.ts';
 import { readHistory } from '../../../harness/check/library.ts';
 import { type Op } from '../../../harness/contract/event.ts';
@@ -17,7 +17,7 @@ const drawn = (drawing: string): readonly Op[] => parseDrawing(drawing).history;
 const stale = drawn('p0  |- x: write 1 -|  |- x: write 2 -|  |- x: read -> 1 -|');
 const fine = drawn('p0  |- x: write 1 -|  |- x: read -> 1 -|  |- x: read -x');
 
-const never: Checker = {
+const never: UserChecker = {
   name: 'never',
   meaning: '',
   check: () => ({ valid: 'unknown', anomalies: [], reason: 'who knows', stats: {} }),

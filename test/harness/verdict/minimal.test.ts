@@ -201,7 +201,7 @@ describe('a minimal sub-history', () => {
     const history = historyDrawn('p0  |- x: write 1 -|  |- x: read -> 5 -|');
     const anomalies = ['a', 'a', 'b'].map((kind) => ({ kind, ops: [2, 3], explanation: kind }));
     const verdict: Verdict = { valid: false, anomalies, stats: {} };
-    const checker: Checker = { name: 'kinds', meaning: '', check: () => verdict };
+    const checker: Checker = { name: 'kinds', meaning: '', evidence: ['success'], check: () => verdict };
     const found = withMinimal(history, checker, verdict, unlimited, { minimisedMax: 2 });
     assert.deepEqual(
       found.anomalies.map(({ minimal }) => minimal !== undefined),
@@ -210,7 +210,12 @@ describe('a minimal sub-history', () => {
   });
 
   it('is not computed for valid or unknown verdicts', () => {
-    const never: Checker = { name: 'never', meaning: '', check: () => assert.fail('it was run') };
+    const never: Checker = {
+      name: 'never',
+      meaning: '',
+      evidence: ['success'],
+      check: () => assert.fail('it was run'),
+    };
     const history = History.of([]);
     for (const valid of [true, 'unknown'] as const) {
       const verdict: Verdict = { valid, anomalies: [], stats: {} };
@@ -244,6 +249,7 @@ describe('a minimal sub-history', () => {
     const broken: Checker = {
       name: 'broken',
       meaning: '',
+      evidence: ['success'],
       check: () => {
         throw new Error('no');
       },
@@ -262,6 +268,7 @@ describe('the prefix for which a check held', () => {
   const rejectsFrom = (completions: number): Checker => ({
     name: 'few',
     meaning: '',
+    evidence: ['success'],
     check: (history) => {
       const { completion, length } = history.operations;
       const done = Array.from({ length }, (_, row) => completion[row] ?? -1).filter((index) => index >= 0);

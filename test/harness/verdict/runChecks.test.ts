@@ -12,6 +12,7 @@ const proof: Anomaly = { kind: 'wrong', ops: [0], explanation: 'the first operat
 const checkerThat = (name: string, valid: Validity, cost: number): Checker => ({
   name,
   meaning: '',
+  evidence: ['success'],
   check: (_, budget): Verdict => {
     for (let spent = 0; spent < cost; spent++)
       if (!budget.spend(1)) return { valid: 'unknown', anomalies: [], reason: 'too long', stats: {} };

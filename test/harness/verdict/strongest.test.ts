@@ -19,6 +19,7 @@ const history = historyOf([
 const checkerThat = (name: string, valid: Validity, cost: number, ran: string[]): Checker => ({
   name,
   meaning: '',
+  evidence: ['success'],
   check: (_, budget: Budget): Verdict => {
     ran.push(name);
     const isWithin = Array.from({ length: cost }).every(() => budget.spend(1));
@@ -109,7 +110,8 @@ describe('the strongest level that held', () => {
     };
     const { verdicts } = findStrongest({
       history,
-      checkerOf: (name) => (name === 'linearizable' ? { name, meaning: '', check } : null),
+      checkerOf: (name) =>
+        name === 'linearizable' ? { name, meaning: '', evidence: ['success'], check } : null,
       budget: nodeBudget(100),
       known: new Map([['linearizable', unknownVerdict(memoryUsedUp)]]),
     });

@@ -8,6 +8,7 @@ import { unknownVerdict, type Verdict } from '../../../contract/verdict.ts';
 import type { SequentialSpec } from '../../../specs/spec.ts';
 import type { Budget, Checker } from '../../checker.ts';
 import { budgetUsedUp } from '../../conclude.ts';
+import { storedData } from '../../evidence.ts';
 import type { Analysis } from '../analysis.ts';
 import { g1Classes, dirtyReads, checkTransactions, phenomenaIn, type Phenomena } from '../phenomena.ts';
 import { footprintsOf, type Footprints } from '../search/footprints.ts';
@@ -62,6 +63,7 @@ export function visibility(level: VisibilityLevel, spec: SequentialSpec, initial
   return {
     name: level,
     meaning,
+    evidence: storedData,
     check: (history, budget) =>
       dialect !== undefined
         ? checkTransactions(history, { dialect, initial }, budget, (analysis) => {

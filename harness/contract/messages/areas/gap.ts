@@ -137,11 +137,72 @@ export const gapMessages = {
     es: ({ tried, cause }) =>
       `datos insuficientes: ninguna operación de estos tipos tuvo éxito: ${tried}${cause}`,
   }),
+  // Only in the results of earlier releases.
   'blank-reads': entry<Texts<'names' | 'value'>>({
     en: ({ names, value }) =>
       `too little to check: every ${names} returned ${value}. Return the replica's data as JSON`,
     es: ({ names, value }) =>
       `datos insuficientes: cada ${names} devolvió ${value}. Devuelve los datos de la réplica como JSON`,
+  }),
+  'unchanged-views': entry<Texts<'names' | 'value'>>({
+    en: ({ names, value }) =>
+      `too little to check: every ${names} returned ${value}, whatever the updates were. Return the replica's data for the given key, as JSON`,
+    es: ({ names, value }) =>
+      `datos insuficientes: cada ${names} devolvió ${value}, sin importar las actualizaciones. Devuelve los datos de la réplica para la clave dada, como JSON`,
+  }),
+  'no-usable-read': entry<Texts<'node' | 'cause'>>({
+    en: ({ node, cause }) =>
+      `${node} answered reads with a success status, but never with a usable result${cause}`,
+    es: ({ node, cause }) =>
+      `${node} respondió a las lecturas con un estado de éxito, pero nunca con un resultado utilizable${cause}`,
+  }),
+  'replicas-unread': entry<Texts<'nodes' | 'cause'>>({
+    en: ({ nodes, cause }) =>
+      `not all replicas were compared: for some keys, no final read succeeded at ${nodes}${cause}`,
+    es: ({ nodes, cause }) =>
+      `no se compararon todas las réplicas: para algunas claves, ninguna lectura final tuvo éxito en ${nodes}${cause}`,
+  }),
+  'links-bypassed': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the network faults (${faults}) tested nothing: clients used the same data at several nodes, but no link carried a message. Connect the nodes through the addresses that Ordeal gives them, or choose other faults`,
+    es: ({ faults }) =>
+      `los fallos de red (${faults}) no probaron nada: los clientes usaron los mismos datos en varios nodos, pero ningún enlace llevó un mensaje. Conecta los nodos mediante las direcciones que Ordeal les da, o elige otros fallos`,
+  }),
+  'no-packet-dropped': entry({
+    en: () =>
+      'no partition dropped a packet. Check that hosts.addresses lists the addresses from which the nodes reach each other',
+    es: () =>
+      'ninguna partición descartó un paquete. Comprueba que hosts.addresses incluya las direcciones desde las que los nodos se comunican entre sí',
+  }),
+  'faults-left-out': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the default faults on links (${faults}) were left out, because no link between nodes is in use`,
+    es: ({ faults }) =>
+      `se omitieron los fallos de enlace predeterminados (${faults}), porque no se usa ningún enlace entre nodos`,
+  }),
+  'fault-not-applied': entry<Texts<'faults'>>({
+    en: ({ faults }) => `some faults (${faults}) were started, but never took effect on the cluster`,
+    es: ({ faults }) => `algunos fallos (${faults}) se iniciaron, pero nunca surtieron efecto en el clúster`,
+  }),
+  'nothing-to-act-on': entry({
+    en: () => 'it had no effect on this cluster',
+    es: () => 'no tuvo efecto en este clúster',
+  }),
+  'not-observed': entry<Texts<'witness'>>({
+    en: ({ witness }) => `a pass needs evidence that was not recorded: ${witness}`,
+    es: ({ witness }) => `un resultado válido necesita evidencia que no se registró: ${witness}`,
+  }),
+  'few-successes': entry<Texts<'count'>>({
+    en: ({ count }) => `too few operations succeeded (${count})`,
+    es: ({ count }) => `muy pocas operaciones tuvieron éxito (${count})`,
+  }),
+  'no-written-value': entry({
+    en: () => 'no read returned a written value',
+    es: () => 'ninguna lectura devolvió un valor escrito',
+  }),
+  'no-fault-effective': entry({
+    en: () => 'none of the injected faults took effect',
+    es: () => 'ninguno de los fallos inyectados tuvo efecto',
   }),
   'no-transaction': entry<Texts<'role' | 'cause'>>({
     en: ({ role, cause }) => `too little to check: no transaction that ${role}s ever succeeded${cause}`,

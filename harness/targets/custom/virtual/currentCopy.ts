@@ -2,7 +2,7 @@
  * Each simulated run evaluates the test file anew, for its clients. `generate` and the checkers are taken from that copy too.
  * So they share variables with the operations, as in a real run, `Math.random` is seeded, and no run affects the next.
  */
-import type { Checker } from '../../../checkers/checker.ts';
+import type { UserChecker } from '../../../checkers/checker.ts';
 import { testWithDeadlines } from '../deadlines.ts';
 import type { CustomTest, RunCheck, TestDefinition } from '../defineTest.ts';
 
@@ -38,13 +38,13 @@ export class CurrentCopy {
     return Object.defineProperty(generate, 'length', { value: original.generate.length });
   }
 
-  private checkersOf(originals: readonly Checker[]): readonly Checker[] {
+  private checkersOf(originals: readonly UserChecker[]): readonly UserChecker[] {
     return originals.map((original, at) => ({
       ...original,
       name: original.name,
       meaning: original.meaning,
       check: (...args) => {
-        const current = (this.test?.checkers as readonly Checker[] | undefined)?.[at] ?? original;
+        const current = (this.test?.checkers as readonly UserChecker[] | undefined)?.[at] ?? original;
         return current.check(...args);
       },
     }));

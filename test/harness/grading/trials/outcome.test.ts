@@ -85,7 +85,6 @@ describe('the outcome of a trial', () => {
     const rows = [
       [withSuccesses(19), quiet, /^too few .* \(19\) \/ muy pocas/],
       [runs.correct, { ...quiet, sawWritten: false }, /^no read returned .* \/ ninguna lectura/],
-      [idleFault, quiet, /^none of the injected .* \/ ninguno/],
     ] as const;
     for (const [run, observed, why] of rows) {
       const finding = outcomeOf(random, judged(run), observed);
@@ -93,6 +92,12 @@ describe('the outcome of a trial', () => {
       assert.match(inBothLanguages(finding), why);
       assert.equal(outcome(run, { ...observed, isDisturbed: true }), 'disturbed');
     }
+    // When a fault strikes is not the program's doing.
+    assert.deepEqual([outcome(idleFault), outcome(idleFault, busy)], ['undecided', 'disturbed']);
+    assert.match(
+      inBothLanguages(outcomeOf(random, judged(idleFault), quiet)),
+      /^none of the injected .* \/ ninguno/,
+    );
     assert.equal(outcome(withSuccesses(20)), 'held');
     assert.equal(outcome(runs.correct, { ...quiet, sawWritten: null }), 'held');
     const oneOfTwo = recorded([...working, partition, fault('pause'), heal, read(1)]);

@@ -9,6 +9,7 @@ import { call, fault, gapsIn, heal, read, resultsOf, times, write } from './runs
 const easy: Checker = {
   name: 'easy',
   meaning: 'all is well',
+  evidence: ['success', 'final-read'],
   check: () => ({ valid: true, anomalies: [], stats: {} }),
 };
 

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import { linkProbes, linkWarnings } from '../../../../harness/runtime/process/linkReport.ts';
+import { linkProbes } from '../../../../harness/runtime/process/linkReport.ts';
 import type { LinkTraffic } from '../../../../harness/runtime/process/links/link.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
-import { english } from '../../../english.ts';
 
 const quiet: LinkTraffic = {
   from: nodeId(1),
@@ -22,12 +21,5 @@ describe('the link report', () => {
       [probes['messages-passed'], probes['messages-dropped'], probes['connections-reset']],
       [20, 2, 1],
     );
-  });
-
-  it('warns only about network faults that affected no message', () => {
-    const partitioned = (fault: string): number => (fault === 'partition' ? 1 : 0);
-    assert.match(english(linkWarnings(linkProbes([quiet]), partitioned)).join(), /partition/);
-    assert.deepEqual(english(linkWarnings(linkProbes([{ ...quiet, held: 1 }]), partitioned)), []);
-    assert.deepEqual(english(linkWarnings(linkProbes([quiet]), () => 0)), []);
   });
 });

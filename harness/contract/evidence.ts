@@ -1,0 +1,73 @@
+/**
+ * What must have been observed before a run may pass. Faults and checkers name their witnesses, a ledger counts them, and
+ * results/evidence/ledger.ts compares the two.
+ */
+
+/** What an action can do to a cluster (effects.ts). */
+export type Effect =
+  | 'node-down'
+  | 'node-paused'
+  | 'power-lost'
+  | 'clock-shifted'
+  | 'link-cut'
+  | 'link-slowed'
+  | 'link-flaky';
+
+export type EffectCounts = Readonly<Partial<Record<Effect, number>>>;
+
+/** Something that can be observed in a run. results/evidence/witnesses.ts says how. */
+export type Witness =
+  // Of every run.
+  | 'end'
+  | 'restart'
+  | 'response'
+  | 'recovery-write'
+  | 'situation'
+  | 'fault'
+  // Of faults.
+  | Effect
+  | 'links-used'
+  | 'data-reached'
+  | 'member-changed'
+  // Of checkers.
+  | 'success'
+  | 'final-read'
+  | 'usable-read'
+  | 'replica-read'
+  | 'view-changed';
+
+/** What only points require (results/evidence/marks.ts). */
+export type MarkWitness = 'written-value' | 'fault-met-clients';
+
+/** The witnesses of a fault or a checker, or why it needs none. */
+export type Evidence = readonly [Witness, ...Witness[]] | { readonly exempt: string };
+
+export function witnessesOf(evidence: Evidence): readonly Witness[] {
+  return 'exempt' in evidence ? [] : evidence;
+}
+
+export interface Need {
+  readonly witness: Witness | MarkWitness;
+  /** How often it must have been seen. Default: once. */
+  readonly seenMin?: number;
+  /** It may be missed by chance until it was due this often. Default: once. */
+  readonly dueMin?: number;
+}
+
+/** What a run knows about itself besides its history. */
+export interface RunObservations {
+  /** The effects that it asked its runtime for. */
+  readonly ordered: EffectCounts;
+  /** Whether further updates changed a view. Absent unless all views in the history are alike (run/viewProbe.ts). */
+  readonly viewChanged?: boolean;
+}
+
+/** The observations that a history does not hold. They are no part of a trace's hash. */
+export interface Observed extends RunObservations {
+  /** The effects that the runtime brought about. */
+  readonly applied: EffectCounts;
+  /** The messages and connections that reached a link, whatever it did to them. */
+  readonly linkMessages: number;
+  /** Set if a link sees traffic only while it is cut, as a firewall's rule does. */
+  readonly seesOnlyCuts?: true;
+}

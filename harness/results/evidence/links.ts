@@ -1,0 +1,113 @@
+/**
+ * The evidence that network faults could reach what the nodes tell each other. One cut may meet no message, and some nodes
+ * have nothing to exchange. But if nodes share data and no link ever carried anything, the data went another way.
+ */
+import type { Json } from '../../base/json.ts';
+import { nodeOf } from '../../checkers/objects/rows.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { okOutcome } from '../../history/columns/operations.ts';
+import { implies } from '../../verdict/levels.ts';
+import { faultsNeeding, tookEffect, witnessesOfFault } from './faults.ts';
+import { seenUnless } from './ledger.ts';
+import type { RunFacts, RunScene } from './scene.ts';
+
+/** Nodes that know nothing of each other cannot keep these, or any stronger level. */
+const sharingLevels: readonly Guarantee[] = ['convergence', 'regular', 'sequential', 'snapshot-isolation'];
+const unsharedSpecs: readonly string[] = ['echo', 'unique-ids'];
+
+/** O(1) if the links were used, and otherwise linear in the size of the history. */
+export function linkSightings(scene: RunScene): readonly Sighting[] {
+  const { observed, config, defaultFaults = [] } = scene.run;
+  // A Maelstrom program may share everything through the services, which no fault cuts off.
+  if (observed === undefined || config.maelstrom !== undefined) return [];
+  const { linkMessages, seesOnlyCuts = false } = observed;
+  if (linkMessages > 0 || !sharesData(scene, seesOnlyCuts)) return seenUnless(undefined);
+  const faults = faultsNeeding('links-used', scene.events);
+  const text = seesOnlyCuts
+    ? message('no-packet-dropped')
+    : message('links-bypassed', { faults: faults.join(', ') });
+  const otherwise: Gap = withCoded({ code: 'no-fault', text, faults });
+  const isLeftOut = faults.every((fault) => defaultFaults.includes(fault));
+  return [{ seen: 0, due: isLeftOut ? 0 : 1, otherwise }];
+}
+
+/** The default faults that cannot apply: the nodes have no links, or do not use them. */
+export function leftOutFaults(
+  { config, defaultFaults = [] }: Pick<RunFacts, 'config' | 'defaultFaults'>,
+  ledger: Ledger,
+): readonly string[] {
+  const isBypassed = ledger['links-used']?.some(({ seen }) => seen === 0) === true;
+  return defaultFaults.filter(
+    (fault) =>
+      !config.faults.includes(fault) || (isBypassed && witnessesOfFault(fault).includes('links-used')),
+  );
+}
+
+/** Names the faults that were left out, and those that count although they met no message. */
+export function linkWarnings(
+  run: RunFacts,
+  events: readonly FaultEvent[],
+  ledger: Ledger,
+): readonly Phrase[] {
+  const leftOut = leftOutFaults(run, ledger);
+  if (leftOut.length > 0) return [message('faults-left-out', { faults: leftOut.join(', ') })];
+  if (run.linkCounts === undefined) return [];
+  const faults = faultsNeeding('links-used', events).filter((fault) => tookEffect(fault, ledger));
+  const isAffected = Object.entries(run.linkCounts).some(
+    ([name, count]) => name !== 'messages-passed' && count > 0,
+  );
+  return faults.length === 0 || isAffected
+    ? []
+    : [message('links-unaffected', { faults: faults.join(', ') })];
+}
+
+/** If only cuts are watched, a leader that serves every client may still replicate unseen. */
+function sharesData({ plan, history, spec }: RunScene, seesOnlyCuts: boolean): boolean {
+  if (spec !== undefined && unsharedSpecs.includes(spec.name)) return false;
+  const isClaimed = plan.levels.some((level) => sharingLevels.some((weaker) => implies(level, weaker)));
+  if (isClaimed && (seesOnlyCuts || hasSharedKey(history, plan.observers))) return true;
+  return hasCrossedValue(history);
+}
+
+/** Whether a key was updated, and was served by several nodes. */
+function hasSharedKey(history: History, observers: readonly string[]): boolean {
+  const { f, key, outcome, length } = history.operations;
+  const servers = new Map<number, Set<number>>();
+  const updated = new Set<number>();
+  for (let row = 0; row < length; row++) {
+    if (outcome[row] !== okOutcome) continue;
+    addTo(servers, key[row]!, nodeOf(history, row));
+    if (!observers.includes(history.events.fNames.get(f[row]!))) updated.add(key[row]!);
+  }
+  return [...updated].some((id) => servers.get(id)!.size > 1);
+}
+
+/** Whether a node returned a value that clients gave only to other nodes. */
+function hasCrossedValue(history: History): boolean {
+  const { key, input, output, outcome, length } = history.operations;
+  const valuesOf = (row: number, id: number): readonly string[] =>
+    scalarsIn(history.events.values.get(id)).map((scalar) => JSON.stringify([key[row], scalar]));
+  const receivers = new Map<string, Set<number>>();
+  for (let row = 0; row < length; row++)
+    for (const value of valuesOf(row, input[row]!)) addTo(receivers, value, nodeOf(history, row));
+  for (let row = 0; row < length; row++) {
+    if (outcome[row] !== okOutcome) continue;
+    const node = nodeOf(history, row);
+    if (valuesOf(row, output[row]!).some((value) => receivers.get(value)?.has(node) === false)) return true;
+  }
+  return false;
+}
+
+/** Null, booleans, 0 and the empty string are left out, since a node can return them without having heard of them. */
+function scalarsIn(value: Json): readonly Json[] {
+  if (!value || value === true) return [];
+  return typeof value === 'object' ? Object.values(value).flatMap(scalarsIn) : [value];
+}
+
+function addTo<Key>(sets: Map<Key, Set<number>>, key: Key, node: number): void {
+  sets.set(key, (sets.get(key) ?? new Set<number>()).add(node));
+}

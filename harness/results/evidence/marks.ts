@@ -1,0 +1,37 @@
+/** Points take more evidence than a pass, for which one success of each kind is enough. */
+import type { Need } from '../../contract/evidence.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
+import type { Gap, Ledger, Results } from '../../contract/results.ts';
+import { unmet } from './ledger.ts';
+
+/** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
+const successesMin = 20;
+
+interface MarkedRun {
+  readonly isRandom: boolean;
+  readonly hasFaults: boolean;
+  /** Whether a read returned a written value; null if the workload has no reads. */
+  readonly sawWritten: boolean | null;
+}
+
+/** What a run lacks for points, besides its own gaps. The program's gaps come first. */
+export function markGaps(results: Results, { isRandom, hasFaults, sawWritten }: MarkedRun): readonly Gap[] {
+  const needs: Need[] = [];
+  if (isRandom) needs.push({ witness: 'success', seenMin: successesMin });
+  if (sawWritten !== null) needs.push({ witness: 'written-value' });
+  if (hasFaults) needs.push({ witness: 'fault-met-clients' });
+  return unmet(needs, ledgerOf(results, sawWritten === true));
+}
+
+function ledgerOf({ operations: { ok }, faults }: Results, sawWritten: boolean): Ledger {
+  const injected = Object.values(faults).filter((fault) => fault.injected > 0);
+  const effective = injected.filter((fault) => fault.effective);
+  const tooFew: Gap = withCoded({ code: 'no-success', text: message('few-successes', { count: ok }) });
+  const unread: Gap = withCoded({ code: 'no-success', text: message('no-written-value') });
+  const idle: Gap = withCoded({ code: 'no-fault', text: message('no-fault-effective') });
+  return {
+    success: [{ seen: ok, due: 1, otherwise: tooFew }],
+    'written-value': [{ seen: Number(sawWritten), due: 1, otherwise: unread }],
+    'fault-met-clients': [{ seen: effective.length, due: injected.length, otherwise: idle }],
+  };
+}

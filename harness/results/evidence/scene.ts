@@ -1,0 +1,37 @@
+/** What witnesses are looked for in. */
+import type { RunConfig } from '../../contract/config.ts';
+import type { Witness } from '../../contract/evidence.ts';
+import type { FaultEvent } from '../../contract/faultEvent.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
+import type { Recorded } from '../../contract/recorded.ts';
+import type { Sighting } from '../../contract/results.ts';
+import type { Claimant } from '../../faults/survival.ts';
+import type { History } from '../../history/columns/history.ts';
+import type { SequentialSpec } from '../../specs/spec.ts';
+import type { CheckPlan } from '../../verdict/checkPlan.ts';
+
+/** What is known about a history that Ordeal recorded. */
+export interface RunFacts extends Claimant, Pick<Recorded, 'observed' | 'defaultFaults'> {
+  readonly config: RunConfig;
+  /** The run is one seed of many. Some witnesses are then required of the whole campaign, not of this run. */
+  readonly inCampaign?: true | undefined;
+  /** Why the runtime gave the run up. */
+  readonly abandoned?: Phrase | undefined;
+  readonly interrupted?: boolean | undefined;
+  readonly linkCounts?: Recorded['linkCounts'] | undefined;
+}
+
+export interface Scene {
+  readonly plan: CheckPlan;
+  readonly history: History;
+  readonly spec: SequentialSpec | undefined;
+  /** Undefined for another tool's history, which also has no `events`. */
+  readonly run: RunFacts | undefined;
+  readonly events: readonly FaultEvent[];
+  /** Each witness is looked for at most once. */
+  readonly sightingsOf: (witness: Witness) => readonly Sighting[];
+}
+
+export interface RunScene extends Scene {
+  readonly run: RunFacts;
+}
