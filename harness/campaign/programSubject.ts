@@ -94,6 +94,7 @@ async function requireWorking(
       withCoded({
         kind: 'start',
         explanation: joined([phraseOf(failure, failure.explanation), ...warnings, ...caveats], '\n  '),
+        failure: { ending: { kind: 'unknown' }, output: failure.explanation },
       }),
     );
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;

@@ -4,6 +4,7 @@
  */
 import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';
 import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
+import { decodeProcessFailure, type ProcessFailure } from './processFailure.ts';
 import type { DiskWrites } from './runtime.ts';
 
 /** The schedule entry that an event belongs to. */
@@ -70,6 +71,8 @@ export type FaultEvent = Details &
     readonly problems: readonly string[];
     /** The nodes whose start was among those actions. Undefined in the events of earlier releases. */
     readonly notStarted: readonly string[] | undefined;
+    /** By node: how it exited or failed to start, if the runtime saw that. */
+    readonly failures?: ReadonlyMap<string, ProcessFailure | undefined>;
   };
 
 /** The nemesis events among these. O(events). */
@@ -82,6 +85,7 @@ export function decodeFaultEvent({ index, timeNs, f, value }: Op): FaultEvent {
   const fields = fieldsOf(value);
   const details = entryDetails(f, fields) ?? namedDetails(f, fields);
   const notStarted = 'notStarted' in fields ? stringsIn(fields['notStarted']) : undefined;
+  if ('failures' in fields) Object.assign(details, { failures: failuresIn(fields['failures']) });
   // Spreading objects of so many shapes is several times slower.
   return Object.assign(details, { index, timeNs, problems: stringsIn(fields['problems']), notStarted });
 }
@@ -145,6 +149,11 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     default:
       return { kind: 'other' };
   }
+}
+
+function failuresIn(value: Json | undefined): FaultEvent['failures'] {
+  const stored = Object.entries(fieldsOf(value));
+  return new Map(stored.map(([node, failure]) => [node, decodeProcessFailure(failure)]));
 }
 
 function diskWritesIn({ watched, synced, unfollowed, spared, readBack }: JsonObject): DiskWrites {

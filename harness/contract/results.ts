@@ -3,6 +3,7 @@ import type { Need } from './evidence.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Coded } from './messages/message.ts';
+import type { ProcessFailure } from './processFailure.ts';
 import type { Validity, Verdict } from './verdict.ts';
 
 /** How a fault was injected during a run, and whether it had an effect. */
@@ -81,6 +82,8 @@ export interface Problem extends Coded {
   readonly kind: 'build' | 'start' | 'no-answer' | 'api';
   /** The full description, with the program's last lines of output where they may help. */
   readonly explanation: string;
+  /** Set if a build or a node failed. */
+  readonly failure?: ProcessFailure;
   /** One for each kind of operation that was not understood. */
   readonly exchanges?: readonly Exchange[];
   /** Fields of submission.json that would fix the problem, inferred from the responses. */
@@ -144,6 +147,8 @@ export interface Gap extends Coded {
   readonly files?: readonly string[];
   /** The error that the node or the fault reported. */
   readonly error?: string;
+  /** How that node exited or failed to start. */
+  readonly failure?: ProcessFailure;
 }
 
 /** The counts of one witness. */

@@ -8,6 +8,7 @@ import type { RunObservations } from './evidence.ts';
 import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
+import type { ProcessFailure } from './processFailure.ts';
 import type { Trap, TrapReport } from './trap.ts';
 import type { InternalFailure } from './results.ts';
 import type { SampledStates } from './state.ts';
@@ -198,7 +199,14 @@ export type Report =
   | { readonly kind: 'writes'; readonly node: NodeId; readonly writes: DiskWrites }
   | ({ readonly kind: 'held' } & Held)
   /** A node exited without being killed or stopped. */
-  | { readonly kind: 'exited'; readonly node: NodeId; readonly why: string }
+  | {
+      readonly kind: 'exited';
+      readonly node: NodeId;
+      readonly why: string;
+      readonly failure?: ProcessFailure | undefined;
+    }
+  /** How a start failed. Precedes the `performed` report of its batch. */
+  | { readonly kind: 'not-started'; readonly node: NodeId; readonly failure: ProcessFailure }
   /** The node's host has ended its faults by itself, and takes no more. */
   | { readonly kind: 'lease-lost'; readonly node: NodeId; readonly why: string }
   /** From a runtime that samples the nodes' state by itself. */

@@ -1,31 +1,53 @@
-/** Reads which restarts failed from a nemesis event. */
+/** Writes into nemesis events how restarts failed, and reads it back. */
+import type { NemesisEvent } from '../contract/event.ts';
 import type { FaultEvent } from '../contract/faultEvent.ts';
+import { inEnglish, message } from '../contract/messages/index.ts';
+import { storedStart } from '../contract/messages/stored.ts';
+import type { ProcessFailure } from '../contract/processFailure.ts';
 import { errorLineIn } from '../text/errorLine.ts';
 
-/**
- * Why the node failed to start during this event, or undefined if it did not fail. `isRestart`: the event started it.
- * The event's `notStarted` decides, and its messages only supply the quotation.
- */
-export function startFailureIn(event: FaultEvent, node: string, isRestart: boolean): string | undefined {
-  const { problems, notStarted } = event;
-  const own = problems.filter((problem) => headlineOf(problem).split(/\W+/).includes(node));
-  // Earlier releases stored only the messages. Real processes prefixed them with the action, and the simulator did not.
-  const message = own.findLast((problem) => isRestart || problem.startsWith('start: '));
-  const hasFailed = notStarted?.includes(node) ?? message !== undefined;
-  return hasFailed ? quotationFrom(message ?? problems.at(-1) ?? '') : undefined;
+/** Holds the failures that the runtime has reported, until the nemesis lists their nodes as `notStarted`. */
+export class FailedStarts {
+  private readonly pending = new Map<string, ProcessFailure>();
+
+  add(node: string, failure: ProcessFailure): void {
+    this.pending.set(node, failure);
+  }
+
+  /** The events of one step, with the `failures` of their nodes. */
+  attachTo(events: readonly NemesisEvent[]): readonly NemesisEvent[] {
+    const pending = [...this.pending];
+    return events.map((event) => {
+      const { notStarted } = event.value;
+      const own = pending.filter(([node]) => Array.isArray(notStarted) && notStarted.includes(node));
+      for (const [node] of own) this.pending.delete(node);
+      return own.length === 0 ? event : withFailures(event, Object.fromEntries(own));
+    });
+  }
 }
 
-/** The line of the node's output that says what went wrong, or else Ordeal's description of the failure. */
-function quotationFrom(problem: string): string {
-  // The hint comes last, and its continuation lines are indented like the output.
-  const details = problem.split('\n  hint: ', 1)[0]!.split('\n').slice(1);
-  const printed = details.filter((line) => line.startsWith('    ') && line !== '    (nothing)');
-  return (
-    errorLineIn(printed.map((line) => line.slice(4)).join('\n')) ||
-    headlineOf(problem).replace(/^start: /, '')
-  );
+export function withFailures(
+  { f, value }: NemesisEvent,
+  failures: Readonly<Record<string, ProcessFailure>>,
+): NemesisEvent {
+  return { f, value: { ...value, failures } };
 }
 
-function headlineOf(problem: string): string {
-  return problem.split('\n', 1)[0]!;
+export interface FailedStart {
+  /** One line, for people. */
+  readonly error: string;
+  readonly failure: ProcessFailure | undefined;
+}
+
+/** Undefined unless the node failed to start during this event. `isRestart`: the event started it. */
+export function startFailureIn(event: FaultEvent, node: string, isRestart: boolean): FailedStart | undefined {
+  const stored = storedStart(event.problems, node, isRestart);
+  if (!(event.notStarted?.includes(node) ?? stored.namesNode)) return undefined;
+  const failure = event.failures?.get(node);
+  const line = errorLineIn(failure?.output ?? stored.output);
+  if (line === '' || failure?.ending.kind === 'limit') return { error: stored.headline, failure };
+  if (failure?.ending.kind !== 'signal') return { error: line, failure };
+  // The last line of a process that was killed may be routine.
+  const killed = message('killed-by', { signal: failure.ending.signal });
+  return { error: `${inEnglish(killed)}: ${line}`, failure };
 }

@@ -10,10 +10,12 @@ import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
+import type { ProcessFailure } from '../contract/processFailure.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { DiskWrites, Held } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
+import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
@@ -60,6 +62,7 @@ export class FaultInjection implements DirectedFaults {
   /** Null if the schedule has no traps, and once the cluster is being healed. */
   private triggered: TriggeredFaults | null;
   private readonly batches: Batches;
+  private readonly failedStarts = new FailedStarts();
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
 
@@ -189,11 +192,16 @@ export class FaultInjection implements DirectedFaults {
     if (entries.length > 0) this.follow(this.nemesis.startSoon(entries, port.elapsedMs(), this.leaderTarget));
   }
 
-  onExited(node: NodeId, why: string): void {
+  onNotStarted(node: NodeId, failure: ProcessFailure): void {
+    this.failedStarts.add(node, failure);
+  }
+
+  onExited(node: NodeId, why: string, failure?: ProcessFailure): void {
     const { clients, port } = this.options;
     this.warnings.push(exitWarning(node, why));
     this.downNodes = [...this.downNodes, node];
-    clients.recordNemesis(this.nemesis.exited(node, why), port.nowNs);
+    const event = this.nemesis.exited(node, why);
+    clients.recordNemesis(failure ? withFailures(event, { [node]: failure }) : event, port.nowNs);
   }
 
   get isBusy(): boolean {
@@ -248,7 +256,7 @@ export class FaultInjection implements DirectedFaults {
   /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
     const { port, clients, onHealed } = this.options;
-    for (const event of events) clients.recordNemesis(event, port.nowNs);
+    for (const event of this.failedStarts.attachTo(events)) clients.recordNemesis(event, port.nowNs);
     if (actions.length > 0) this.batches.perform(actions);
     this.batches.setFaulty(this.nemesis.hasActive);
     this.leaderWatch.setCalm(!this.nemesis.hasActive && this.batches.isIdle);

@@ -257,7 +257,9 @@ export class Runner implements Run {
       case 'exited':
         this.states?.onEnded();
         if (this.followUps?.onExited(report.node, report.why) === true) return;
-        return this.faults.onExited(report.node, report.why);
+        return this.faults.onExited(report.node, report.why, report.failure);
+      case 'not-started':
+        return this.faults.onNotStarted(report.node, report.failure);
       case 'lease-lost':
         this.faults.onLeaseLost(report.node, report.why);
         if (this.isMainPhase) this.heal();

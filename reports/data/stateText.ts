@@ -1,10 +1,9 @@
 /** A spec's state in the page's language. Only locks have words in theirs; a stored string is quoted, and so never matches. */
 import type { Language } from '../../harness/contract/language.ts';
-import { lockStateMessages } from '../../harness/contract/messages/areas/lockState.ts';
-import { phraseIn, type Code } from '../../harness/contract/messages/index.ts';
+import { phraseIn } from '../../harness/contract/messages/index.ts';
 import { readerOf } from '../../harness/contract/messages/stored.ts';
 
-const read = readerOf(Object.keys(lockStateMessages) as readonly Code[]);
+const read = readerOf('lockState');
 
 export function stateText(state: string, language: Language): string {
   if (language === 'en') return state;

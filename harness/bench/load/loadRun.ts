@@ -151,6 +151,7 @@ export class LoadRun implements Run {
       case 'damaged':
       case 'writes':
       case 'held':
+      case 'not-started':
       case 'lease-lost':
       case 'breakpoint-set':
       case 'message':

@@ -60,6 +60,15 @@ export function rewritten(phrase: Phrase, change: (text: string) => string): Phr
   return { code: phrase.code, args, text: change(phrase.text) };
 }
 
+/** What a phrase names and quotes, without the words of any template. Each argument starts a line. */
+export function quotationsIn(phrase: Phrase): string {
+  if (typeof phrase === 'string') return phrase;
+  const { code, args } = phrase;
+  const quoted = Object.values(args).flat().filter(isPhrase);
+  if (code !== 'joined') return quoted.map(quotationsIn).join('\n');
+  return (args['parts'] as readonly Phrase[]).map(quotationsIn).join(args['separator'] as string);
+}
+
 export function mapPhrases(args: Message['args'], change: (phrase: Phrase) => Phrase): Message['args'] {
   const changed = (argument: Argument): Argument => {
     if (Array.isArray(argument)) return argument.map(change);

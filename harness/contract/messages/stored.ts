@@ -1,16 +1,11 @@
 /**
- * Reads back the few sentences that are kept without their codes. Histories hold only text, since they are hashed and exported,
- * and so do the replies of a simulated program, which is not trusted. Everything else passes its messages on.
+ * The one reader of sentences that were stored without their codes: in histories, which are hashed and exported, in the replies
+ * of a simulated program, and in earlier gradebooks. It finds their codes so that they can be translated.
+ *
+ * storedSentences.json is frozen, and does not follow the catalogue. A reworded sentence gets a new row beside its old one.
  */
-import { circumstanceMessages } from './areas/circumstance.ts';
-import { guestMessages } from './areas/guest.ts';
-import { historyMessages } from './areas/history.ts';
-import { storedHostMessages } from './areas/hosts.ts';
-import { refusalMessages } from './areas/refusal.ts';
-import { startupMessages } from './areas/startup.ts';
-import { catalogue } from './catalogue.ts';
-import { joined, message, phrase, type Code, type Phrase } from './index.ts';
-import type { Entry } from './message.ts';
+import { joined, message, phrase, type Phrase } from './index.ts';
+import sentences from './storedSentences.json' with { type: 'json' };
 
 /** Longer lines are data. */
 const lengthMax = 500;
@@ -40,12 +35,15 @@ const nested: ReadonlySet<string> = new Set([
   'operations',
 ]);
 
-/** Returns a function that finds these messages in text, line by line. Other lines stay as they are. */
-export function readerOf(codes: readonly Code[]): (text: Phrase) => Phrase {
+/** Returns a function that finds the sentences of these groups in text, line by line. Other lines stay as they are. */
+export function readerOf(...groups: readonly (keyof typeof sentences)[]): (text: Phrase) => Phrase {
   let patterns: readonly Pattern[] | undefined;
   const read = (text: string): Phrase => {
     // The more words a sentence has of its own, the more specific it is.
-    patterns ??= codes.map(patternOf).sort((one, other) => other.ownLength - one.ownLength);
+    patterns ??= groups
+      .flatMap((group) => Object.entries(sentences[group]))
+      .map(patternOf)
+      .sort((one, other) => other.ownLength - one.ownLength);
     for (const { code, expression } of patterns) {
       const found = expression.exec(text);
       if (found === null) continue;
@@ -72,15 +70,14 @@ function linesIn(text: string, read: (sentence: string) => Phrase): readonly Phr
 }
 
 interface Pattern {
-  readonly code: Code;
+  readonly code: string;
   readonly expression: RegExp;
   readonly ownLength: number;
 }
 
-/** Renders the English with a mark around the name of each argument, and turns those names into groups. */
-function patternOf(code: Code): Pattern {
-  const marks = new Proxy({}, { get: (_, name) => `\0${String(name)}\0` });
-  const parts = (catalogue[code] as Entry<unknown>).en(marks).split('\0');
+/** Turns each `<<argument>>` of a sentence into a group. */
+function patternOf([sentence, code]: readonly [string, string]): Pattern {
+  const parts = sentence.split(/<<(\w+)>>/);
   const source = parts.map((part, at) => {
     if (at % 2 === 0) return part.replace(/[.*+?^$(){}|[\]\\]/g, '\\$&');
     return parts.indexOf(part) < at ? `\\k<${part}>` : `(?<${part}>${shapes[part] ?? '.*?'})`;
@@ -89,20 +86,9 @@ function patternOf(code: Code): Pattern {
   return { code, expression: new RegExp(`^${source.join('')}$`), ownLength };
 }
 
-/** A history has the whole description of a failed restart. */
-export const storedCodes = Object.keys({
-  ...historyMessages,
-  ...storedHostMessages,
-  ...guestMessages,
-  ...circumstanceMessages,
-  ...startupMessages,
-}) as readonly Code[];
+export const storedPhrase = readerOf('history');
 
-export const storedPhrase = readerOf(storedCodes);
-
-export const refusalCodes = Object.keys(refusalMessages) as readonly Code[];
-
-const readRefusal = readerOf(refusalCodes);
+const readRefusal = readerOf('refusal');
 
 /** What a guest refused to simulate. It may end with the place in the program, as in `os.fork (at node.py:12)`. */
 export function storedRefusal(text: Phrase): Phrase {
@@ -110,4 +96,26 @@ export function storedRefusal(text: Phrase): Phrase {
   const [, feature, path = '', line = ''] = /^(.+) \(at (.+):(\d+)\)$/.exec(text) ?? [];
   if (feature === undefined) return readRefusal(text);
   return phrase`${readRefusal(feature)}${message('at-line', { path, line })}`;
+}
+
+interface StoredStart {
+  readonly namesNode: boolean;
+  readonly headline: string;
+  readonly output: string;
+}
+
+/** What the `problems` of a nemesis event say about a node's start. Earlier releases stored nothing else about it. */
+export function storedStart(problems: readonly string[], node: string, isRestart: boolean): StoredStart {
+  const own = problems
+    .filter((problem) => problem.split('\n', 1)[0]!.split(/\W+/).includes(node))
+    // Real processes prefix a problem with its action, and the simulator does not.
+    .findLast((problem) => isRestart || problem.startsWith('start: '));
+  // The hint comes last, and its continuation lines are indented like the output.
+  const [headline = '', ...details] = (own ?? problems.at(-1) ?? '').split('\n  hint: ', 1)[0]!.split('\n');
+  const printed = details.filter((line) => line.startsWith('    ') && line !== '    (nothing)');
+  return {
+    namesNode: own !== undefined,
+    headline: headline.replace(/^start: /, ''),
+    output: printed.map((line) => line.slice(4)).join('\n'),
+  };
 }

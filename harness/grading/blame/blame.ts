@@ -3,8 +3,8 @@
  * the machine works, it has what the program needs, and every complaint about it is refuted. In doubt the grade is
  * withheld, because a withheld item gets a second look and a zero does not.
  */
-import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
-import type { Problem } from '../../contract/results.ts';
+import { message, quotationsIn, type Phrase } from '../../contract/messages/index.ts';
+import { errorLineIn } from '../../text/errorLine.ts';
 import {
   absentMember,
   absentModule,
@@ -17,11 +17,12 @@ import {
 import { complaintsIn, type Complaint } from './complaints.ts';
 import { doubtAbout } from './failedImports.ts';
 import type { FailedProgram } from './failedProgram.ts';
+import type { StagedFailure } from './failure.ts';
 import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
 import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
 import { versionDoubt } from './versions.ts';
 
-/** What is known about a failure besides its account. What is unknown refutes nothing. */
+/** What is known about a failure besides its ending and output. What is unknown refutes nothing. */
 export interface Circumstances {
   readonly program?: FailedProgram | undefined;
   /** What a probe of the machine found wrong. */
@@ -36,59 +37,73 @@ export interface Circumstances {
 
 /** Undefined if the fault is inside the submission. */
 export function outsideCauseOf(
-  { kind: stage, explanation }: Pick<Problem, 'kind' | 'explanation'>,
+  failure: StagedFailure,
   circumstances: Circumstances = {},
 ): Withholding | undefined {
   const { program, machineFault, sharesPorts = false } = circumstances;
   if (machineFault !== undefined) return machineFault;
-  const [, takenPort] = /(?<=^ {2}hint: )port (\d+) is taken by another program/m.exec(explanation) ?? [];
+  const { stage, output, takenPort } = failure;
   if (sharesPorts && takenPort !== undefined)
     return machineFailed(message('port-in-use', { port: takenPort }));
 
-  // These lines are Ordeal's own, or repeat the manifest.
-  const account = explanation.replace(/^ {2}(command|in|hint): .*\n?/gm, '');
   // Later problems quote the responses of a program that did start, so only what can be verified counts.
   const hasStarted = stage === 'api' || stage === 'no-answer';
-  const complaints = complaintsIn(account, stage);
+  const complaints = complaintsIn(output, stage);
   const standing = complaints
     .filter(({ kind }) => !hasStarted || ['sandbox', 'python', 'npm'].includes(kind))
-    .find((complaint) => stands(complaint, account, circumstances));
+    .find((complaint) => stands(complaint, output, circumstances));
   if (standing !== undefined) return withholdingFor(standing);
+  const ended = outsideEnding(failure);
+  if (ended !== undefined) return ended;
 
   if (program === undefined) return undefined;
   const doubt = complaints
     .map((complaint) => doubtAbout(complaint, program))
     .find((one) => one !== undefined);
   if (hasStarted) return doubt;
-  const hidden = complaints.find((complaint) => isHiddenModule(complaint, account, program));
+  const hidden = complaints.find((complaint) => isHiddenModule(complaint, output, program));
   if (hidden !== undefined) return machineFailed(`No module named '${hidden.words}'`);
   const unmet = unmetDeclaration(program, complaints, stage === 'build');
   // A script whose interpreter is missing is reported as if it were missing itself.
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
-  const version = versionDoubt(account, program);
+  const version = versionDoubt(output, program);
   if (version !== undefined) return version;
-  if (isCertainMistake(account, program)) return undefined;
+  if (isCertainMistake(failure, program)) return undefined;
   if (unmet !== undefined) return notInstalled(unmet);
   if (doubt !== undefined) return doubt;
   // A start uses only what has been checked by now. A build also uses toolchains and servers, which have not.
-  return stage === 'build' && !explainsBuild(account, program) ? unexplainedBuild : undefined;
+  return stage === 'build' && !explainsBuild(failure, program) ? unexplainedBuild : undefined;
 }
 
-/** For an error of Ordeal's own, whose words can be trusted. */
+/** What the kernel sends when memory or a quota runs out. A limit of the sandbox is an ending of its own. */
+const limitSignals: readonly string[] = ['SIGKILL', 'SIGXCPU', 'SIGXFSZ'];
+/** How a shell reports that its child got SIGKILL. */
+const killedChildCode = 137;
+
+function outsideEnding({ ending, output }: StagedFailure): Withholding | undefined {
+  if (ending.kind === 'signal' && limitSignals.includes(ending.signal))
+    return machineFailed(message('killed-by', { signal: ending.signal }), 'limit');
+  if (ending.kind === 'exit' && ending.code === killedChildCode)
+    return machineFailed(message('exited', { code: ending.code }), 'limit');
+  if (ending.kind !== 'no-interpreter') return undefined;
+  return machineFailed(message('interpreter-failed', { interpreter: 'Python', error: errorLineIn(output) }));
+}
+
+/** For an error of Ordeal's own. It quotes the system, whose words can be trusted. */
 export function causeOfError(error: Phrase): Withholding {
-  const complaint = complaintsIn(inEnglish(error)).find(({ kind }) => kind === 'disk' || kind === 'limit');
+  const complaint = complaintsIn(quotationsIn(error)).find(({ kind }) => kind === 'disk' || kind === 'limit');
   return machineFailed(error, complaint === undefined ? 'machine' : withholdingFor(complaint).cause.kind);
 }
 
 function stands(
   complaint: Complaint,
-  account: string,
+  output: string,
   { program, isRepeatable = false, hadSpace = false }: Circumstances,
 ): boolean {
   const { kind, words } = complaint;
   if (program === undefined) return kind !== 'header';
   if (kind === 'member' || kind === 'ruby' || kind === 'java') return false;
-  if (['header', 'tool', 'python', 'npm'].includes(kind)) return isUnmet(complaint, account, program);
+  if (['header', 'tool', 'python', 'npm'].includes(kind)) return isUnmet(complaint, output, program);
   if (!isRepeatable) return true;
   if (kind === 'disk' && hadSpace) return false;
   // Words that the program has in its own code, and prints every time, are not the system's.

@@ -2,7 +2,7 @@
  * Reads what a failed build or start says that it lacked. A complaint is only a claim, since a program can print
  * anything. Pure.
  */
-import type { Problem } from '../../contract/results.ts';
+import type { StagedFailure } from './failure.ts';
 
 export interface Complaint {
   readonly kind:
@@ -34,11 +34,7 @@ const patterns: readonly Pattern[] = [
   ['limit', /\b(?:EDQUOT|EMFILE|ENFILE|ENOMEM|EFBIG|MemoryError)\b|\bspawn \S+ EAGAIN/g],
   ['limit', /can(?:no|')t fork|fork: (?:retry: )?Resource temporarily unavailable/gi],
   ['limit', /can't start new thread|pthread_create(?: failed|: )|Failed to reserve virtual memory/g],
-  // Without a limit of the sandbox to name, the signal came from outside, usually from the kernel's OOM killer.
-  ['limit', /(?<=^.{0,200})(?:was killed by SIG(?:KILL|XCPU|XFSZ)|exited with code 137)/g],
   ['machine', /Input\/output error|failed to map segment from shared object/gi],
-  // The simulator's interpreter starts before any of the program's code.
-  ['machine', /^\S+ did not start: .*/g],
   [
     'machine',
     /\bUnsupportedClassVersionError\b|go\.mod requires go >= [\d.]+|externally-managed-environment/g,
@@ -80,9 +76,9 @@ const buildPatterns: readonly Pattern[] = [
 ];
 
 /** In the order of the table. `stage` is the one that failed. */
-export function complaintsIn(account: string, stage: Problem['kind'] = 'start'): readonly Complaint[] {
+export function complaintsIn(output: string, stage: StagedFailure['stage'] = 'start'): readonly Complaint[] {
   return [...patterns, ...(stage === 'build' ? buildPatterns : [])].flatMap(([kind, pattern]) =>
-    [...account.matchAll(pattern)].map(([whole, ...parts]) => ({
+    [...output.matchAll(pattern)].map(([whole, ...parts]) => ({
       kind,
       words: parts.toReversed().join('.') || whole,
     })),

@@ -9,11 +9,11 @@ import type { Complaint } from './complaints.ts';
 import type { FailedProgram } from './failedProgram.ts';
 
 /** Whether what the complaint names is really needed, and really missing from the machine. */
-export function isUnmet({ kind, words: name }: Complaint, account: string, program: FailedProgram): boolean {
+export function isUnmet({ kind, words: name }: Complaint, output: string, program: FailedProgram): boolean {
   if (kind === 'tool')
     return isAbsolute(name) ? !existsSync(name) : findProgram(name) === null && !program.has(name);
   if (kind === 'header') return !program.spells(`"${name}"`) && !program.has(name);
-  return kind === 'python' ? isUnmetInPython(name, account, program) : isUnmetInNode(name, account, program);
+  return kind === 'python' ? isUnmetInPython(name, output, program) : isUnmetInNode(name, output, program);
 }
 
 /** A package or tool that the program names and this machine lacks, although the failure does not mention it. */
@@ -43,32 +43,32 @@ export function unmetDeclaration(
 /** Whether Python failed to import a module that this machine has, because the sandbox does not show it. */
 export function isHiddenModule(
   { kind, words: name }: Complaint,
-  account: string,
+  output: string,
   program: FailedProgram,
 ): boolean {
   if (kind !== 'python' || name.includes('.') || program.spells('No module named')) return false;
-  const quotesImport = new RegExp(`\\b(?:from|import) ${name}\\b`).test(account);
+  const quotesImport = new RegExp(`\\b(?:from|import) ${name}\\b`).test(output);
   return quotesImport && !lacksModule(program.commands, name);
 }
 
-function isUnmetInPython(dotted: string, account: string, program: FailedProgram): boolean {
+function isUnmetInPython(dotted: string, output: string, program: FailedProgram): boolean {
   const [name = ''] = dotted.split('.', 1);
   if (name === dotted && !lacksModule(program.commands, name)) return false;
   // Python itself or an installed package may be incomplete.
-  if (/File "[^"\n]*\/lib\/(?:python|pypy)[^"\n]*", line/.test(account) && !program.spells(name)) return true;
+  if (/File "[^"\n]*\/lib\/(?:python|pypy)[^"\n]*", line/.test(output) && !program.spells(name)) return true;
   // Python names a submodule only after it has found the package.
   if (name !== dotted) return false;
   return declaredForPython(program.folder).some((one) => moduleOf(one.name) === name.toLowerCase());
 }
 
 /** A name without a path is a package, unless the `./` before a file that nothing else uses was forgotten. */
-function isUnmetInNode(name: string, account: string, program: FailedProgram): boolean {
+function isUnmetInNode(name: string, output: string, program: FailedProgram): boolean {
   if (isBuiltin(name)) return false;
   if (declaredForNode(program.folder).some((one) => one.name === name)) return true;
   const isUnusedFile = (file: string): boolean =>
     program.has(file) && !program.commands.run.includes(file) && !program.spells(`/${name}`);
   if (['', '.js', '.mjs', '.cjs', '.ts'].some((extension) => isUnusedFile(name + extension))) return false;
-  return program.importsInNode(name) || (account.includes('node_modules/') && !program.spells(name));
+  return program.importsInNode(name) || (output.includes('node_modules/') && !program.spells(name));
 }
 
 function moduleOf(distribution: string): string {

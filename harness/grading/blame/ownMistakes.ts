@@ -1,35 +1,34 @@
-/** Finds evidence, in the account of a failed build or start, that the fault is inside the submission. */
+/** Finds evidence, in the ending and output of a failed build or start, that the fault is inside the submission. */
 import { basename } from 'node:path';
 import type { FailedProgram } from './failedProgram.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 
 const certainMistakes: readonly RegExp[] = [
-  // It exceeded a limit of the sandbox, which is the same on every machine.
-  /^.{0,200}was killed for /,
   /\b(?:Indentation|Tab)Error\b|invalid syntax|missing separator|\bEJSONPARSE\b/,
-  /^the program does not compile:/,
   // A file or a target that it names is not in it.
   /can't open file '|Cannot find module '[./]|attempted relative import/,
   /No rule to make target|no makefile found|Missing script|go\.mod file not found|could not find `Cargo\.toml`/,
   /Could not read package\.json|Could not open requirements file|file not found: |Could not find or load main class/,
   /undefined reference to|multiple definition of/,
-  /[\s:'](?!\/)[\w.-]*[./][\w./-]+'?: (?:No such file|not found)|\bspawn \.\S+ (?:ENOENT|EACCES)|cannot (?:open|stat) '?[\w.]/,
+  /(?:^|[\s:'])(?!\/)[\w.-]*[./][\w./-]+'?: (?:No such file|not found)|\bspawn \.\S+ (?:ENOENT|EACCES)|cannot (?:open|stat) '?[\w.]/,
 ];
 
 /** Whether the submission would fail like this on any machine. */
-export function isCertainMistake(account: string, program: FailedProgram): boolean {
-  const isSyntaxError = /\bSyntaxError\b/.test(account) && pointsToOwnLine(account, program);
-  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(account));
+export function isCertainMistake({ ending, output }: ProcessFailure, program: FailedProgram): boolean {
+  // The limits of the sandbox are the same on every machine.
+  if (ending.kind === 'limit' || ending.kind === 'not-compiled') return true;
+  const isSyntaxError = /\bSyntaxError\b/.test(output) && pointsToOwnLine(output, program);
+  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(output));
 }
 
 /** Whether a failed build blames a line of the submission, or says nothing but what the submission told it to. */
-export function explainsBuild(account: string, program: FailedProgram): boolean {
-  const [first = '', ...rest] = account.split('\n');
-  const printed = rest
-    .filter((line) => line.startsWith('    '))
+export function explainsBuild({ ending, output }: ProcessFailure, program: FailedProgram): boolean {
+  const printed = output
+    .split('\n')
     .map((line) => line.trim())
-    .filter((line) => line !== '' && line !== '(nothing)' && !makeSummary.test(line));
-  const isOwnExit = first.includes('exited with code') && printed.every((line) => program.spells(line));
-  return isOwnExit || pointsToOwnLine(account, program);
+    .filter((line) => line !== '' && !makeSummary.test(line));
+  const isOwnExit = ending.kind === 'exit' && printed.every((line) => program.spells(line));
+  return isOwnExit || pointsToOwnLine(output, program);
 }
 
 /** Make names a line of the Makefile whatever the command on it failed for. */
@@ -44,12 +43,12 @@ const scriptMistake =
 const failedCommand = /\bCalledProcessError\b|\bError: Command failed\b/;
 const stackFrame = /^\s*(?:at |File ")/;
 
-function pointsToOwnLine(account: string, program: FailedProgram): boolean {
+function pointsToOwnLine(output: string, program: FailedProgram): boolean {
   const names = new Set(program.files.map((file) => basename(file)));
   const namesOwnFile = (line: string, pattern: RegExp): boolean =>
     [...line.matchAll(pattern)].some(([, name = '']) => names.has(name));
-  const ranCommand = failedCommand.test(account);
-  return account
+  const ranCommand = failedCommand.test(output);
+  return output
     .split('\n')
     .filter((line) => !makeSummary.test(line) && !/\bwarning\b|node_modules\/|-packages\//i.test(line))
     .filter((line) => !(ranCommand && stackFrame.test(line)))

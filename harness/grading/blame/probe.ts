@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import { diskFull, machineFailed, unusableFolder, type Withholding } from './causes.ts';
 import { freeBytesIn, freeBytesMin, isFull } from '../../runtime/process/diskSpace.ts';
 
@@ -39,11 +40,16 @@ export function requireWorkingMachine(out: string, { executes = false } = {}): v
   throw new UsageError(messages[step]);
 }
 
-/** After a failed build or start, with its `account`. `out` is the output folder. */
-export function machineFaultAfter(account: string, out: string): Withholding | undefined {
+/** How a shell reports a command that it could not execute. */
+const notExecutableCode = 126;
+
+/** After a failed build or start. `out` is the output folder. */
+export function machineFaultAfter({ ending, output }: ProcessFailure, out: string): Withholding | undefined {
   // Many machines forbid executing files in these folders, which matters only to a program that tries.
-  const wasDenied = /permission denied|\bEACCES\b|failed to map segment|code 126\b/i.test(account);
-  const fault = faultIn(out, wasDenied) ?? faultIn(tmpdir(), wasDenied && account.includes(`${tmpdir()}/`));
+  const wasDenied =
+    /permission denied|\bEACCES\b|failed to map segment/i.test(output) ||
+    (ending.kind === 'exit' && ending.code === notExecutableCode);
+  const fault = faultIn(out, wasDenied) ?? faultIn(tmpdir(), wasDenied && output.includes(`${tmpdir()}/`));
   if (fault === undefined) return undefined;
   if (fault.step === 'spawn') return machineFailed(fault.error, 'limit');
   return fault.step === 'space' ? diskFull(fault.folder) : unusableFolder(fault.folder, fault.error);

@@ -20,20 +20,20 @@ const node22Features: readonly RegExp[] = [
 
 const timeoutMs = 20_000;
 
-export function versionDoubt(account: string, program: FailedProgram): Withholding | undefined {
-  const shows = (patterns: readonly RegExp[]): boolean => patterns.some((pattern) => pattern.test(account));
+export function versionDoubt(output: string, program: FailedProgram): Withholding | undefined {
+  const shows = (patterns: readonly RegExp[]): boolean => patterns.some((pattern) => pattern.test(output));
   if (shows(python312Syntax) && askPython(program, 'print(sys.version_info >= (3, 12))') !== 'True')
     return otherVersion('Python 3.12');
-  const [, nodeMajor] = /^ *Node\.js v(\d+)/m.exec(account) ?? [];
+  const [, nodeMajor] = /^ *Node\.js v(\d+)/m.exec(output) ?? [];
   if (Number(nodeMajor) < 22 && shows(node22Features)) return otherVersion('Node.js 22');
   // These are the errors of an API that has changed.
-  const pin = /\b(?:Attribute|Import|Type)Error: /.test(account) ? unmetPin(account, program) : undefined;
+  const pin = /\b(?:Attribute|Import|Type)Error: /.test(output) ? unmetPin(output, program) : undefined;
   return pin === undefined ? undefined : otherVersion(pin);
 }
 
-/** A package that the account mentions, and of which requirements.txt pins another release than the installed one. */
-function unmetPin(account: string, program: FailedProgram): string | undefined {
-  const words = new Set(account.toLowerCase().split(/\W+/));
+/** A package that the output mentions, and of which requirements.txt pins another release than the installed one. */
+function unmetPin(output: string, program: FailedProgram): string | undefined {
+  const words = new Set(output.toLowerCase().split(/\W+/));
   const pins = ownText(program.folder, 'requirements.txt').matchAll(/^([\w-]+) *[=~]= *(\d+\.\d+)/gm);
   for (const [, name = '', release = ''] of pins) {
     if (!words.delete(name.toLowerCase().replaceAll('-', '_'))) continue;

@@ -2,7 +2,7 @@
 import { stallAdvice } from '../../../reports/grade/stall.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
-import { stallKind, type Gap, type Problem, type Results } from '../../contract/results.ts';
+import { stallKind, type Gap, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { markGaps } from '../../results/evidence/marks.ts';
 import { returnsData } from '../../results/evidence/successes.ts';
@@ -16,6 +16,7 @@ import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import type { Op } from '../../contract/event.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
+import { failureOf } from '../blame/failure.ts';
 
 export interface TrialFinding extends Coded {
   readonly outcome: TrialOutcome;
@@ -174,15 +175,6 @@ function whyOf({ valid, reasons: [reason = ''], gaps = [] }: Results): Text {
 
 function textOf(gap: Gap): Text {
   return inEveryLanguage(phraseOf(gap, gap.text));
-}
-
-/** The failure of a build or a start, which may also be a later one of a node that was stopped. */
-export function failureOf({
-  problem,
-  gaps = [],
-}: Results): Pick<Problem, 'kind' | 'explanation'> | undefined {
-  const error = gaps[0]?.error;
-  return problem ?? (error === undefined ? undefined : { kind: 'start', explanation: error });
 }
 
 /** Whether the run failed, and only in ways that an overloaded machine can cause. */

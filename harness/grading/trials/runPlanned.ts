@@ -6,6 +6,7 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
+import { failureBehind } from '../blame/failure.ts';
 import { hasOwnGuest } from '../simulation/language.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
 import { trialKey, type Journal } from './journal.ts';
@@ -223,8 +224,9 @@ function undecided(
 ): GradedTrial {
   const trial = withCoded({ name, why: whyNot, runtime: 'sim', repeat, seconds: 0 });
   if (problem === undefined) return { ...trial, outcome: 'undecided' };
-  const outside = outsideCauseOf(problem, {
-    ...circumstancesOf(problem.explanation, context),
+  const failure = failureBehind(problem);
+  const outside = outsideCauseOf(failure, {
+    ...circumstancesOf(failure, context),
     isRepeatable: true,
   });
   return { ...trial, outcome: outside === undefined ? 'broken' : 'undecided', problem, ...outside };

@@ -22,6 +22,8 @@ import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../check/library.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
+import type { Problem } from '../../contract/results.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
@@ -29,9 +31,10 @@ import { causeOfError, type Circumstances } from '../blame/blame.ts';
 import { diskFull } from '../blame/causes.ts';
 import { waitForSpace, watchSpace } from '../../runtime/process/diskSpace.ts';
 import { failedProgramOf } from '../blame/failedProgram.ts';
+import { failureOf } from '../blame/failure.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
 import { explanations } from './explanations.ts';
-import { failureOf, outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
+import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
@@ -105,7 +108,7 @@ export async function runTrial(
     isCrowded: context.wasCrowded?.() === true,
     fullFolder,
     circumstances: failure && {
-      ...circumstancesOf(failure.explanation, context),
+      ...circumstancesOf(failure, context),
       isRepeatable: context.isRetry === true,
       hadSpace,
     },
@@ -121,7 +124,7 @@ export async function runTrial(
     ...(outcome === 'violated' && explanations(folder, history, results)),
     ...(results.problem && {
       problem: withCoded({
-        ...results.problem,
+        ...withoutFacts(results.problem),
         explanation: relativePaths(results.problem, results.problem.explanation),
       }),
     }),
@@ -130,11 +133,16 @@ export async function runTrial(
   });
 }
 
+/** The explanation quotes the same output, without the grader's paths. */
+function withoutFacts({ failure: _, ...problem }: Problem): Problem {
+  return problem;
+}
+
 /** Examines the machine and the program's files after a failed build or start. */
-export function circumstancesOf(account: string, { program, out }: TrialContext): Circumstances {
+export function circumstancesOf(failure: ProcessFailure, { program, out }: TrialContext): Circumstances {
   return {
     program: failedProgramOf(program),
-    machineFault: machineFaultAfter(account, out),
+    machineFault: machineFaultAfter(failure, out),
     sharesPorts: program.network !== 'netns',
   };
 }

@@ -1,10 +1,11 @@
 /** A host (hostMain.ts), as the worker sees it. The first thing that it does wrong ends it. */
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { CodedError, HarnessError, ProgramError } from '../../contract/exit.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { CodedError, HarnessError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Message } from '../effects.ts';
+import { loadFailure } from '../loadFailure.ts';
 import { Unsupported } from '../machine.ts';
 import { Garbled } from '../pipePair.ts';
 import { overrunIn, type Overrun } from '../watchdog.ts';
@@ -109,10 +110,9 @@ export class Host {
       this.watch.during(hostLimits.loadMs, () => alive(pipes.receive())),
     );
     if (unsupported !== undefined) throw new Unsupported(unsupported.slice(0, 4000));
-    if (problem !== undefined)
-      throw new ProgramError(
-        withCoded({ kind: problem[0], explanation: storedPhrase(problem[1].slice(0, 8000)) }),
-      );
+    if (problem === undefined) return;
+    const [kind, explanation, output] = problem;
+    throw loadFailure(kind, storedPhrase(explanation.slice(0, 8000)), output.slice(0, 8000));
   }
 
   private converse(call: Call, perform: (effect: Message) => unknown): CallEnd {

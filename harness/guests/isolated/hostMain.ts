@@ -29,9 +29,9 @@ async function load(programs: Programs): Promise<void> {
 }
 
 function refusalOf(error: unknown): Loaded {
-  if (error instanceof ProgramError)
-    return { problem: [error.problem.kind === 'build' ? 'build' : 'start', error.message] };
-  return { unsupported: refusedFeature(error) };
+  if (!(error instanceof ProgramError)) return { unsupported: refusedFeature(error) };
+  const { kind, explanation, failure } = error.problem;
+  return { problem: [kind === 'build' ? 'build' : 'start', explanation, failure?.output ?? ''] };
 }
 
 /** A call ends in the turn after the one in which it began, when its promises have settled. */

@@ -8,10 +8,10 @@ export const descriptors = { input: 3, output: 4 } as const;
 /** The worker's first message, once the host has said that it runs. The host replies with `Loaded`. */
 export type Programs = readonly { readonly origin: Origin; readonly precompiled: unknown }[];
 
-/** `problem` is the kind and the explanation of a ProgramError. */
+/** `problem` is the kind, the explanation and the output of a ProgramError. */
 export interface Loaded {
   readonly unsupported?: string;
-  readonly problem?: readonly ['build' | 'start', string];
+  readonly problem?: readonly ['build' | 'start', string, string];
 }
 
 type Constant =

@@ -79,7 +79,7 @@ const isLifeReply = isTuple(
   areEffects(lifeEffects),
   (then) => then === 'ask' || then === null || Number.isFinite(then),
 );
-const isProblem = isTuple(isOneOf('build', 'start'), isText);
+const isProblem = isTuple(isOneOf('build', 'start'), isText, isText);
 
 /** Throws Garbled. */
 export function asReply(value: unknown): Reply {
@@ -102,7 +102,7 @@ export function asLifePaths(value: unknown): LifePaths {
 
 /** Throws Garbled. */
 export function asLoaded(value: unknown): Loaded {
-  const { unsupported = '', problem = ['start', ''] } = (value ?? {}) as Record<string, unknown>;
+  const { unsupported = '', problem = ['start', '', ''] } = (value ?? {}) as Record<string, unknown>;
   if (value === null || !isText(unsupported) || !isProblem(problem)) throw new Garbled('not a greeting');
   return value as Loaded;
 }

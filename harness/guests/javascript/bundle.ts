@@ -6,9 +6,10 @@ import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import * as esbuild from 'esbuild';
 import type { BuildFailure, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
-import { ProgramError } from '../../contract/exit.ts';
+import type { ProgramError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
-import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
+import { joined, message, phrase } from '../../contract/messages/index.ts';
+import { loadFailure } from '../loadFailure.ts';
 import { Unsupported } from '../machine.ts';
 import { packageFolders } from './packageFiles.ts';
 import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
@@ -189,12 +190,8 @@ function compileError({ errors = [], message: complaint }: Partial<BuildFailure>
   const hint = errors.some(({ text }) => text.startsWith('Could not resolve'))
     ? [phrase`  ${message('install-packages')}`]
     : [];
-  const explanation = [
-    message('does-not-compile'),
-    ...(lines.length > 0 ? lines : [`  ${complaint}`]),
-    ...hint,
-  ];
-  return new ProgramError(withCoded({ kind: 'build', explanation: joined(explanation, '\n') }));
+  const output = lines.length > 0 ? lines.join('\n') : `  ${complaint}`;
+  return loadFailure('build', joined([message('does-not-compile'), output, ...hint], '\n'), output);
 }
 
 function framesIn(stack: string, probed: ProbedCode): readonly string[] {

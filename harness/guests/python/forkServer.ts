@@ -6,8 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { projectFile } from '../../build/projectFile.ts';
-import { HarnessError, ProgramError } from '../../contract/exit.ts';
-import { message, phrase, withCoded } from '../../contract/messages/index.ts';
+import { HarnessError } from '../../contract/exit.ts';
+import { message, phrase } from '../../contract/messages/index.ts';
+import { loadFailure } from '../loadFailure.ts';
 import { Unsupported } from '../machine.ts';
 import { PipePair } from '../pipePair.ts';
 import type { PythonLaunch } from './command.ts';
@@ -70,9 +71,7 @@ export class ForkServer {
       const { unsupported, problem } = await greetingOf(child, launch.interpreter);
       if (unsupported !== undefined) throw new Unsupported(unsupported);
       if (problem !== undefined)
-        throw new ProgramError(
-          withCoded({ kind: 'build', explanation: phrase`${message('does-not-compile')}\n  ${problem}` }),
-        );
+        throw loadFailure('build', phrase`${message('does-not-compile')}\n  ${problem}`, problem);
     } catch (error) {
       child.stdin.destroy();
       rmSync(settings.scratch, { recursive: true, force: true });
@@ -136,14 +135,7 @@ function greetingOf(child: ChildProcessWithoutNullStreams, interpreter: string):
   return new Promise((resolve, reject) => {
     let [stdout, stderr, open] = ['', '', 2];
     const fail = (why: string): void =>
-      reject(
-        new ProgramError(
-          withCoded({
-            kind: 'start',
-            explanation: message('interpreter-failed', { interpreter, error: why }),
-          }),
-        ),
-      );
+      reject(loadFailure('start', message('interpreter-failed', { interpreter, error: why }), why));
     child.on('error', ({ message }) => fail(message));
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));
     child.stdout.setEncoding('utf8').on('data', (text: string) => {

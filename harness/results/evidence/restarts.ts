@@ -5,7 +5,7 @@ import type { FaultEvent } from '../../contract/faultEvent.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
-import { startFailureIn } from '../../faults/failedStarts.ts';
+import { startFailureIn, type FailedStart } from '../../faults/failedStarts.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { oneLine } from './errors.ts';
@@ -16,35 +16,38 @@ const startupMs = 5000;
 /** Healing retries a failed start, so a node that came back at last leaves no gap. */
 export function restartGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
   const failures = downNodes(history).flatMap((node) => {
-    const error = restartError(events, node);
-    return error === undefined ? [] : [{ node, error: oneLine(error) }];
+    const failed = failedRestart(events, node);
+    return failed === undefined ? [] : [{ node, error: oneLine(failed.error), failure: failed.failure }];
   });
   const [first] = failures;
   if (first === undefined) return undefined;
   const nodes = failures.map(({ node }) => node);
-  const { error } = first;
+  const { error, failure } = first;
   return withCoded({
     code: 'no-restart',
     text: message('no-restart', { nodes: listOf(nodes, 'and'), error: storedPhrase(error) }),
     nodes,
     error,
+    ...(failure && { failure }),
   });
 }
 
 /** Why the last restart of a node failed, if it did. */
-function restartError(events: readonly FaultEvent[], node: string): string | undefined {
+function failedRestart(events: readonly FaultEvent[], node: string): FailedStart | undefined {
   let restartedNs = -Infinity;
-  let error: string | undefined;
+  let failed: FailedStart | undefined;
   for (const event of events) {
     if (restarts(event, node)) {
       restartedNs = event.timeNs;
-      error = undefined;
+      failed = undefined;
     }
-    if (event.kind === 'node-exited' && event.node === node)
-      error = event.timeNs - restartedNs < startupMs * nsPerMs ? event.why : undefined;
-    error = startFailureIn(event, node, restarts(event, node)) ?? error;
+    if (event.kind === 'node-exited' && event.node === node) {
+      const isStarting = event.timeNs - restartedNs < startupMs * nsPerMs;
+      failed = isStarting ? { error: event.why, failure: event.failures?.get(node) } : undefined;
+    }
+    failed = startFailureIn(event, node, restarts(event, node)) ?? failed;
   }
-  return error;
+  return failed;
 }
 
 function restarts(event: FaultEvent, node: string): boolean {

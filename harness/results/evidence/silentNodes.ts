@@ -42,7 +42,14 @@ export function silenceGap(history: History, events: readonly FaultEvent[]): Gap
     nodes: listOf(nodes, 'and'),
     detail: error === undefined ? '' : phrase`: ${storedPhrase(error)}`,
   });
-  return withCoded({ code: 'no-response', text, nodes, ...(error !== undefined && { error }) });
+  const failure = exit?.failures?.get(exit.node);
+  return withCoded({
+    code: 'no-response',
+    text,
+    nodes,
+    ...(error !== undefined && { error }),
+    ...(failure && { failure }),
+  });
 }
 
 /** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */

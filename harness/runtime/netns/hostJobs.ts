@@ -4,11 +4,15 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import { HarnessError } from '../../contract/exit.ts';
+import { phraseOfError, type Phrase } from '../../contract/messages/index.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import { runAlone, type Job, type JobEnd } from '../process/job.ts';
 import { NotStarted } from '../process/readiness.ts';
 
 type Request = { readonly kind: 'job'; readonly job: Omit<Job, 'signal'> } | { readonly kind: 'abort-job' };
-type Outcome = { readonly end: JobEnd } | { readonly failure: string; readonly isProgramFault: boolean };
+type Outcome =
+  | { readonly end: JobEnd }
+  | { readonly error: Phrase; readonly failure?: ProcessFailure | undefined };
 type Response = { readonly kind: 'job-ended' } & Outcome;
 
 /** Called inside the namespaces. Supports one job at a time. */
@@ -29,7 +33,8 @@ export async function runOnHost({ signal, ...job }: Job): Promise<JobEnd> {
   const outcome = await responded;
   signal?.removeEventListener('abort', abort);
   if ('end' in outcome) return outcome.end;
-  throw new (outcome.isProgramFault ? NotStarted : HarnessError)(outcome.failure);
+  const { error, failure } = outcome;
+  throw failure === undefined ? new HarnessError(error) : new NotStarted(error, failure);
 }
 
 /** Called on the host. Runs the child's jobs until the child disconnects. */
@@ -50,6 +55,6 @@ async function supervise(job: Job): Promise<Outcome> {
   try {
     return { end: await runAlone(job) };
   } catch (error) {
-    return { failure: (error as Error).message, isProgramFault: error instanceof NotStarted };
+    return { error: phraseOfError(error), failure: error instanceof NotStarted ? error.failure : undefined };
   }
 }

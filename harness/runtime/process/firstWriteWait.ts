@@ -1,13 +1,17 @@
 /** Waits until a cluster of real processes accepts a run's first write (harness/run/firstWrite.ts). */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { FirstWrite, Report, WireOutcome } from '../../contract/runtime.ts';
 import { firstWriteAttempts } from '../../run/firstWrite.ts';
 import type { Endpoint, NodeClient } from './nodeClient.ts';
 
 interface Cluster {
   endpoint(node: NodeId): Endpoint;
-  watch(watcher: { onExited(node: NodeId, why: string): void; onFailed(error: Error): void }): void;
+  watch(watcher: {
+    onExited(node: NodeId, why: string, failure?: ProcessFailure): void;
+    onFailed(error: Error): void;
+  }): void;
 }
 
 /** Returns the exits that the run would otherwise miss. Any exit ends the wait. Rejects if the cluster fails. */
@@ -20,7 +24,7 @@ export async function awaitFirstWrite(
   const exits: Report[] = [];
   let failure: Error | undefined;
   cluster.watch({
-    onExited: (node, why) => exits.push({ kind: 'exited', node, why }),
+    onExited: (node, why, how) => exits.push({ kind: 'exited', node, why, ...(how && { failure: how }) }),
     onFailed: (error) => (failure = error),
   });
   const endMs = performance.now() + write.limitMs;

@@ -84,6 +84,7 @@ export async function runJob(
       if (error instanceof HarnessError) throw error;
       throw new NotStarted(
         message('cannot-run', { command: shellCommand(command), error: (error as Error).message }),
+        { ending: { kind: 'not-spawned' }, output: (error as Error).message },
       );
     });
     if (signal?.aborted === true) onAbort();

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { joined, message } from '../../contract/messages/index.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { Damage, PowerLoss } from '../../contract/runtime.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
@@ -24,6 +25,7 @@ import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from
 import {
   accepts,
   describeNeverReady,
+  endingOf,
   hasListener,
   keepsRunning,
   listensWithin,
@@ -220,6 +222,14 @@ export class NodeSlot {
     return ((code ?? 0) !== 0 && this.complaintBesides(stderrTail)) || errorLineIn(stderrTail);
   }
 
+  /** How the last incarnation failed. The stream that says more comes last. */
+  failureOf(exit: Exit | null): ProcessFailure {
+    const { stderrTail, options } = this;
+    const stdoutTail = options.handshake === undefined ? tailOf(join(options.folder, 'stdout.log')) : '';
+    const tails = this.complaintBesides(stderrTail) ? [stderrTail, stdoutTail] : [stdoutTail, stderrTail];
+    return { ending: endingOf(exit), output: tails.filter((tail) => tail !== '').join('\n') };
+  }
+
   /** Some servers log to stdout, and only warn on stderr. With a handshake, stdout carries messages instead. */
   private complaintBesides(stderrTail: string): string | undefined {
     if (mentionsError(stderrTail) || this.options.handshake !== undefined) return undefined;
@@ -285,7 +295,9 @@ export class NodeSlot {
 
   private portTaken(): HarnessError {
     const { node, port } = this.place;
-    return new HarnessError(message('node-port-taken', { port, node }));
+    const description = message('node-port-taken', { port, node });
+    if (!this.wasReady) return new HarnessError(description);
+    return new NotStarted(description, { ending: { kind: 'not-spawned' }, output: '', takenPort: port });
   }
 
   private async launchOnce(signal: AbortSignal | undefined): Promise<HarnessError | null> {
@@ -341,6 +353,7 @@ export class NodeSlot {
     }
     const errors = join(this.options.folder, 'stderr.log');
     const output = join(this.options.folder, 'stdout.log');
+    const problem = portProblem(this.stderrTail, port, this.options.network?.tablesOf(node));
     return new NotStarted(
       describeNeverReady({
         place,
@@ -351,10 +364,11 @@ export class NodeSlot {
           this.stderrTail === '' || this.complaintBesides(this.stderrTail) !== undefined
             ? { text: tailOf(output), file: output }
             : { text: this.stderrTail, file: errors },
-        portProblem: portProblem(this.stderrTail, port, this.options.network?.tablesOf(node)),
+        portProblem: problem,
         listensOn,
         isUnderFaketime: typeof program.clock === 'object',
       }),
+      { ...this.failureOf(exit), ...(problem === 'taken' && { takenPort: port }) },
     );
   }
 
@@ -372,7 +386,7 @@ export class NodeSlot {
         hint: spawnHint(name, error.message, program.workingDirectory ?? this.place.dataDirectory),
       }),
     ];
-    return new NotStarted(joined(lines, '\n  '));
+    return new NotStarted(joined(lines, '\n  '), { ending: { kind: 'not-spawned' }, output: error.message });
   }
 
   private launchOf(program: NodeProgram, networkPrefix: readonly string[]): Launch {

@@ -23,7 +23,7 @@ import { postToHost } from './hostRequests.ts';
 import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
-import { describeExit } from './readiness.ts';
+import { describeExit, NotStarted } from './readiness.ts';
 import { ReadyClock } from './readyClock.ts';
 import { runJob, type Job, type JobEnd } from './job.ts';
 import type { ClusterWatcher, DrivenCluster } from './processDriver.ts';
@@ -287,6 +287,8 @@ export class ProcessCluster implements DrivenCluster {
       // A failed node action is reported to the run. An unresponsive supervisor is fatal.
       const isStart = action.kind === 'start' || action.kind === 'create';
       if (error instanceof HarnessError && !isStart) throw error;
+      if (isStart && error instanceof NotStarted && error.failure !== undefined)
+        for (const watcher of this.watchers) watcher.onNotStarted?.(action.node, error.failure);
       return `${action.kind}: ${(error as Error).message}`;
     }
   }
@@ -406,6 +408,7 @@ export class ProcessCluster implements DrivenCluster {
     if (slot?.onExit(exit) !== true) return;
     const errorLine = slot.errorLineOf(exit);
     const why = inEnglish(describeExit(exit)) + (errorLine === '' ? '' : `: ${errorLine}`);
-    for (const watcher of this.watchers) watcher.onExited(exit.node, why);
+    const failure = slot.failureOf(exit);
+    for (const watcher of this.watchers) watcher.onExited(exit.node, why, failure);
   }
 }

@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { ClusterAction, Command, DiskWrites, Held, Report, Run } from '../../contract/runtime.ts';
 import type { ClientCapture } from './capture/clientCapture.ts';
 import { PreciseTimer } from './preciseTimer.ts';
@@ -30,7 +31,8 @@ export interface DrivenCluster {
 }
 
 export interface ClusterWatcher {
-  readonly onExited: (node: NodeId, why: string) => void;
+  readonly onExited: (node: NodeId, why: string, failure?: ProcessFailure) => void;
+  readonly onNotStarted?: (node: NodeId, failure: ProcessFailure) => void;
   /** Called when a kill has damaged unsynced data. */
   readonly onDamaged?: (node: NodeId, what: string, bytes?: number) => void;
   readonly onWrites?: (node: NodeId, writes: DiskWrites) => void;
@@ -122,7 +124,9 @@ class ProcessDriver {
       options.deadlineMs,
     );
     options.cluster.watch({
-      onExited: (node, why) => this.report({ kind: 'exited', node, why }),
+      onExited: (node, why, failure) =>
+        this.report({ kind: 'exited', node, why, ...(failure && { failure }) }),
+      onNotStarted: (node, failure) => this.report({ kind: 'not-started', node, failure }),
       onDamaged: (node, what, bytes) => this.report({ kind: 'damaged', node, what, bytes }),
       onWrites: (node, writes) => this.report({ kind: 'writes', node, writes }),
       onHeld: (held) => this.report({ kind: 'held', ...held }),

@@ -4,11 +4,19 @@
  */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
+import {
+  joined,
+  message,
+  phrase,
+  phraseOfError,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import { isLinux, tcpSockets } from '../platform.ts';
 import { startHint, type StartEvidence } from './startHint.ts';
-import { HarnessError } from '../../contract/exit.ts';
+import { HarnessError, ProgramError } from '../../contract/exit.ts';
+import type { Ending, ProcessFailure } from '../../contract/processFailure.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { NodePlace, NodeProgram } from './program.ts';
 import type { ReadyClock } from './readyClock.ts';
@@ -17,6 +25,20 @@ import type { Exit } from './supervisor/control.ts';
 /** A process failed to build or start. The caller decides whether the harness or the user's program is at fault. */
 export class NotStarted extends HarnessError {
   override name = 'NotStarted';
+  /** Absent if a hook failed, and no process. */
+  readonly failure: ProcessFailure | undefined;
+
+  constructor(description: Phrase, failure?: ProcessFailure) {
+    super(description);
+    this.failure = failure;
+  }
+
+  asProgramError(kind: 'build' | 'start'): ProgramError {
+    const { failure } = this;
+    return new ProgramError(
+      withCoded({ kind, explanation: phraseOfError(this), ...(failure && { failure }) }),
+    );
+  }
 }
 
 const pollMs = 4;
@@ -144,6 +166,14 @@ function describeFailure({ place: { host, port }, program, exit, readyMs, listen
   return listensOn.length === 0 || listensOn.includes(port)
     ? message('not-listening', { host, port, ms: readyMs })
     : message('other-port', { listensOn: listensOn.join(', '), host, port });
+}
+
+/** `exit` is null if Ordeal gave up on the process. */
+export function endingOf(exit: Exit | null): Ending {
+  if (exit === null) return { kind: 'overdue' };
+  if (exit.broken !== null) return { kind: 'limit' };
+  if (exit.signal !== null) return { kind: 'signal', signal: exit.signal };
+  return exit.code === null ? { kind: 'unknown' } : { kind: 'exit', code: exit.code };
 }
 
 export function describeExit({ code, signal, broken }: Pick<Exit, 'code' | 'signal' | 'broken'>): Phrase {

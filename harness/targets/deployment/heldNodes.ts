@@ -4,6 +4,7 @@
  * nemesis wants that.
  */
 import type { NodeId } from '../../base/ids.ts';
+import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
 import type { ClusterWatcher } from '../../runtime/process/processDriver.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
@@ -22,7 +23,7 @@ export class HeldNodes {
 
   constructor(cluster: RunningCluster) {
     this.cluster = cluster;
-    cluster.watch({ onExited: (node, why) => this.onExited(node, why), onFailed: () => undefined });
+    cluster.watch({ onExited: this.onExited.bind(this), onFailed: () => undefined });
   }
 
   watch(watcher: ClusterWatcher): void {
@@ -88,11 +89,11 @@ export class HeldNodes {
     });
   }
 
-  private onExited(node: NodeId, why: string): void {
+  private onExited(node: NodeId, why: string, failure?: ProcessFailure): void {
     const fault = this.claimExit?.(node, why);
     if (fault !== undefined) return this.addHolder(node, fault);
     this.wanted.set(node, 'down');
-    for (const watcher of this.watchers) watcher.onExited(node, why);
+    for (const watcher of this.watchers) watcher.onExited(node, why, failure);
   }
 
   private addHolder(node: NodeId, fault: string): void {

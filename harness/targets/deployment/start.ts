@@ -3,16 +3,8 @@ import { mkdirSync } from 'node:fs';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { ProgramError } from '../../contract/exit.ts';
 import { hookedFault } from '../../contract/memberHooks.ts';
-import {
-  inEnglish,
-  phrase,
-  phraseOfError,
-  rewritten,
-  withCoded,
-  type Phrase,
-} from '../../contract/messages/index.ts';
+import { inEnglish, phrase, phraseOfError, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
 import { losesPower } from '../../faults/disk.ts';
 import { networkNamed } from '../../latency/networks.ts';
@@ -87,7 +79,10 @@ export async function startDeployment(
     await lifecycle.close(isKept);
     throw asProgramError(
       isKept
-        ? new NotStarted(phrase`${withRole(phraseOfError(error), deployment)}\n${keptIn(folder)}`)
+        ? new NotStarted(
+            phrase`${withRole(phraseOfError(error), deployment)}\n${keptIn(folder)}`,
+            error.failure,
+          )
         : error,
     );
   }
@@ -158,9 +153,7 @@ function withRole(description: Phrase, { roles }: Deployment): Phrase {
 }
 
 export function asProgramError(error: unknown): unknown {
-  return error instanceof NotStarted
-    ? new ProgramError(withCoded({ kind: 'start', explanation: phraseOfError(error) }))
-    : error;
+  return error instanceof NotStarted ? error.asProgramError('start') : error;
 }
 
 /** Wraps a cluster, replacing its `perform` method. */

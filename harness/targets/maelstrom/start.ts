@@ -60,7 +60,7 @@ export async function startMaelstrom(
   } catch (error) {
     if (!(error instanceof ProgramError) || problems.length === 0) throw error;
     throw new ProgramError(
-      withCoded({ kind: 'start', explanation: joined([phraseOfError(error), ...problems], '\n  ') }),
+      withCoded({ ...error.problem, explanation: joined([phraseOfError(error), ...problems], '\n  ') }),
     );
   }
 }

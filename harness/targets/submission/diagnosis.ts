@@ -103,7 +103,13 @@ export function submissionPreflight(
       ...lastLines.map((line) => phrase`    ${line}`),
       phrase`  ${message('hint', { hint })}`,
     ];
-    return withCoded({ kind: 'no-answer', explanation: joined(explanation, '\n') });
+    const exit = exitIn(history);
+    const failure = exit?.failures?.get(exit.node);
+    return withCoded({
+      kind: 'no-answer',
+      explanation: joined(explanation, '\n'),
+      ...(failure && { failure }),
+    });
   }
 
   return { run: check, diagnose };

@@ -180,8 +180,8 @@ export class NodeProcess {
       closing.off('close', onClose);
       const stderrTail = this.stderr?.tail() ?? '';
       const { group: processId } = this;
-      const isFileTooLarge = end.signal === 'SIGXFSZ';
       const fileMiB = this.launch.sandbox?.limits.fileMiB;
+      const isFileTooLarge = end.signal === 'SIGXFSZ' && fileMiB !== undefined;
       const broken = isFileTooLarge ? `writing a file of more than ${fileMiB} MiB` : this.broken;
       onExit({ node: this.launch.node, processId, ...end, broken, isUnexpected, stderrTail });
     };

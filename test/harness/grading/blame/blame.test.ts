@@ -6,10 +6,12 @@ import { outsideCauseOf, type Circumstances } from '../../../../harness/grading/
 import { diskFull } from '../../../../harness/grading/blame/causes.ts';
 import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import type { Ending } from '../../../../harness/contract/processFailure.ts';
 
 interface Failure extends Circumstances {
   readonly files: Readonly<Record<string, string>>;
   readonly printed: string;
+  readonly ending?: Ending;
   readonly run?: readonly [string, ...string[]];
   /** If present, the build failed. */
   readonly build?: readonly [string, ...string[]];
@@ -31,6 +33,23 @@ const declared = { 'requirements.txt': 'absent-helpers>=1' };
 
 const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
   [
+    'a kill from outside, whatever was logged',
+    'limit',
+    { files: {}, printed: 'invalid syntax', ending: { kind: 'signal', signal: 'SIGKILL' } },
+  ],
+  ['a kill under a shell', 'limit', { files: {}, printed: '', ending: { kind: 'exit', code: 137 } }],
+  ['a broken interpreter', 'machine', { files: {}, printed: '', ending: { kind: 'no-interpreter' } }],
+  [
+    'a build that takes too long',
+    'build',
+    { files: {}, build: make, printed: '', ending: { kind: 'overdue' } },
+  ],
+  [
+    'a build that only claims a limit',
+    'build',
+    { files: {}, build: make, printed: 'it was killed for nothing' },
+  ],
+  [
     'a declared module',
     'missing absent_helpers',
     { files: { ...declared, 'node.py': 'import absent_helpers' }, printed: noModule('absent_helpers') },
@@ -40,7 +59,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'missing absent-helpers',
     {
       files: { ...declared, 'node.py': 'try:\n  import absent_helpers\nexcept: exit(1)' },
-      printed: '(nothing)',
+      printed: '',
     },
   ],
   [
@@ -280,6 +299,14 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
 ];
 
 const broken: readonly (readonly [what: string, Failure])[] = [
+  ['a claim to have been killed', { files: {}, printed: 'n1 was killed by SIGKILL' }],
+  ["words that resemble Ordeal's", { files: {}, printed: 'store did not start: no journal' }],
+  ['a segmentation fault', { files: {}, printed: '', ending: { kind: 'signal', signal: 'SIGSEGV' } }],
+  ['a limit of the sandbox', { files: {}, build: make, printed: '', ending: { kind: 'limit' } }],
+  [
+    'source that does not compile',
+    { files: {}, build: make, printed: '?', ending: { kind: 'not-compiled' } },
+  ],
   [
     'a syntax error, whatever is declared',
     {
@@ -287,10 +314,7 @@ const broken: readonly (readonly [what: string, Failure])[] = [
       printed: 'File "node.py", line 2\nSyntaxError: invalid syntax',
     },
   ],
-  [
-    'an exit, if what is missing is not used',
-    { files: { ...declared, 'node.py': 'exit(1)' }, printed: '(nothing)' },
-  ],
+  ['an exit, if what is missing is not used', { files: { ...declared, 'node.py': 'exit(1)' }, printed: '' }],
   [
     'a misspelled part of a module',
     { files: { 'node.py': 'import http.servr' }, printed: `import http.servr\n${noModule('http.servr')}` },
@@ -461,6 +485,7 @@ describe('the blame for a failed build or start', () => {
     printed,
     run = ['python3', 'node.py'],
     build,
+    ending = { kind: 'exit', code: 1 },
     ...rest
   }: Failure): string | undefined {
     const own = mkdtempSync(join(folder(), 'program-'));
@@ -469,10 +494,8 @@ describe('the blame for a failed build or start', () => {
       writeFileSync(join(own, file), text);
     }
     const program = new FailedProgram(own, { run, ...(build && { build }) });
-    const output = printed.split('\n').map((line) => `    ${line}`);
-    const explanation = ['it exited with code 1', '  last lines of output (log):', ...output].join('\n');
     const found = outsideCauseOf(
-      { kind: build === undefined ? 'start' : 'build', explanation },
+      { stage: build === undefined ? 'start' : 'build', ending, output: printed },
       { program, ...rest },
     );
     return found && Object.values(found.cause).join(' ');

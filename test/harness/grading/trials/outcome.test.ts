@@ -9,6 +9,7 @@ import {
   type TrialFinding,
 } from '../../../../harness/grading/trials/outcome.ts';
 import { textIn, type TrialOutcome } from '../../../../harness/contract/grading.ts';
+import type { Ending } from '../../../../harness/contract/processFailure.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
 import { fault, heal, read, times, write, type Step } from '../../results/evidence/runs.ts';
 import {
@@ -152,7 +153,6 @@ describe('the outcome of a trial', () => {
     const byMachine = [
       'node n1 could not be started: spawn node EMFILE',
       'node n1 could not be started: spawn python3 EAGAIN',
-      'node n1 was killed by SIGKILL before it listened',
       printed('OSError: [Errno 28] No space left on device'),
       printed('cc1: error: Cannot allocate memory'),
       printed('sh: 1: unzip: not found'),
@@ -161,7 +161,7 @@ describe('the outcome of a trial', () => {
       printed('make: gcc: No such file or directory'),
     ];
     const byProgram = [
-      'node n1 was killed for using more than 1024 MiB of memory',
+      printed('n1 was killed by SIGKILL'),
       printed('sh: 1: ./server: not found'),
       printed('node.c:1:10: fatal error: store.h: No such file or directory'),
       printed('KeyError: not found'),
@@ -170,6 +170,12 @@ describe('the outcome of a trial', () => {
     for (const kind of ['build', 'start'] as const) {
       for (const text of byMachine) assert.equal(after(kind, text), 'disturbed', text);
       for (const text of byProgram) assert.equal(after(kind, text), 'broken', text);
+      const ended = (ending: Ending): string =>
+        outcome(
+          recorded([], { problem: { kind, explanation: 'n1 failed', failure: { ending, output: '' } } }),
+        );
+      assert.equal(ended({ kind: 'signal', signal: 'SIGKILL' }), 'disturbed');
+      assert.equal(ended({ kind: 'limit' }), 'broken');
     }
   });
 

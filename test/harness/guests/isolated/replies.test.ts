@@ -33,7 +33,7 @@ describe("a host's replies", () => {
   it('must have the shape of the protocol', () => {
     const end = [null, false];
     const effects = [
-      ...[['constructor'], ['__proto__'], [['flush']], 'flush', ['flush', 1], ['abort', 'forged']],
+      ...[['constructor'], ['__proto__'], [['flush']], 'flush', ['flush', 1], ['abort', 'forged', '']],
       ...[
         ['schedule', 1, null],
         ['listen', 65_536],
@@ -41,8 +41,8 @@ describe("a host's replies", () => {
         ['exit', {}],
       ],
       ...[
-        ['exceeded', 'linearizable', 'forged'],
-        ['output', 'history', 'forged'],
+        ['exceeded', 'linearizable', 'forged', ''],
+        ['output', 'history', 'forged', ''],
       ],
     ];
     for (const reply of [null, {}, [[]], [[], 5], [{}, end], ...effects.map((one) => [[one], end])])
@@ -55,9 +55,9 @@ describe("a host's replies", () => {
       ],
       end,
     ]);
-    for (const loaded of [null, { unsupported: 1 }, { problem: ['api', 'forged'] }])
+    for (const loaded of [null, { unsupported: 1 }, { problem: ['api', 'forged', ''] }])
       assert.throws(() => asLoaded(loaded), Garbled);
-    asLoaded({ problem: ['build', 'it does not compile'] });
+    asLoaded({ problem: ['build', 'it does not compile', 'a.js:1'] });
   });
 
   it('are refused if they are malformed or endless', () =>
