@@ -9,8 +9,7 @@ import { realSeconds, secondsOf, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
 import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
 import { measureOnProcesses } from './processes/measureOnProcesses.ts';
-import { recommend } from './recommendations.ts';
-import { conditionsOf, subjectResults, type Measurements, type PhaseResults } from './results.ts';
+import { resultsOf, type Measurements, type PhaseResults } from './results.ts';
 import type { SimTask } from './simulated/benchSimMain.ts';
 import type { BenchSteps } from './steps.ts';
 
@@ -91,10 +90,8 @@ async function runShortlist(
   sim: ReadonlyMap<string, Measured>,
   { folder, steps, signal }: MeasureContext,
 ): Promise<PhaseResults> {
-  const results = subjectResults(plan, { sim, real: new Map() });
-  const subjects = plan.modes.sim
-    ? shortlistOf(results, recommend(results, [], conditionsOf(plan)))
-    : plan.subjects;
+  const results = resultsOf(plan, { sim, real: new Map(), isPartial: true, error: null }, '');
+  const subjects = plan.modes.sim ? shortlistOf(results.subjects, results.answers) : plan.subjects;
   // Node data goes into the output folder, because the temporary directory may be a RAM disk. Like a run folder, it
   // is a direct child: the output folder may be inside a program's folder, and copies of a program omit the parent of
   // the cluster's folder.

@@ -12,7 +12,7 @@ import { writeCounterexamples } from './counterexamples/store.ts';
 import { benchCsv } from './csv.ts';
 import type { BenchFolder } from './folder.ts';
 import { systemOf, type BenchPlan } from './plan/plan.ts';
-import { recommend } from './recommendations.ts';
+import { withAnswers } from './recommendations.ts';
 import { comparisonsOf } from './statistics/comparisons.ts';
 import { asReference } from './system.ts';
 import { toleranceOf } from './tolerance.ts';
@@ -20,8 +20,7 @@ import { checkProbes } from './verdicts.ts';
 import { defaultSweeps } from './plan/setup.ts';
 import { estimateOf } from './deployment/formula.ts';
 import { protocols } from './deployment/protocols.ts';
-import { tradeOffsOf } from '../../reports/bench/decision/data.ts';
-import type { Requirements } from '../../reports/bench/decision/requirements.ts';
+import { smallestClusterFor } from './deployment/smallestCluster.ts';
 import { viewOf } from '../../reports/bench/view.ts';
 
 type BySubjectName = ReadonlyMap<string, Measured>;
@@ -58,18 +57,12 @@ export function resultsOf(plan: BenchPlan, measurements: Measurements, launcher:
     ...(plan.search && { search: plan.search }),
     subjects,
     comparisons,
-    answers: recommend(subjects, comparisons, conditionsOf(plan)),
+    answers: [],
     ...(isPartial && { isPartial }),
     ...(error instanceof ProgramError && { problem: error.problem }),
   };
-  const view = viewOf(results, {});
-  const answers = results.answers.map((answer) => ({ ...answer, tradeOffs: tradeOffsOf(answer, view) }));
-  return { ...results, answers };
-}
-
-/** What the recommendations have to meet. */
-export function conditionsOf({ requirements, config }: BenchPlan): Partial<Requirements> {
-  return { ...requirements, failureProbability: config.failureProbability ?? defaultFailureProbability };
+  const smallestCluster = smallestClusterFor(plan, viewOf(results, {}));
+  return withAnswers({ ...results, ...(smallestCluster && { smallestCluster }) });
 }
 
 /** The legacy default is now spelled with explicit sweeps. */
@@ -78,10 +71,10 @@ export function reproOf({ config }: BenchPlan): string {
   return reproCommand({ ...config, sweep });
 }
 
-export function subjectResults(
+function subjectResults(
   plan: BenchPlan,
   measurements: Pick<Measurements, 'sim' | 'real'>,
-  launcher = '',
+  launcher: string,
 ): readonly SubjectResults[] {
   return plan.subjects.map((subject) => {
     const system = systemOf(plan, subject);

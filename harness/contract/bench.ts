@@ -30,10 +30,19 @@ export interface BenchResults {
   readonly comparisons: readonly Comparison[];
   /** The first is the recommendation. */
   readonly answers: readonly Recommendation[];
+  /** Present if no subject survives enough, but a cluster of another size or with other quorums would. */
+  readonly smallestCluster?: SmallestCluster;
   /** The benchmark was interrupted, so some measurements are missing. */
   readonly isPartial?: true;
   /** Why a submission could not be measured. */
   readonly problem?: Problem;
+}
+
+export interface SmallestCluster {
+  readonly name: string;
+  readonly nodes: number;
+  /** Over how many regions they are spread evenly, if lost regions have to be survived. */
+  readonly regions?: number;
 }
 
 export interface BenchRequirements {
@@ -41,6 +50,7 @@ export interface BenchRequirements {
   /** Node failures to survive. */
   readonly failures?: number;
   readonly lostRegions?: number;
+  /** By default, as many as `failures`. */
   readonly lostDisks?: number;
   /** Of availability: 3 is 99.9 %. */
   readonly nines?: number;
@@ -342,6 +352,6 @@ export interface Recommendation {
   readonly runnerUp?: string;
   /** The other subjects that meet the requirement, with a latency within 5 %. */
   readonly ties?: readonly string[];
-  /** What the subject survives and gives up, or else which requirements to relax. */
+  /** The requirements, the subject's risks and the next faster choice; or else what would help. */
   readonly tradeOffs?: readonly string[];
 }

@@ -7,7 +7,7 @@ import { implies } from '../../harness/verdict/levels.ts';
 
 const freshShare = 0.999;
 
-/** The second recommendation requires fresh reads this long after a write. */
+/** The second answer in bench.json requires fresh reads this long after a write. */
 export const recommendedFreshAfterMs = 10;
 
 export function claims({ claim }: SubjectResults, level: Guarantee): boolean {

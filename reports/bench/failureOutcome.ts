@@ -5,11 +5,11 @@ import { interruptionMs, stoppedBy } from './findings.ts';
 /** Shorter interruptions are the requests that were under way when the node failed. */
 export const interruptionMinMs = 50;
 
-/** `survives`, `survives, after 1.2 s` or `writes fail`. */
-export function describeOutcome(failure: FailureResults): string {
-  const [stopped, alsoStopped] = stoppedBy(failure);
+/** `serves`, `serves, after 1.2 s` or `writes fail`. It says nothing about lost writes. */
+export function describeOutcome(failure: FailureResults, kinds = stoppedBy(failure)): string {
+  const [stopped, alsoStopped] = kinds;
   if (stopped !== undefined) return `${alsoStopped ? 'both' : stopped} fail`;
   const ms = interruptionMs(failure);
-  if (ms < interruptionMinMs) return 'survives';
-  return `survives, after ${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
+  if (ms < interruptionMinMs) return 'serves';
+  return `serves, after ${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
 }

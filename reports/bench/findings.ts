@@ -63,7 +63,7 @@ export function failuresSurvived(measured: Pick<Measured, 'failures'>, nodes: nu
   const down = worstNodeDown(measured);
   if (down === undefined || stoppedBy(down).length > 0) return 0;
   const cut = measured.failures.find(({ failure }) => failure === 'minority-cut');
-  return cut && stoppedBy(cut).length === 0 ? Math.floor((nodes - 1) / 2) : 1;
+  return cut && stoppedBy(cut).length === 0 ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
 }
 
 /** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */

@@ -43,9 +43,9 @@ function OneRound({ plane }: { readonly plane: Plane }): JSX.Element {
       the other to keep reads fresh.{' '}
       {readOne?.load && balanced?.load && majority < n && (
         <>
-          <b>r=1 w={n} buys</b> fresh reads in {median(readOne, 'read')}, against {median(balanced, 'read')}{' '}
-          with majorities. <b>The cost:</b> writes take {median(readOne, 'write')} instead of{' '}
-          {median(balanced, 'write')}
+          <b>r=1 w={n} buys</b> fresh reads in {mean(readOne, 'read')}, against {mean(balanced, 'read')} with
+          majorities. <b>The cost:</b> writes take {mean(readOne, 'write')} instead of{' '}
+          {mean(balanced, 'write')}
           {unavailableKinds(readOne).includes('writes') && ', and fail when one node is down'}.
         </>
       )}
@@ -68,9 +68,9 @@ function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRou
       </p>
       {before?.load && after?.load && readOneBefore?.load && readOne?.load && (
         <p>
-          <b>The cost of ABD:</b> with majorities, writes take {median(after, 'write')} instead of{' '}
-          {median(before, 'write')}. Every operation needs max(r, w) replicas, so with r=1 w={n}, reads take{' '}
-          {median(readOne, 'read')} instead of {median(readOneBefore, 'read')}
+          <b>The cost of ABD:</b> with majorities, writes take {mean(after, 'write')} instead of{' '}
+          {mean(before, 'write')}. Every operation needs max(r, w) replicas, so with r=1 w={n}, reads take{' '}
+          {mean(readOne, 'read')} instead of {mean(readOneBefore, 'read')}
           {unavailableKinds(readOne).includes('reads') && ', and fail when one node is down'}.
         </p>
       )}
@@ -78,8 +78,8 @@ function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRou
   );
 }
 
-function median({ load }: SubjectView, kind: 'read' | 'write'): string {
-  return milliseconds(load?.[kind].response.at.p50).replace(' ', '\u00a0');
+function mean({ load }: SubjectView, kind: 'read' | 'write'): string {
+  return milliseconds(load?.[kind].response.meanMs).replace(' ', '\u00a0');
 }
 
 function unavailableKinds({ measured }: SubjectView): readonly string[] {

@@ -138,10 +138,11 @@ export function Lines(props: {
 }
 
 function rank(subject: SubjectView): number {
-  return subject.answers.length + (subject.isBroken ? 1 : 0);
+  return Number(subject.isRecommended) + (subject.isBroken ? 1 : 0);
 }
 
 /** The CSS class of a subject's marks: `broken`, the recommendation that it won, or `other`. */
 export function markClassOf(subject: SubjectView): string {
-  return subject.isBroken ? 'broken' : (subject.answers[0] ?? 'other');
+  if (subject.isBroken) return 'broken';
+  return subject.isRecommended ? 'recommended' : 'other';
 }

@@ -12,7 +12,7 @@ import { Panel } from '../page/panel.tsx';
 const definitions: readonly (readonly [what: string, how: string])[] = [
   [
     'Best',
-    'The configuration with the lowest mean latency under the first load in the table below. Configurations that have errors, or become unavailable with one node down, rank below all others. Latencies within 5 % count as equal; ties go to the smaller cluster, then to a linearizable configuration. Deployments across regions are ranked by the latency computed from the round trips, which does not depend on the seed.',
+    'The configuration with the lowest mean latency under the first load in the table below, among those that meet the requirements and have no errors. Latencies within 5 % tie. A configuration never wins a tie against one that is at least as fast, available and durable, and better in one of these; otherwise the smaller cluster wins, then the more available. Deployments across regions are ranked by the latency computed from the round trips, which does not depend on the seed.',
   ],
   [
     'Latency',
@@ -32,7 +32,7 @@ const definitions: readonly (readonly [what: string, how: string])[] = [
   ],
   [
     'One node down',
-    'A configuration survives if its reads and writes succeed again while the node stays down. As a percentage, it is the share of operations that succeeded during the whole outage, including any failover. For systems with a leader, the worse of two results is shown: with the leader down, and with a follower down.',
+    'A configuration serves if its reads and writes succeed again while the node stays down. As a percentage, it is the share of operations that succeeded during the whole outage, including any failover. For systems with a leader, the worse of two results is shown: with the leader down, and with a follower down.',
   ],
   [
     'p99',

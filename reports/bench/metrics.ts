@@ -1,9 +1,10 @@
 /** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
 import type { Times } from '../../harness/contract/bench.ts';
-import { toleratedFailures } from './availability.ts';
-import { stoppedBy, wasLinearizable, worstNodeDown } from './findings.ts';
+import { meanMsOf } from './decision/requirements.ts';
+import { latenciesOf, readPercentOf, stoppedByOneNode, survivalOf } from './decision/profile.ts';
+import { wasLinearizable, worstNodeDown } from './findings.ts';
 import { availabilityText } from '../data/availability.ts';
-import { count, share, milliseconds } from '../data/format.ts';
+import { count, plural, share, milliseconds } from '../data/format.ts';
 import type { SubjectView } from './view.ts';
 
 export interface Metric {
@@ -32,6 +33,11 @@ function latency(
   };
 }
 
+function rankedMs({ results, measured, load }: SubjectView): number | null {
+  const latencies = measured && latenciesOf(results, measured);
+  return latencies && load && meanMsOf(latencies, readPercentOf(load));
+}
+
 function fresh(afterMs: number): Metric {
   return {
     id: `fresh-${afterMs}`,
@@ -50,7 +56,7 @@ const ninesMax = 13;
 export const metrics: readonly Metric[] = [
   latency('read', 'read median', ({ response }) => response.at.p50, 'read'),
   latency('write', 'write median', ({ response }) => response.at.p50, 'write'),
-  latency('mean', 'mean latency', ({ response }) => response.meanMs),
+  { id: 'mean', name: 'mean latency', better: 'less', of: rankedMs, text: milliseconds },
   latency('p99', 'p99', ({ response }) => response.at.p99),
   {
     id: 'throughput',
@@ -86,6 +92,9 @@ export const metrics: readonly Metric[] = [
     text: String,
   },
 ];
+
+/** Latency, freshness, availability (computed, or else measured) and durability. The grids are coloured by these. */
+export const decidingMetrics: readonly string[] = ['mean', 'fresh-0', 'available', 'availability', 'disks'];
 
 /** The metrics that at least one subject has. Exact availabilities say more than a run with one node down. */
 export function measuredMetrics(subjects: readonly SubjectView[]): readonly Metric[] {
@@ -123,10 +132,12 @@ export function describeLinearizability({ results, measured }: SubjectView): str
 }
 
 export function describeNodeDown({ measured, results }: SubjectView): string {
-  const down = measured && worstNodeDown(measured);
-  if (!down) return '– one node down: not measured';
-  const stopped = stoppedBy(down);
+  const survival = measured && survivalOf(results, measured);
+  if (!measured || !survival || survival.isUntested) return '– one node down: not measured';
+  const stopped = stoppedByOneNode(results, measured);
   if (stopped.length > 0) return `✗ one node down: ${stopped.join(' and ')} fail`;
-  const failures = results.tolerance ? toleratedFailures(results.tolerance) : 1;
-  return `✓ survives ${failures > 1 ? `${failures} nodes` : 'one node'} down`;
+  const { failures, tolerance } = survival;
+  if (tolerance === null) return `✓ served with ${plural(failures, 'node')} down`;
+  if (tolerance.lostDisks === 0) return '✗ one node lost: can lose writes';
+  return `✓ survives ${plural(Math.min(failures, tolerance.lostDisks), 'node failure')}`;
 }

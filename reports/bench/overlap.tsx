@@ -35,7 +35,7 @@ export function OverlapLegend({ subjects }: { readonly subjects: readonly Subjec
         <li>
           <span class="frame" /> r + w ≤ n: it may reach none, even without faults
         </li>
-        {subjects.some(({ answers }) => answers.length > 0) && <li>★ recommended</li>}
+        {subjects.some(({ isRecommended }) => isRecommended) && <li>★ recommended</li>}
       </ul>
       <p class="note">
         “Fresh” is measured without faults, for one write at a time. A read may or may not see a write that is

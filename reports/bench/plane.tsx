@@ -4,7 +4,7 @@
  */
 import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';
-import { measuredMetrics, shadeOf, describeNodeDown, type Metric } from './metrics.ts';
+import { decidingMetrics, measuredMetrics, shadeOf, describeNodeDown, type Metric } from './metrics.ts';
 import { MetricsTable } from './metricsTable.tsx';
 import { Counterexamples, LinearizabilityLink } from './counterexamples.tsx';
 import { Lesson } from './lesson.tsx';
@@ -20,7 +20,7 @@ export function Planes({
   readonly view: BenchView;
   readonly planes: readonly Plane[];
 }): JSX.Element {
-  const shown = measuredMetrics(view.subjects);
+  const shown = measuredMetrics(view.subjects).filter(({ id }) => decidingMetrics.includes(id));
   return (
     <section id="plane">
       <h2>All configurations</h2>
@@ -147,7 +147,12 @@ function Cell({
         {subject?.measured ? 'no response' : 'not measured'}
       </td>
     );
-  const classes = ['cell', isStrict && 'strict', subject.isBroken && 'broken', ...subject.answers];
+  const classes = [
+    'cell',
+    isStrict && 'strict',
+    subject.isBroken && 'broken',
+    subject.isRecommended && 'recommended',
+  ];
   return (
     <td class={classes.filter(Boolean).join(' ')}>
       {figures.map((figure) => {
@@ -161,7 +166,7 @@ function Cell({
         );
       })}
       <CellDetails subject={subject} />
-      <Badges subject={subject} length="long" />
+      <Badges subject={subject} />
     </td>
   );
 }
@@ -181,7 +186,7 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
     <ul class="small-figures">
       {kinds.map(([kind, { response }]) => (
         <li key={kind}>
-          {kind} <b>{milliseconds(response.at.p50)}</b> <small>p99 {milliseconds(response.at.p99)}</small>
+          {kind} <b>{milliseconds(response.meanMs)}</b> <small>p99 {milliseconds(response.at.p99)}</small>
         </li>
       ))}
       {immediate !== undefined && (

@@ -1,21 +1,15 @@
-/** The top of the page: what was compared, and the two recommendations. */
+/** The top of the page: what was compared, and the recommendation. */
 import type { JSX } from 'preact';
-import type { Recommendation, SubjectResults } from '../../harness/contract/bench.ts';
+import type { SubjectResults } from '../../harness/contract/bench.ts';
 import { oneRoundOptions } from './findings.ts';
 import { listed, percent, plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { tradeOffsOf } from './decision/data.ts';
+import { answerOf, type DecisionData } from './decision/answer.ts';
+import { caveatsOf } from './decision/caveats.ts';
+import { Choice, withNonBreakingSpaces } from './decision/choice.tsx';
 import { isAbd, planesOf, replicasOf, sizeOf, formatQuorum } from './planes.ts';
 import { clientsSentence, networkPhrase } from './regionView.ts';
-import { alsoFresh, modeNames, repeatedRecommendation, type BenchView, type SubjectView } from './view.ts';
-import { describeDeployment } from './deploymentText.ts';
-
-/** When each recommendation applies. */
-const conditions: Readonly<Record<Recommendation['question'], string>> = {
-  linearizable: 'If operations must be linearizable',
-  guarantee: 'For your requirements',
-  fresh: 'If reads may be up to 10 ms stale',
-};
+import { modeNames, type BenchView, type SubjectView } from './view.ts';
 
 export function headline(view: BenchView): string {
   if (view.subjects.length === 1) return 'How does it perform?';
@@ -25,13 +19,17 @@ export function headline(view: BenchView): string {
 
 export function Recommendations({
   view,
+  decision,
   isRunning,
 }: {
   readonly view: BenchView;
+  readonly decision: DecisionData;
   readonly isRunning: boolean;
 }): JSX.Element {
-  const { answers, isPartial } = view.results;
-  const repeated = repeatedRecommendation(answers);
+  const { isPartial } = view.results;
+  const answer = answerOf(decision);
+  const chosen = view.subjects.find(({ name }) => name === answer.best?.name);
+  const remarks = [describeQuorums(chosen) ?? [], caveatsOf(view, answer, decision.initial)].flat();
   return (
     <header class="answers" id="answers">
       <h1>{headline(view)}</h1>
@@ -48,64 +46,16 @@ export function Recommendations({
             : 'This benchmark was interrupted, so the results are partial.'}
         </p>
       )}
-      <div class="columns">
-        {answers
-          .filter((answer) => answer !== repeated)
-          .map((answer) => (
-            <RecommendationCard key={answer.question} recommendation={answer} view={view} />
-          ))}
+      <div id="choice">
+        <Choice data={decision} requirements={decision.initial} />
       </div>
-      {repeated && <p>{alsoFresh}</p>}
-    </header>
-  );
-}
-
-function RecommendationCard({
-  recommendation,
-  view,
-}: {
-  readonly recommendation: Recommendation;
-  readonly view: BenchView;
-}): JSX.Element {
-  const { question, subject, details } = recommendation;
-  const tradeOffs = tradeOffsOf(recommendation, view);
-  const chosen = view.subjects.find(({ results }) => results.subject.name === subject);
-  const sentence = visible(recommendation.sentence, 400);
-  const name = chosen && sentence.startsWith(chosen.name) ? chosen.name : '';
-  // The trade-offs begin with the deployment, which is part of the answer.
-  const shown = chosen ? describeDeployment(chosen.results).length : 0;
-  const sizes = describeQuorums(chosen);
-  return (
-    <article class={`answer ${subject === null ? 'none' : question}`}>
-      <h2>{conditions[question]}</h2>
-      <p class="sentence">
-        {name !== '' && <strong>{name}</strong>}
-        {withNonBreakingSpaces(sentence.slice(name.length))}
-      </p>
-      {shown > 0 ? <Notes notes={tradeOffs.slice(0, shown)} /> : sizes !== null && <p>{sizes}</p>}
-      {tradeOffs.length + details.length > shown && (
-        <details open={subject === null}>
-          <summary>Trade-offs and alternatives</summary>
-          <Notes notes={tradeOffs.slice(shown)} />
-          {details.map((detail) => (
-            <p key={detail} class="note">
-              {withNonBreakingSpaces(visible(detail, 600))}
-            </p>
-          ))}
-        </details>
+      {remarks.length > 0 && (
+        <p class="note">
+          {chosen && <b>{chosen.name}: </b>}
+          {withNonBreakingSpaces(remarks.join(' '))}
+        </p>
       )}
-    </article>
-  );
-}
-
-function Notes({ notes }: { readonly notes: readonly string[] }): JSX.Element | null {
-  if (notes.length === 0) return null;
-  return (
-    <ul>
-      {notes.map((text) => (
-        <li key={text}>{withNonBreakingSpaces(text)}</li>
-      ))}
-    </ul>
+    </header>
   );
 }
 
@@ -120,11 +70,6 @@ function describeQuorums(subject: SubjectView | undefined): string | null {
   if (!isAbd(subject))
     return `${protocol}A read waits for ${formatQuorum(r, n)} replicas, a write for ${formatQuorum(w, n)}.`;
   return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}; each operation uses both quorums, so it needs ${formatQuorum(Math.max(r, w), n)} to be up.`;
-}
-
-/** Prevents line breaks between a number and its unit. */
-function withNonBreakingSpaces(text: string): string {
-  return text.replace(/(\d|p99) (?=[mµ]s|%|\d)/g, '$1\u00a0');
 }
 
 /** With several regions, results for a system with a leader look as if all clients were close to the leader. */

@@ -42,10 +42,11 @@ export function renderBench(
   const view = viewOf(results, environment);
   const planes = planesOf(view.subjects);
   const groups = lineGroupsOf(view.subjects, planes);
-  const decision = view.subjects.filter(({ load }) => load).length > 1 && decisionOf(view);
+  const decision = decisionOf(view);
   const main = renderToString(
     <main>
-      <Recommendations view={view} isRunning={isRunning} />
+      <Recommendations view={view} decision={decision} isRunning={isRunning} />
+      {decision.profiles.length > 1 && <Controls view={view} decision={decision} />}
       <Deployments view={view} hasGrid={planes !== null} />
       {planes ? (
         <Planes view={view} planes={planes} />
@@ -54,7 +55,6 @@ export function renderBench(
           <MetricsTable view={view} />
         </Panel>
       )}
-      {decision && <Controls view={view} decision={decision} />}
       {view.subjects.some(({ measured }) => measured) && (
         <Panel id="charts" title="Latency and freshness">
           <div class="columns">
@@ -81,17 +81,17 @@ export function renderBench(
     title,
     body: renderToString(<SectionLinks main={main} />) + main,
     style: style + regionsStyle + counterexampleStyle,
-    ...(decision && { packed: Buffer.from(JSON.stringify(decision)) }),
+    packed: Buffer.from(JSON.stringify(decision)),
     ownScript: benchScript(),
   });
 }
 
 const sectionNames = {
-  answers: 'Recommendations',
+  answers: 'Recommendation',
+  controls: 'Your needs',
   deployments: 'Deployments',
   plane: 'Configurations',
   figures: 'Configurations',
-  controls: 'Your needs',
   charts: 'Latency and freshness',
   regions: 'Regions',
   versions: 'Staleness',

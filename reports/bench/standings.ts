@@ -16,9 +16,8 @@ export function standingsOf(view: BenchView): readonly Standing[] {
   const standings = view.subjects.map((subject) => {
     const found = profiles.find(({ name }) => name === subject.name);
     const unmet = found ? unmetNeeds(found, initial).length : Number.MAX_SAFE_INTEGER;
-    const isBest = subject.results.subject.name === view.results.answers[0]?.subject;
     const profile = found && priced(found, initial.readPercent);
-    return { subject, profile, isSuitable: unmet === 0, rank: isBest ? -1 : unmet };
+    return { subject, profile, isSuitable: unmet === 0, rank: subject.isRecommended ? -1 : unmet };
   });
   return standings.sort((a, b) => a.rank - b.rank || (a.profile?.meanMs ?? 0) - (b.profile?.meanMs ?? 0));
 }

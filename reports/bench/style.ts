@@ -23,15 +23,16 @@ export const style = `${runStyle}
 h1::first-letter,h2::first-letter{text-transform:none}
 header.answers{margin-top:22px}
 header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
-.answers .columns{margin-top:14px;gap:16px}
+.answers .columns{margin-top:14px;gap:16px;align-items:stretch}
 .answer{background:var(--panel);border:1px solid var(--line);border-top:6px solid var(--muted);border-radius:10px;padding:14px 20px 16px}
-.answer.linearizable{border-top-color:var(--good)}
-.answer.guarantee,.answer.fresh{border-top-color:var(--ok)}
-.answer h2{font-size:1rem;font-weight:600;color:var(--muted);margin:0}
+.answer.found{border-top-color:var(--good)}
+.answer-plot{min-width:0;background:var(--panel);border:1px solid var(--line);border-radius:10px;padding:14px 20px 8px}
+.key-metrics{display:grid;grid-template-columns:repeat(4,auto);gap:8px 16px;margin:12px 0;padding:10px 0;border-block:1px solid var(--line)}
+.key-metrics dt{font-size:.82rem;color:var(--muted)}
+.key-metrics dd{margin:0;font-size:1.4rem;font-weight:650;white-space:nowrap}
 .sentence{font-size:1.15rem;line-height:1.4;margin:.1rem 0 .5rem;overflow-wrap:anywhere}
 .sentence strong{display:block;font-size:2.1rem;line-height:1.25;letter-spacing:-.01em}
-.linearizable .sentence strong{color:var(--good)}
-.fresh .sentence strong{color:var(--ok)}
+.found .sentence strong{color:var(--good)}
 
 .choosing{display:flex;flex-wrap:wrap;gap:6px;align-items:center;font-size:.88rem}
 .choosing input[type=radio]{position:absolute;opacity:0;pointer-events:none}
@@ -44,10 +45,9 @@ header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .lesson h3{font-size:1.15rem;margin:.9rem 0 0}
 .control{position:relative;margin:6px 0}
 .control>span{width:13rem;font-weight:600}
-#choice{margin-top:1.1rem}
-#choice .scroll:has(table){margin-top:12px}
+#choice{margin-bottom:.6rem}
 .control input[type=number]{width:5.5rem;font:inherit;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:1px 6px}
-.answer ul,.result ul{margin:.4rem 0 .6rem;padding-left:1.2rem;overflow-wrap:anywhere}
+.answer ul{margin:.4rem 0 .6rem;padding-left:1.2rem;overflow-wrap:anywhere}
 .shown small{position:relative;margin-left:8px}
 .plane-scroll{flex-basis:100%}
 .plane{border-collapse:separate;border-spacing:6px;table-layout:fixed;width:calc(100% + 12px);margin:0 -6px}
@@ -65,8 +65,7 @@ header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .plane tbody th{min-width:0;padding-right:6px}
 .plane td.cell{position:relative;border:2px dashed var(--line);border-radius:9px;padding:8px 12px 10px;overflow:hidden}
 .plane td.strict{border:2px solid var(--muted)}
-.plane td.guarantee,.plane td.linearizable,.plane td.fresh{border:4px solid var(--ok);padding:6px 10px 8px}
-.plane td.linearizable{border-color:var(--good)}
+.plane td.recommended{border:4px solid var(--good);padding:6px 10px 8px}
 .plane td.broken{border:4px solid var(--bad)}
 .cell a{color:inherit}
 .cell>*{position:relative}
@@ -78,7 +77,7 @@ ${choices}{display:block}
 .small-figures{list-style:none;margin:2px 0 0;padding:0;font-size:.84rem;line-height:1.45;font-variant-numeric:tabular-nums}
 .missing{color:var(--muted)}
 .chip{display:inline-block;margin:5px 5px 0 0;white-space:nowrap;padding:1px 9px;border-radius:99px;font-size:.8rem;font-weight:650;background:var(--ok);color:var(--on-verdict)}
-.chip.linearizable{background:var(--good)}
+.chip.recommended{background:var(--good)}
 .chip.bad{background:var(--bad)}
 .broken .shown b,.subject.broken{text-decoration:line-through;text-decoration-color:var(--bad)}
 .legend{list-style:none;display:flex;flex-wrap:wrap;gap:2px 26px;margin:8px 0 0;padding:0;font-size:.88rem}
@@ -99,14 +98,13 @@ thead td{border-top:0}
 .chart{min-width:440px}
 ${series}
 .line{fill:none;stroke:var(--series);stroke-width:1.7}
-.line.linearizable,.line.fresh{stroke-width:3}
+.line.recommended{stroke-width:3}
 .plot .line-name{font-size:12px;fill:var(--series,var(--muted));paint-order:stroke;stroke:var(--panel);stroke-width:3px;stroke-dasharray:none}
-.plot .line-name.linearizable,.plot .line-name.fresh{font-weight:700}
+.plot .line-name.recommended{font-weight:700}
 .plot .line-name.broken{fill:var(--bad)}
 .front{fill:none;stroke:var(--muted);stroke-width:1.5;stroke-dasharray:4 3}
 .dot{fill:var(--panel);stroke:var(--muted);stroke-width:2}
-.dot.linearizable{fill:var(--good);stroke:var(--good)}
-.dot.fresh{fill:var(--ok);stroke:var(--ok)}
+.dot.recommended{fill:var(--good);stroke:var(--good)}
 .dot.unbeaten{fill:var(--ok);stroke:var(--ok)}
 .dot.chosen{fill:var(--good);stroke:var(--ink)}
 .dot.excluded{fill:var(--muted);stroke:none;opacity:.6}
@@ -124,6 +122,8 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 
 @media (max-width:640px){
 .sentence strong{font-size:1.6rem}
+.key-metrics{grid-template-columns:1fr 1fr}
+.answer,.answer-plot{padding-inline:12px}
 .plane{border-spacing:3px;width:100%;margin:0}
 .of-4,.of-5,.of-6,.of-7{width:40rem}
 .plane thead td{width:2.7rem}
@@ -135,7 +135,7 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .plane .shown b{font-size:1rem}
 .chart{min-width:0;font-size:16px}
 .plot .line-name{font-size:14px}
-#availability-chart{font-size:13px}
+#availability-chart,#availability-chart .line-name{font-size:18px}
 .control{margin:10px 0}
 .control>span{width:100%}
 }

@@ -3,34 +3,19 @@
  * error rate.
  */
 import type { JSX } from 'preact';
-import type { Recommendation } from '../../harness/contract/bench.ts';
 import { percent } from '../data/format.ts';
 import { modeNames, type SubjectView } from './view.ts';
-
-const recommendationLabels: Readonly<
-  Record<Recommendation['question'], { readonly short: string; readonly long: string }>
-> = {
-  linearizable: { short: 'linearizable', long: 'best linearizable' },
-  guarantee: { short: 'best', long: 'best for your requirements' },
-  fresh: { short: 'fresh', long: 'best with 99.9\u00a0% fresh reads after 10\u00a0ms' },
-};
 
 export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX.Element {
   return (
     <>
       <span class={subject.isBroken ? 'subject broken' : 'subject'}>{subject.name}</span>{' '}
-      <Badges subject={subject} length="short" />
+      <Badges subject={subject} />
     </>
   );
 }
 
-export function Badges({
-  subject,
-  length,
-}: {
-  readonly subject: SubjectView;
-  readonly length: 'short' | 'long';
-}): JSX.Element {
+export function Badges({ subject }: { readonly subject: SubjectView }): JSX.Element {
   return (
     <>
       {subject.isBroken && (
@@ -43,11 +28,11 @@ export function Badges({
           {percent(subject.failed.share, 1)} failed {modeNames[subject.failed.mode]}
         </span>
       )}
-      {subject.answers.map((question) => (
-        <span key={question} class={`chip ${question}`} title={recommendationLabels[question].long}>
-          ★<span> {recommendationLabels[question][length]}</span>
+      {subject.isRecommended && (
+        <span class="chip recommended" title="recommended">
+          ★<span> recommended</span>
         </span>
-      ))}
+      )}
     </>
   );
 }

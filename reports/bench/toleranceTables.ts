@@ -25,7 +25,7 @@ export function toleranceTables(
   const known = subjects.flatMap(({ name, results: { tolerance } }) =>
     tolerance ? [{ name, tolerance }] : [],
   );
-  const recommended = subjects.filter(({ answers }) => answers.length > 0).map(({ name }) => name);
+  const recommended = subjects.filter(({ isRecommended }) => isRecommended).map(({ name }) => name);
   const rowsOf = (cellsOf: (tolerance: Tolerance) => readonly string[]): ToleranceTable['rows'] => {
     const rows = known.map(({ name, tolerance }) => [name, ...cellsOf(tolerance)]);
     return rows.length > unmergedMax ? mergeReadQuorums(rows, recommended) : rows;
@@ -71,7 +71,8 @@ function describeLoss({ regions = [] }: Tolerance, name: string): string {
   const loss = regions.find(({ region }) => region === name);
   if (loss === undefined) return 'no nodes';
   const { read, write, keepsWrites } = loss;
-  const outcome = read && write ? 'survives' : `${read ? 'writes' : write ? 'reads' : 'both'} fail`;
+  const serving = keepsWrites ? 'survives' : 'serves';
+  const outcome = read && write ? serving : `${read ? 'writes' : write ? 'reads' : 'both'} fail`;
   return keepsWrites ? outcome : `${outcome} *`;
 }
 

@@ -111,12 +111,12 @@ function PointLabels({
   readonly y: (fresh: number) => number;
 }): JSX.Element {
   const positionOf = ({ meanMs, fresh }: Point): Position => ({ x: x(meanMs), y: y(fresh) });
-  const recommended = points.filter(({ subject }) => subject.answers.length > 0);
+  const recommended = points.filter(({ subject }) => subject.isRecommended);
   const labelled = new Set([...recommended, ...front, ...(points.length > labelsMax ? [] : points)]);
   const placed = placeLabels(
     [...labelled].map((point) => {
       const { subject } = point;
-      return { ...positionOf(point), subject, text: subject.name, isBold: subject.answers.length > 0 };
+      return { ...positionOf(point), subject, text: subject.name, isBold: subject.isRecommended };
     }),
     points.map(positionOf),
   );

@@ -52,7 +52,7 @@ function groupsOf(subjects: readonly SubjectView[]): readonly (readonly [Subject
     const outcome = outcomeOf(subject);
     const group = groups.get(outcome);
     if (group === undefined) groups.set(outcome, [subject]);
-    else if (subject.answers.length > 0) group.unshift(subject);
+    else if (subject.isRecommended) group.unshift(subject);
     else group.push(subject);
   }
   return [...groups.values()];

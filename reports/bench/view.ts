@@ -2,13 +2,7 @@
  * The view model for all sections of the page: the subjects, with short names and the status shown wherever they
  * appear.
  */
-import type {
-  Recommendation,
-  BenchResults,
-  LoadResults,
-  Measured,
-  SubjectResults,
-} from '../../harness/contract/bench.ts';
+import type { BenchResults, LoadResults, Measured, SubjectResults } from '../../harness/contract/bench.ts';
 import { failedShare, failedShareMax, primaryMode, isBroken, protocolOf } from './findings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
@@ -31,8 +25,7 @@ export interface SubjectView {
   readonly isBroken: boolean;
   /** The share of failed operations under load, unless negligible. Latencies do not include them. */
   readonly failed: { readonly share: number; readonly mode: BenchView['mode'] } | null;
-  /** The recommendations that it won. */
-  readonly answers: readonly Recommendation['question'][];
+  readonly isRecommended: boolean;
 }
 
 export interface BenchView {
@@ -60,9 +53,7 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
       down: subject.tolerance ? worstUnavailability(subject.tolerance, failureProbability) : null,
       isBroken: isBroken(subject),
       failed: failedOf(subject),
-      answers: results.answers
-        .filter((recommendation) => recommendation.subject === name)
-        .map(({ question }) => question),
+      isRecommended: results.answers[0]?.subject === name,
     };
   });
   return { results, environment, mode, subjects };
@@ -77,12 +68,5 @@ function failedOf(subject: SubjectResults): SubjectView['failed'] {
   const [most] = shares.sort((a, b) => b.share - a.share);
   return most && most.share >= failedShareMax ? most : null;
 }
-
-/** The second recommendation, if it names the same subject as the first. `alsoFresh` then replaces it. */
-export function repeatedRecommendation([first, second]: BenchResults['answers']): Recommendation | undefined {
-  return first?.subject && first.subject === second?.subject ? second : undefined;
-}
-
-export const alsoFresh = 'It is also the best choice if 99.9 % of reads must be fresh 10 ms after a write.';
 
 export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;

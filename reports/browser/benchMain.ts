@@ -1,6 +1,7 @@
 /** Entry point of the benchmark report's script, which renders the choice again whenever a control changes. */
 import { h, render } from 'preact';
-import { Choice, type DecisionData } from '../bench/decision/choice.tsx';
+import type { DecisionData } from '../bench/decision/answer.ts';
+import { Choice } from '../bench/decision/choice.tsx';
 import type { Requirements } from '../bench/decision/requirements.ts';
 import { startFolds } from './folds.ts';
 
@@ -22,12 +23,12 @@ function requirementsOf(inputs: readonly HTMLInputElement[], initial: Requiremen
 }
 
 function start(choice: Element): void {
-  const { profiles, initial } = readData();
+  const data = readData();
   const inputs = [...document.querySelectorAll<HTMLInputElement>('#requirements input')];
   const update = (): void =>
     render(
       inputs.every((input) => input.checkValidity())
-        ? h(Choice, { profiles, requirements: requirementsOf(inputs, initial) })
+        ? h(Choice, { data, requirements: requirementsOf(inputs, data.initial) })
         : h('p', { class: 'warning', role: 'alert' }, 'Enter a percentage from 0 to 100.'),
       choice,
     );

@@ -26,9 +26,9 @@ const searchedSizes = [3, 4, 5, 6, 7];
 /** A larger grid of r and w would take longer than the search that makes it unnecessary. */
 const gridNodesMax = 3;
 /** In a longer sweep, only the regions are searched. */
-const variedSubjectsMax = 24;
+export const variedSubjectsMax = 24;
 /** A sweep over one of these is meant for one cluster size. */
-const nodeCounts = ['nodes', 'r', 'w', 'commitQuorum', 'electionQuorum'];
+export const nodeCounts = ['nodes', 'r', 'w', 'commitQuorum', 'electionQuorum'];
 
 export function familiesOf(setup: BenchSetup): Families {
   const { config, targets, isPlanned } = setup;

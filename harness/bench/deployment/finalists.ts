@@ -1,11 +1,39 @@
 /** Chooses the deployments to measure, by the rule that later picks the recommendation among them. */
-import { cheapest, priced, ranked, relaxations } from '../../../reports/bench/decision/ranking.ts';
+import {
+  cheapest,
+  isAboutAsFast,
+  priced,
+  relaxations,
+  suitable,
+} from '../../../reports/bench/decision/ranking.ts';
 import { unmetNeeds, type Requirements } from '../../../reports/bench/decision/requirements.ts';
 import { protocolOf } from '../../../reports/bench/findings.ts';
 import type { BenchSubject } from '../../contract/bench.ts';
 import { protocols } from './protocols.ts';
 import type { Deployment } from './search.ts';
 import { regionOptions } from './tuning.ts';
+
+/**
+ * The search adds nodes only for a requirement or for speed. More nodes are always more available, so without this rule the
+ * largest cluster would win every tie.
+ */
+function worthTheirNodes(all: readonly Deployment[], { readPercent }: Requirements): readonly Deployment[] {
+  const fastestBySize = new Map<number, number>();
+  for (const one of all) {
+    const { nodes, meanMs } = priced(one, readPercent);
+    fastestBySize.set(nodes, Math.min(meanMs, fastestBySize.get(nodes) ?? Infinity));
+  }
+  const hasSmallerMatch = (one: Deployment): boolean =>
+    [...fastestBySize].some(
+      ([nodes, meanMs]) => nodes < one.nodes && isAboutAsFast({ meanMs }, priced(one, readPercent)),
+    );
+  return all.filter((one) => !hasSmallerMatch(one));
+}
+
+/** The one that the search proposes, or none if `all` is empty. */
+export function bestOf(all: readonly Deployment[], requirements: Requirements): readonly Deployment[] {
+  return cheapest(worthTheirNodes(all, requirements), requirements, 1);
+}
 
 /**
  * The best deployment of one family, or the one that misses the fewest requirements. One that cannot survive the loss
@@ -20,34 +48,37 @@ export function closestOf(all: readonly Deployment[], requirements: Requirements
   };
   const least = Math.min(...all.map(shortfallOf));
   const closest = all.filter((one) => shortfallOf(one) === least);
-  return ranked(all, requirements, 1)[0] ?? cheapest(closest, requirements, 1)[0];
+  return bestOf(suitable(all, requirements), requirements)[0] ?? bestOf(closest, requirements)[0];
 }
 
 /**
  * The best deployment, and those that put it in perspective: the fastest, against which ties are counted; the best on
- * fewer nodes, or else a more available one; and the best of each model. If none qualifies, those that come closest.
+ * fewer nodes; and the best of each model. If none qualifies, those that come closest.
  */
 export function contendersOf(all: readonly Deployment[], requirements: Requirements): readonly Deployment[] {
-  const suitable = all.filter((one) => unmetNeeds(one, requirements).length === 0);
+  const meeting = suitable(all, requirements);
   const bestWhere = (holds: (one: Deployment) => boolean): readonly Deployment[] =>
-    cheapest(suitable.filter(holds), requirements, 1);
+    bestOf(meeting.filter(holds), requirements);
   const [best] = bestWhere(() => true);
-  if (best === undefined) return relaxations(all, requirements).map(({ profile }) => profile);
-  const meanMs = (one: Deployment): number => priced(one, requirements.readPercent).meanMs;
-  const fastest = suitable.reduce((a, b) => (meanMs(b) < meanMs(a) ? b : a), best);
-  const smaller = bestWhere(({ nodes }) => nodes < best.nodes);
-  const models = new Set(suitable.map(({ family }) => family.model));
+  if (best === undefined) return compromisesOf(all, requirements);
+  const [fastest = best] = worthTheirNodes(meeting, requirements);
+  const models = new Set(meeting.map(({ family }) => family.model));
   // Without a formula, only measurements can tell its variants apart.
   const variants = best.isComputed
     ? []
-    : suitable.filter(({ family, nodes }) => family === best.family && nodes === best.nodes);
+    : meeting.filter(({ family, nodes }) => family === best.family && nodes === best.nodes);
   return [
     best,
     fastest,
     ...variants,
-    ...(smaller.length > 0 ? smaller : bestWhere(({ failures }) => failures > best.failures)),
+    ...bestWhere(({ nodes }) => nodes < best.nodes),
     ...[...models].flatMap((model) => bestWhere(({ family }) => family.model === model)),
   ];
+}
+
+/** For each way to relax the requirements, the best deployment. */
+export function compromisesOf(all: readonly Deployment[], requirements: Requirements): readonly Deployment[] {
+  return relaxations(all, requirements).flatMap(({ closest }) => bestOf(closest, requirements));
 }
 
 /** Without duplicates. A requested configuration keeps its name, whichever deployment stands for it. */
@@ -62,7 +93,7 @@ export function subjectsFor(
     const options = Object.entries(subject.options).map((pair) => pair.join('='));
     const key = JSON.stringify([subject.model, subject.nodes, subject.placement, options.sort()]);
     if (subjects.has(key)) continue;
-    const label = uniqueLabel(labelOf(subject, deployment));
+    const label = uniqueLabel(labelFor(deployment));
     const naming = requested.includes(deployment)
       ? { name: uniqueName(subject.name) }
       : { name: uniqueName(label), isAlternative: true as const };
@@ -71,7 +102,7 @@ export function subjectsFor(
   return [...subjects.values()];
 }
 
-function subjectOf({ family: { subject, model }, chosen, nodes, places }: Deployment): BenchSubject {
+export function subjectOf({ family: { subject, model }, chosen, nodes, places }: Deployment): BenchSubject {
   const options = { ...subject.options, ...chosen };
   const [leader] = model && protocols.get(model.name)?.firstLeads ? places : [];
   return {
@@ -84,7 +115,9 @@ function subjectOf({ family: { subject, model }, chosen, nodes, places }: Deploy
 }
 
 /** Such as `ABD n=5 r=3 w=3`. */
-function labelOf(subject: BenchSubject, { chosen, family }: Deployment): string {
+export function labelFor(deployment: Deployment): string {
+  const { chosen, family } = deployment;
+  const subject = subjectOf(deployment);
   const { model, nodes, options, swept } = subject;
   const protocol = protocolOf(subject);
   const hasRing = 'n' in options && options['n'] !== nodes;

@@ -5,8 +5,10 @@
  *
  * No step uses the seed, and regions are taken in alphabetical order, so the result depends on neither.
  */
-import { ranked, relaxations } from '../../../reports/bench/decision/ranking.ts';
-import { unmetNeeds, withDefaults } from '../../../reports/bench/decision/requirements.ts';
+import { copiesOf } from '../../../reports/bench/decision/profile.ts';
+import { suitable } from '../../../reports/bench/decision/ranking.ts';
+import { withDefaults, type Requirements } from '../../../reports/bench/decision/requirements.ts';
+import { protocolOf } from '../../../reports/bench/findings.ts';
 import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { requirementsIn } from '../plan/requirements.ts';
@@ -14,8 +16,8 @@ import { selectSubjects } from '../plan/selection.ts';
 import { defaultSweeps, type BenchSetup } from '../plan/setup.ts';
 import type { SubjectSelection } from '../plan/subjects.ts';
 import { familiesOf, inOneRound } from './families.ts';
-import { closestOf, contendersOf, subjectsFor } from './finalists.ts';
-import { Search } from './search.ts';
+import { bestOf, closestOf, compromisesOf, contendersOf, subjectOf, subjectsFor } from './finalists.ts';
+import { Search, type Deployment } from './search.ts';
 
 export type Deployments = SubjectSelection & Pick<BenchResults, 'requirements' | 'search'>;
 
@@ -26,8 +28,8 @@ export function planDeployments(setup: BenchSetup): Deployments {
   if (setup.isPlanned) return acrossRegions(setup, given);
   const { subjects, skipped } = selectSubjects(setup, defaultSweeps(setup.config));
   if (Object.keys(given).length === 0) return { subjects, skipped };
-  const larger = regionsOf(setup.network).length === 0 ? largerClusters(setup, given) : [];
-  return { subjects: [...subjects, ...larger], skipped, requirements: given };
+  const added = regionsOf(setup.network).length === 0 ? alternativesTo(subjects, setup, given) : [];
+  return { subjects: [...subjects, ...added], skipped, requirements: given };
 }
 
 function acrossRegions(setup: BenchSetup, given: Given): Deployments {
@@ -35,18 +37,20 @@ function acrossRegions(setup: BenchSetup, given: Given): Deployments {
   const search = searchFor(setup, given);
   const byFamily = requested.map((family) => search.deploymentsOf(family));
   const all = [...byFamily.flat(), ...others.flatMap((family) => search.deploymentsOf(family))];
-  const requirements = withDefaults({ ...given, ...assumptionsOf(setup) }, all, ['failures', 'lostRegions']);
+  // Whoever needs to survive no node failure does not need to survive the loss of a region either.
+  const requirements = requirementsFor(all, setup, { lostRegions: given.failures === 0 ? 0 : 1, ...given });
   // For the second answer: without faults, quorums that intersect give fresh reads in one round.
   const oneRound = given.guarantee === undefined ? others.flatMap(inOneRound) : [];
   const fresh = oneRound.flatMap((family) =>
-    ranked(search.deploymentsOf(family), { ...requirements, staleness: 'any' }, 1),
+    bestOf(suitable(search.deploymentsOf(family), { ...requirements, staleness: 'any' }), requirements),
   );
   const subjects = subjectsFor(
     byFamily.flatMap((deployments) => closestOf(deployments, requirements) ?? []),
     [...contendersOf(all, requirements), ...fresh],
   );
   // What a user's program survives is not known beforehand, and a default must not rule it out for that.
-  const isKnown = requested.every(({ model }) => model !== undefined);
+  const isKnown =
+    requested.every(({ model }) => model !== undefined) && all.some(({ tolerance }) => tolerance !== null);
   const { failures, lostRegions } = requirements;
   return {
     subjects,
@@ -57,33 +61,45 @@ function acrossRegions(setup: BenchSetup, given: Given): Deployments {
 }
 
 /**
- * For each configuration that is too small for the requirements, the smallest clusters that meet them. Without regions,
- * latency is all jitter, which the formula leaves out, so all of them are measured. If none qualifies, the closest are.
+ * What the search adds on a network without regions: for each configuration, the smallest clusters that meet the requirements, if
+ * they are larger or use another protocol. Latency is then all jitter, which the formula leaves out, so all of them are measured.
+ * If none qualifies, the closest are.
  */
-function largerClusters(setup: BenchSetup, given: Given): readonly BenchSubject[] {
+function alternativesTo(
+  subjects: readonly BenchSubject[],
+  setup: BenchSetup,
+  given: Given,
+): readonly BenchSubject[] {
   const { requested, others } = familiesOf(setup);
   const search = searchFor(setup, given);
   const byFamily = [...requested, ...others].map((family) => search.deploymentsOf(family));
   const all = byFamily.flat();
-  const requirements = withDefaults({ ...given, ...assumptionsOf(setup), latencyMs: 0 }, all, ['failures']);
+  const requirements = requirementsFor(all, setup, { ...given, latencyMs: 0 });
   const smallest = byFamily.flatMap((deployments) => {
-    const suitable = deployments.filter((one) => unmetNeeds(one, requirements).length === 0);
-    const size = Math.min(...suitable.map(({ nodes }) => nodes));
-    return suitable.filter(({ nodes }) => nodes === size);
+    const meeting = suitable(deployments, requirements);
+    const size = Math.min(...meeting.map(({ nodes }) => nodes));
+    return meeting.filter(({ nodes }) => nodes === size);
   });
-  const closest = relaxations(all, requirements).map(({ profile }) => profile);
-  const larger = [...smallest, ...closest].filter(({ nodes, family }) => nodes > family.subject.nodes);
-  return subjectsFor([], larger);
+  const isNew = (deployment: Deployment): boolean => {
+    if (deployment.nodes > deployment.family.subject.nodes) return true;
+    const added = subjectOf(deployment);
+    return !subjects.some((one) => one.model === added.model && protocolOf(one) === protocolOf(added));
+  };
+  return subjectsFor([], [...smallest, ...compromisesOf(all, requirements)].filter(isNew));
 }
 
 function searchFor({ network, loads: [load] }: BenchSetup, { guarantee }: Given): Search {
   return new Search(network, load?.readShare ?? 0.5, (guarantee ?? 'linearizable') === 'linearizable');
 }
 
-function assumptionsOf({ loads: [load], config }: BenchSetup): Parameters<typeof withDefaults>[0] {
-  const { failureProbability } = config;
-  return {
-    readPercent: 100 * (load?.readShare ?? 0.5),
+function requirementsFor(all: readonly Deployment[], setup: BenchSetup, given: Given): Requirements {
+  const { failureProbability } = setup.config;
+  const assumptions = {
+    readPercent: 100 * (setup.loads[0]?.readShare ?? 0.5),
     ...(failureProbability !== undefined && { failureProbability }),
   };
+  const copies = all.map(
+    ({ family, nodes, tolerance }) => tolerance && copiesOf({ ...family.subject, nodes }),
+  );
+  return withDefaults({ ...given, ...assumptions }, copies);
 }

@@ -86,7 +86,7 @@ export function benchCommand(): Command {
     'Output:': [
       flag('out', { byDefault: 'runs' }),
       new Option('--resume', 'resume the latest benchmark, or the one in --out'),
-      new Option('--verbose', 'print all tables and trade-offs'),
+      new Option('--verbose', 'print all tables'),
       reporterFlag(),
       flag('json', { help: 'print bench.json' }),
     ],
@@ -113,15 +113,17 @@ function requirementFlags(): readonly Option[] {
   const { surviveNodes, surviveRegions, surviveDisks } = benchLimits;
   return [
     flag('guarantee', { help: 'the guarantee needed, or none', byDefault: 'linearizable' }),
-    new Option('--survive-nodes <n>', 'node failures to survive (default: 1, if possible)').argParser(
-      wholeNumber(...surviveNodes),
-    ),
-    new Option('--survive-regions <n>', 'lost regions to survive (default: 1, if possible)').argParser(
+    new Option(
+      '--survive-nodes <n>',
+      'node failures to survive (default: as a majority does, at least 1)',
+    ).argParser(wholeNumber(...surviveNodes)),
+    new Option('--survive-regions <n>', 'lost regions to survive (default: 1)').argParser(
       wholeNumber(...surviveRegions),
     ),
-    new Option('--survive-disks <n>', 'lost disks that a write has to survive').argParser(
-      wholeNumber(...surviveDisks),
-    ),
+    new Option(
+      '--survive-disks <n>',
+      'lost disks that a write has to survive (default: one per node failure)',
+    ).argParser(wholeNumber(...surviveDisks)),
     new Option('--availability <share>', 'the lowest availability, such as 99.99%'),
     new Option('--max-latency <time>', 'the highest mean latency, such as 80ms'),
   ];

@@ -22,7 +22,7 @@ const gap = '   ';
 /** Empty for a network without regions. */
 export function regionLines({ results: { network }, subjects, mode }: BenchView): readonly string[] {
   const all = regionRowsOf(subjects, mode);
-  const recommended = all.filter(({ subject }) => subject.answers.length > 0);
+  const recommended = all.filter(({ subject }) => subject.isRecommended);
   const chosen = all.length > rowsMax && recommended.length > 0 ? recommended : all.slice(0, rowsMax);
   const hasClients = (name: string): boolean =>
     network.clients?.some(({ region }) => region === name) === true;

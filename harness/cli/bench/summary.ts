@@ -1,5 +1,6 @@
 /** Formats the results of a benchmark for the terminal: problems, the tables of `--verbose`, thresholds and regressions. */
 import { styleText } from 'node:util';
+import { stoppedByOneNode } from '../../../reports/bench/decision/profile.ts';
 import { describeOutcome } from '../../../reports/bench/failureOutcome.ts';
 import { predictionColumns, predictionRows } from '../../../reports/bench/predictions.ts';
 import { toleranceTables } from '../../../reports/bench/toleranceTables.ts';
@@ -91,9 +92,10 @@ function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): rea
   // Short runs have too few samples for a p99.
   const hasP99 = loads.some(({ read, write }) => (read.response.at.p99 ?? write.response.at.p99) !== null);
   const tail = hasP99 ? 'p99' : 'p90';
-  const rows = subjects.flatMap(({ name, results: { [mode]: measured } }) =>
-    measured ? [[name, ...cellsOf(measured, tail)]] : [],
-  );
+  const rows = subjects.flatMap(({ name, results }) => {
+    const measured = results[mode];
+    return measured ? [[name, ...cellsOf(results, measured, tail)]] : [];
+  });
   const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
   return table(
     `${modeNames[mode]}: p50/${tail} latency, and the share of reads that see a write at once (fresh) or 10 ms later`,
@@ -121,7 +123,7 @@ function table(
   return rows.length === 0 ? [] : ['', title, ...aligned([head, ...rows], '  ').map((line) => `  ${line}`)];
 }
 
-function cellsOf(measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
+function cellsOf(results: SubjectResults, measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
   const {
     loads: [load],
     staleness,
@@ -132,12 +134,12 @@ function cellsOf(measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
   return [
     ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at[tail])}`),
     ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh)),
-    down ? describeOutcome(down) : '–',
+    down ? describeOutcome(down, stoppedByOneNode(results, measured)) : '–',
     linearizableCell(verdict),
   ];
 }
 
-export function linearizableCell({
+function linearizableCell({
   valid,
   linearizable,
 }: Pick<Measured['verdict'], 'valid' | 'linearizable'>): string {

@@ -1,6 +1,6 @@
-/** Plots latency against availability, and marks the configurations that no other beats on both. */
+/** Plots latency against downtime, and marks the configurations that no other beats on both. */
 import type { JSX } from 'preact';
-import { availabilityText } from '../../data/availability.ts';
+import { downtimeText } from '../../data/availability.ts';
 import { listed, milliseconds } from '../../data/format.ts';
 import { round } from '../../plots/round.ts';
 import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
@@ -10,8 +10,8 @@ import { priced } from './ranking.ts';
 import { downOf, unmetNeeds, type Requirements } from './requirements.ts';
 
 /** Higher availabilities are drawn at this one. */
-const ninesMax = 12;
-/** Room for labels above the highest points. */
+const ninesMax = 10;
+/** Room for labels below the lowest points. */
 const headroom = 30;
 /** With this many competing dots, the axes cover only them. */
 const zoomMin = 4;
@@ -70,20 +70,20 @@ export function AvailabilityChart(props: {
   const summary =
     front.length === 0
       ? 'No configuration meets your other requirements.'
-      : `Among those that meet your other requirements, no other beats the filled ones on both: ${names}.`;
+      : `Of those that qualify, no other beats these on both: ${names}.`;
   const steps = front.map(at).map(({ x, y }, index) => (index === 0 ? `M${x} ${y}` : `H${x}V${y}`));
   const unmarked = dots.filter((dot) => !marked.includes(dot) && isInPlot(at(dot)));
   return (
-    <div>
+    <div class="answer-plot">
       <Chart
         id="availability-chart"
-        title="Availability against latency"
-        description={`Mean latency and availability of ${dots.length} configurations. ${summary}`}
+        title="Downtime in a year, against latency"
+        description={`Mean latency and downtime of ${dots.length} configurations. ${summary}`}
         xName="mean latency"
         {...{ xTicks, yTicks }}
       >
         {requirements.nines > 0 && (
-          <path class="required" d={`M0 ${round(y(requirements.nines))}H${plotWidth}`} />
+          <path class="required" d={`M0 ${round(y(Math.min(ninesMax, requirements.nines)))}H${plotWidth}`} />
         )}
         <path class="front" d={steps.join('')} />
         {[...unmarked, ...marked.reverse()].map((dot) => (
@@ -94,7 +94,7 @@ export function AvailabilityChart(props: {
             cy={at(dot).y}
             r={dot.competes ? 6 : 3}
           >
-            <title>{`${dot.name}: ${milliseconds(dot.meanMs)}, ${availabilityText(dot.down)}`}</title>
+            <title>{`${dot.name}: ${milliseconds(dot.meanMs)}, ${downtimeText(dot.down)}`}</title>
           </circle>
         ))}
         {placeLabels(labels, competing.map(at)).map(({ text, x, y, isBold }) => (
@@ -104,10 +104,10 @@ export function AvailabilityChart(props: {
         ))}
       </Chart>
       <p class="note">
-        Up and to the left is better. {summary}
+        Down and to the left is better. {summary}
         {unmarked.some(({ competes }) => competes) && ' Hollow dots are beaten.'}
-        {unmarked.some(({ competes }) => !competes) && ' Small dots miss one of those requirements.'}
-        {requirements.nines > 0 && ' The red line is the availability that you need.'}
+        {unmarked.some(({ competes }) => !competes) && ' Small dots miss a requirement.'}
+        {requirements.nines > 0 && ' The red line is the most downtime that you accept.'}
       </p>
     </div>
   );
@@ -124,23 +124,23 @@ interface Axes {
   readonly yTicks: ReturnType<typeof latencyTicks>;
 }
 
-/** Both are logarithmic: one step up is a tenth of the downtime. */
+/** Both are logarithmic: one step down is a tenth of the downtime. */
 function axesOf(dots: readonly Dot[], requiredNines: number): Axes {
   const means = dots.map(({ meanMs }) => Math.max(meanMs, 1e-3));
   const [fromMs, toMs] = [Math.min(...means) / 1.5, Math.max(...means) * 1.5];
   const x = (ms: number): number =>
     (plotWidth * Math.log(Math.max(ms, 1e-3) / fromMs)) / Math.log(toMs / fromMs);
-  const nines = [...dots.map(ninesOf), ...(requiredNines > 0 ? [requiredNines] : [])];
+  const nines = [...dots.map(ninesOf), ...(requiredNines > 0 ? [Math.min(ninesMax, requiredNines)] : [])];
   const low = Math.max(0, Math.ceil(Math.min(...nines) - 1.1));
   const high = Math.max(low + 1, Math.ceil(Math.max(...nines)));
-  const y = (value: number): number => plotHeight - ((plotHeight - headroom) * (value - low)) / (high - low);
+  const y = (value: number): number => ((plotHeight - headroom) * (value - low)) / (high - low);
   return {
     x,
     y,
     xTicks: latencyTicks(Object.assign(x, { domain: () => [fromMs, toMs] })),
     yTicks: Array.from({ length: high - low + 1 }, (_, step) => low + step).map((value) => ({
       at: y(value),
-      text: value > 5 ? `${value} nines` : availabilityText(10 ** -value),
+      text: downtimeText(10 ** -value),
     })),
   };
 }

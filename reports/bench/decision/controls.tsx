@@ -1,12 +1,12 @@
 /**
- * Lets the user set requirements and see the best configurations for them. The page is rendered with the initial
+ * Lets the user set requirements and see the best configuration for them. The page is rendered with the initial
  * requirements, and its script (browser/benchMain.ts) renders `Choice` again for each change.
  */
 import type { JSX } from 'preact';
 import type { Tolerance } from '../../../harness/contract/bench.ts';
 import { availabilityText, percentageOf } from '../../data/availability.ts';
 import type { BenchView } from '../view.ts';
-import { Choice, type DecisionData } from './choice.tsx';
+import type { DecisionData } from './answer.ts';
 import type { Requirements } from './requirements.ts';
 import { stalenesses } from './staleness.ts';
 import { Panel } from '../../page/panel.tsx';
@@ -20,7 +20,7 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
   const hasBothKinds = initial.readPercent % 100 !== 0;
   const tolerances = profiles.flatMap(({ tolerance }) => tolerance ?? []);
   return (
-    <Panel id="controls" title="Which one fits your needs?">
+    <Panel id="controls" title="Change the requirements">
       <div id="requirements">
         <Control
           name="readPercent"
@@ -50,9 +50,6 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
       <noscript>
         <p class="warning">These controls need JavaScript.</p>
       </noscript>
-      <div id="choice">
-        <Choice profiles={profiles} requirements={initial} />
-      </div>
       <p class="note">
         {props.view.results.search &&
           'These controls choose among the measured deployments. To search all placements for other requirements, run the benchmark with them as flags. '}
@@ -92,13 +89,15 @@ function ToleranceControls(props: {
   readonly initial: Requirements;
 }): JSX.Element {
   const { tolerances, initial } = props;
+  const disks = [initial, ...tolerances].map(({ lostDisks }) => lostDisks);
   return (
     <>
       <Control
         name="lostDisks"
         legend="Lost disks to survive"
-        values={ascending([0, 1, initial.lostDisks, ...tolerances.map(({ lostDisks }) => lostDisks)])}
+        values={['as-failures', ...ascending([0, 1, ...disks.filter((count) => count !== 'as-failures')])]}
         initial={initial}
+        label={(value) => (value === 'as-failures' ? 'those of the failed nodes' : String(value))}
       />
       {tolerances.some(({ regions }) => regions) && (
         <Control

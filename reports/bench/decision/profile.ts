@@ -1,5 +1,11 @@
 /** What a decision needs to know about a subject. It is plain data, because the page carries it for its controls. */
-import type { LoadResults, Measured, SubjectResults, Tolerance } from '../../../harness/contract/bench.ts';
+import type {
+  BenchSubject,
+  LoadResults,
+  Measured,
+  SubjectResults,
+  Tolerance,
+} from '../../../harness/contract/bench.ts';
 import { toleratedFailures } from '../availability.ts';
 import { claims, isFresh, isLinearizable, keeps } from '../choice.ts';
 import { failuresSurvived, interruptionMs, stoppedBy, worstNodeDown } from '../findings.ts';
@@ -24,34 +30,55 @@ export interface Profile {
   readonly staleness: Staleness;
   /** Why it may return stale reads although they were fresh in the benchmark; null if it guarantees fresh reads. */
   readonly staleBecause: string | null;
+  /** The share of reads that saw a write at once, without faults. */
+  readonly freshAtOnce?: number | undefined;
   /** How long one failure interrupts it, at worst. */
   readonly interruptionMs: number;
   /** How many nodes can be down while reads and writes succeed. */
   readonly failures: number;
-  /** Null if the protocol is not known. */
+  /** `failures` is 0 only because it could be neither computed nor measured. */
+  readonly isUntested?: boolean;
+  /** Null if the protocol is not known. `failures` is then as measured. */
   readonly tolerance: Tolerance | null;
+}
+
+export type Latencies = Pick<Profile, 'readMs' | 'writeMs' | 'isComputed'>;
+
+/** The latencies that are ranked; null if no operation succeeded. */
+export function latenciesOf(results: SubjectResults, measured: Measured): Latencies | null {
+  const [load] = measured.loads;
+  const meanMs = load?.all.response.meanMs ?? null;
+  if (load === undefined || meanMs === null) return null;
+  const estimate = measured === results.sim ? results.estimate : undefined;
+  return {
+    readMs: estimate?.readMs ?? load.read.response.meanMs ?? meanMs,
+    writeMs: estimate?.writeMs ?? load.write.response.meanMs ?? meanMs,
+    isComputed: estimate !== undefined,
+  };
 }
 
 /** Null if no operation succeeded. */
 export function profileOf(name: string, results: SubjectResults, measured: Measured): Profile | null {
-  const [load] = measured.loads;
-  const meanMs = load?.all.response.meanMs ?? null;
-  if (load === undefined || meanMs === null) return null;
+  const latencies = latenciesOf(results, measured);
+  if (latencies === null) return null;
   const down = worstNodeDown(measured);
-  const estimate = measured === results.sim ? results.estimate : undefined;
   return {
     name,
     nodes: results.subject.nodes,
-    readMs: estimate?.readMs ?? load.read.response.meanMs ?? meanMs,
-    writeMs: estimate?.writeMs ?? load.write.response.meanMs ?? meanMs,
-    isComputed: estimate !== undefined,
+    ...latencies,
     geography: describeDeployment(results),
     guarantees: guarantees.filter((level) => keeps(results, level) === true),
     staleness: stalenesses.find((level) => meetsLevel(results, level)) ?? 'any',
     staleBecause: claims(results, 'regular') ? null : results.claim.because,
+    freshAtOnce: measured.staleness?.fresh.find(({ afterMs }) => afterMs === 0)?.fresh,
     interruptionMs: down ? interruptionMs(down) : 0,
-    ...failuresOf(results, measured),
+    ...survivalOf(results, measured),
   };
+}
+
+/** How many nodes store each key. */
+export function copiesOf({ options, nodes }: Pick<BenchSubject, 'options' | 'nodes'>): number {
+  return Number(options['n']) || nodes;
 }
 
 /** The intended share, because the share that a run happened to have would add noise. A user's test has none. */
@@ -64,15 +91,26 @@ function meetsLevel(results: SubjectResults, level: Staleness): boolean {
   return (level === 'linearizable' ? isLinearizable(results) : isFresh(results, level)) === true;
 }
 
-/** A measured outage overrules what the protocol should tolerate. */
-function failuresOf(
-  { subject, tolerance }: SubjectResults,
-  measured: Measured,
-): Pick<Profile, 'failures' | 'tolerance'> {
-  if (tolerance === undefined)
-    return { failures: failuresSurvived(measured, subject.nodes), tolerance: null };
-  const failures = toleratedFailures(tolerance);
+export type Survival = Pick<Profile, 'failures' | 'tolerance' | 'isUntested'>;
+
+/** The only source of what a subject survives. It is computed where that is possible, and a measurement can only lower it. */
+export function survivalOf({ subject, tolerance }: SubjectResults, measured: Measured): Survival {
   const down = worstNodeDown(measured);
+  if (tolerance === undefined)
+    return { failures: failuresSurvived(measured, subject.nodes), tolerance: null, isUntested: !down };
+  const failures = toleratedFailures(tolerance);
   const isRefuted = failures > 0 && down !== undefined && stoppedBy(down).length > 0;
   return isRefuted ? { failures: 0, tolerance: null } : { failures, tolerance };
+}
+
+/** The kinds of operation that the failure of one node stops, for at least some keys. */
+export function stoppedByOneNode(
+  { tolerance }: SubjectResults,
+  measured: Measured,
+): readonly ('reads' | 'writes')[] {
+  const down = worstNodeDown(measured);
+  const stopped = new Set(down ? stoppedBy(down) : []);
+  if (tolerance?.read.failures === 0) stopped.add('reads');
+  if (tolerance?.write.failures === 0) stopped.add('writes');
+  return [...stopped].sort();
 }

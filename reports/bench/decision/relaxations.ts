@@ -6,48 +6,45 @@ import { availabilityText } from '../../data/availability.ts';
 import { listed, milliseconds, plural } from '../../data/format.ts';
 import { describeDurability } from './tradeOffs.ts';
 
-/** Each completes `If you accept …`, for a profile that falls short. */
-const concessions: Readonly<Record<Need['name'], (profile: Profile, requirements: Requirements) => string>> =
-  {
-    staleness: ({ staleness }) => {
-      if (staleness === 0) return 'reads that are fresh but not linearizable';
-      return typeof staleness === 'number' ? `a staleness of ${staleness} ms` : 'any staleness';
-    },
-    failures: ({ failures }) =>
-      failures === 0 ? 'surviving no node failure' : `surviving only ${plural(failures, 'node failure')}`,
-    nines: (profile, requirements) => {
-      const down = downOf(profile, requirements);
-      return down === null ? 'an unknown availability' : `an availability of ${availabilityText(down)}`;
-    },
-    lostDisks: ({ tolerance }) => {
-      if (tolerance === null) return 'an unknown durability';
-      if (tolerance.crashLosesWrites) return 'that a crash can lose a write';
-      return `that ${plural(tolerance.lostDisks + 1, 'lost disk')} can lose a write`;
-    },
-    lostRegions: (profile) => {
-      if (profile.tolerance === null) return 'that it may depend on one region';
-      const regions = regionsSurvived(profile);
-      return regions === 0 ? 'depending on one region' : `surviving only ${plural(regions, 'lost region')}`;
-    },
-    guarantee: (_, { guarantee }) => `doing without the guarantee ${guarantee}`,
-    latencyMs: (profile, { readPercent }) =>
-      `a mean latency of ${milliseconds(meanMsOf(profile, readPercent))}`,
-  };
+/** Completes `If you accept …`, for a profile that falls short. */
+type Concession = (profile: Profile, requirements: Requirements) => string;
+
+const concessions: Partial<Record<Need['name'], Concession>> = {
+  failures: ({ failures, isUntested, tolerance }) => {
+    if (isUntested) return 'that no node failure was tested';
+    if (failures === 0) return 'that one node failure stops it';
+    if (tolerance === null) return `that it was only seen to serve with ${plural(failures, 'node')} down`;
+    return `that ${failures + 1} node failures stop it`;
+  },
+  nines: (profile, requirements) => {
+    const down = downOf(profile, requirements);
+    return down === null ? 'an unknown availability' : `an availability of ${availabilityText(down)}`;
+  },
+  lostDisks: ({ tolerance }) => {
+    if (tolerance === null) return 'an unknown durability';
+    if (tolerance.crashLosesWrites) return 'that a crash can lose a write';
+    return `that ${plural(tolerance.lostDisks + 1, 'lost disk')} can lose a write`;
+  },
+  lostRegions: (profile) => {
+    if (profile.tolerance === null) return 'that it may depend on one region';
+    const regions = regionsSurvived(profile);
+    return regions === 0 ? 'depending on one region' : `surviving only ${plural(regions, 'lost region')}`;
+  },
+  latencyMs: (profile, { readPercent }) =>
+    `a mean latency of ${milliseconds(meanMsOf(profile, readPercent))}`,
+};
 
 export function describeRelaxations(
   profiles: readonly Profile[],
   requirements: Requirements,
 ): readonly string[] {
   return relaxations(profiles, requirements).map(({ needs, profile }) => {
-    const accepted = needs.map(({ name }) => concessions[name](profile, requirements));
-    const { name, tolerance, staleness, staleBecause } = profile;
+    const accepted = needs.flatMap(({ name }) => concessions[name]?.(profile, requirements) ?? []);
+    const { name, tolerance } = profile;
     const relaxes = (wanted: Need['name']): boolean => needs.some((need) => need.name === wanted);
     return [
       `If you accept ${listed(accepted)}, choose ${name}.`,
       ...(profile.geography ?? []).slice(0, 1),
-      ...(relaxes('staleness') && staleness !== 'any' && staleBecause !== null
-        ? ['Its freshness is measured, not guaranteed.']
-        : []),
       ...(tolerance?.lostDisks === 0 && !relaxes('lostDisks') ? [describeDurability(tolerance)] : []),
     ].join(' ');
   });

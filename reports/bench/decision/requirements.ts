@@ -1,18 +1,20 @@
 /** What a user needs from a configuration, and how well a configuration does on each of these needs. */
 import { defaultFailureProbability, worstUnavailability } from '../availability.ts';
-import type { Profile } from './profile.ts';
+import type { Latencies, Profile } from './profile.ts';
 import { strictnessOf, type Staleness } from './staleness.ts';
 import type { BenchRequirements } from '../../../harness/contract/bench.ts';
 
-export interface Requirements extends BenchRequirements {
+export interface Requirements extends Omit<BenchRequirements, 'lostDisks'> {
   readonly readPercent: number;
   /** The probability that a node is down. */
   readonly failureProbability: number;
   readonly staleness: Staleness;
+  /** Reads and writes must succeed with this many nodes down. */
   readonly failures: number;
   /** Of availability: 3 is 99.9 %, and 0 accepts any. */
   readonly nines: number;
-  readonly lostDisks: number;
+  /** Unless the user gives a number, the nodes that fail may take their disks with them. */
+  readonly lostDisks: number | 'as-failures';
   readonly lostRegions: number;
 }
 
@@ -25,7 +27,8 @@ export interface Need {
 
 /** The share of the time during which reads or writes fail; null if it is not known. */
 export function downOf({ tolerance }: Profile, { failureProbability }: Requirements): number | null {
-  return tolerance && worstUnavailability(tolerance, failureProbability);
+  // Equal figures may be summed in different ways.
+  return tolerance && Number(worstUnavailability(tolerance, failureProbability).toPrecision(12));
 }
 
 export function survivesAnyRegion({ tolerance }: Profile): boolean {
@@ -38,7 +41,7 @@ export function regionsSurvived(profile: Profile): number {
 }
 
 /** Assumes that the latency of each kind of operation does not depend on the mix. */
-export function meanMsOf({ readMs, writeMs }: Profile, readPercent: number): number {
+export function meanMsOf({ readMs, writeMs }: Latencies, readPercent: number): number {
   return (readPercent * readMs + (100 - readPercent) * writeMs) / 100;
 }
 
@@ -63,8 +66,10 @@ export const needs: readonly Need[] = [
   },
   {
     name: 'lostDisks',
-    score: ({ tolerance }) => tolerance?.lostDisks ?? 0,
-    scoreMin: ({ lostDisks }) => lostDisks,
+    // The durability of a database or of a user's program cannot be computed, and a default must not rule it out for that.
+    score: ({ tolerance }, { lostDisks, failures }) =>
+      tolerance?.lostDisks ?? (lostDisks === 'as-failures' ? failures : 0),
+    scoreMin: ({ lostDisks, failures }) => (lostDisks === 'as-failures' ? failures : lostDisks),
   },
   {
     name: 'lostRegions',
@@ -88,28 +93,28 @@ export function unmetNeeds(profile: Profile, requirements: Requirements): readon
   return needs.filter((need) => need.score(profile, requirements) < need.scoreMin(requirements));
 }
 
+export function isConsistentEnough(profile: Profile, requirements: Requirements): boolean {
+  return unmetNeeds(profile, requirements).every(({ name }) => name !== 'staleness' && name !== 'guarantee');
+}
+
 /**
- * Completes the user's requirements. By default a configuration has to be linearizable, and to survive one failure of
- * each kind in `survived` if any with the right guarantee does.
+ * Completes the user's requirements. By default a configuration has to be linearizable, and to survive what a majority of the
+ * fewest `copies` of a key survives, but at least one failure. Null stands for a system whose survival is only measured, which
+ * may be with a single failure.
  */
 export function withDefaults(
   { guarantee = 'linearizable', ...given }: Partial<Requirements>,
-  profiles: readonly Profile[],
-  survived: readonly ('failures' | 'lostRegions')[],
+  copies: readonly (number | null)[],
 ): Requirements {
-  const least: Requirements = {
+  const fewest = copies.length === 0 ? 1 : Math.min(...new Set(copies.map((count) => count ?? 1)));
+  return {
     readPercent: 50,
     failureProbability: defaultFailureProbability,
     ...(guarantee === 'linearizable' ? { staleness: guarantee } : { staleness: 'any', guarantee }),
-    failures: 0,
+    failures: Math.max(1, Math.floor((fewest - 1) / 2)),
     nines: 0,
-    lostDisks: 0,
+    lostDisks: 'as-failures',
     lostRegions: 0,
+    ...given,
   };
-  const consistent = profiles.filter((profile) => unmetNeeds(profile, least).length === 0);
-  const pool = consistent.length > 0 ? consistent : profiles;
-  const attainable = needs.filter(
-    (need) => survived.some((name) => name === need.name) && pool.some((one) => need.score(one, least) > 0),
-  );
-  return { ...least, ...Object.fromEntries(attainable.map(({ name }) => [name, 1])), ...given };
 }

@@ -1,29 +1,31 @@
-/** The sentences that go with a recommendation: what it survives, and what it gives up against the runner-up. */
+/** The sentences that go with a recommendation: its risks, and what the next faster choice would give up. */
 import type { Tolerance } from '../../../harness/contract/bench.ts';
-import { isAboutAsCheap } from './cost.ts';
 import { availabilityText, downtimeText, percentageOf } from '../../data/availability.ts';
-import { listed, milliseconds, plural } from '../../data/format.ts';
-import type { Profile } from './profile.ts';
-import { downOf, regionsSurvived, survivesAnyRegion, type Requirements } from './requirements.ts';
-import { strictnessOf, type Staleness } from './staleness.ts';
+import { listed, milliseconds, plural, share } from '../../data/format.ts';
 import { interruptionMinMs } from '../failureOutcome.ts';
+import type { Profile } from './profile.ts';
+import type { PricedProfile } from './ranking.ts';
+import {
+  downOf,
+  regionsSurvived,
+  survivesAnyRegion,
+  unmetNeeds,
+  type Need,
+  type Requirements,
+} from './requirements.ts';
+import type { Staleness } from './staleness.ts';
 
-export function describeTradeOffs(
-  best: Profile,
-  runnerUp: Profile | undefined,
-  requirements: Requirements,
-): readonly string[] {
-  return [
-    ...(best.geography ?? []),
-    ...describeSurvival(best, requirements),
-    ...(best.failures > 0 && best.interruptionMs >= interruptionMinMs
-      ? [`A node failure interrupted it for ${milliseconds(best.interruptionMs)}.`]
-      : []),
-    ...(best.staleBecause !== null && typeof requirements.staleness === 'number'
-      ? [`Its freshness was measured without faults, and is not guaranteed: ${best.staleBecause}.`]
-      : []),
-    ...(runnerUp ? [describeRunnerUp(best, runnerUp, requirements)] : []),
-  ];
+export function describeRisks(best: Profile, requirements: Requirements): readonly string[] {
+  const { geography = [], failures, interruptionMs, staleBecause, freshAtOnce } = best;
+  const notes = [...geography, describeSurvival(best, requirements).join(' ')];
+  if (failures > 0 && interruptionMs >= interruptionMinMs)
+    notes.push(`A node failure interrupted it for ${milliseconds(interruptionMs)}.`);
+  if (staleBecause !== null) {
+    const evidence =
+      freshAtOnce === undefined ? '' : ` Without faults, ${share(freshAtOnce)} saw a write at once.`;
+    notes.push(`Reads may be stale: ${staleBecause}.${evidence}`);
+  }
+  return notes;
 }
 
 export function describeStaleness(staleness: Staleness): string {
@@ -32,9 +34,10 @@ export function describeStaleness(staleness: Staleness): string {
   return staleness === 'any' ? 'no known bound' : `99.9 % fresh after ${staleness} ms`;
 }
 
-export function describeSurvival(profile: Profile, requirements: Requirements): readonly string[] {
+function describeSurvival(profile: Profile, requirements: Requirements): readonly string[] {
   const down = downOf(profile, requirements);
-  if (profile.tolerance === null || down === null) return [];
+  if (profile.tolerance === null || down === null)
+    return [describeMeasured(profile), 'Whether its writes outlive a lost disk is not known.'];
   const { regions = [] } = profile.tolerance;
   const stopping = regions.filter(({ read, write }) => !read || !write).map(({ region }) => region);
   const losing = regions.filter(({ keepsWrites }) => !keepsWrites).map(({ region }) => region);
@@ -43,83 +46,69 @@ export function describeSurvival(profile: Profile, requirements: Requirements): 
     ...(losing.length > 0 ? [`Losing ${anyOf(losing)} can lose acknowledged writes.`] : []),
   ];
   return [
+    describeLimits(profile.failures, profile.tolerance),
     `If each node is down ${percentageOf(requirements.failureProbability)} % of the time, it is available ${availabilityText(down)} of the time: down ${downtimeText(down)} a year.`,
-    describeDurability(profile.tolerance),
     ...(survivesAnyRegion(profile) ? ['It survives the loss of any region.'] : risks),
   ];
+}
+
+function describeMeasured({ failures, isUntested }: Profile): string {
+  if (isUntested) return 'No node failure was tested.';
+  if (failures === 0) return 'As measured, one node failure stops it.';
+  return `As measured, it keeps serving with ${plural(failures, 'node')} down.`;
+}
+
+/** To survive is to keep serving and to lose no acknowledged write. */
+function describeLimits(failures: number, tolerance: Tolerance): string {
+  if (failures === 0) return `One node failure can stop it. ${describeDurability(tolerance)}`;
+  if (tolerance.lostDisks < failures)
+    return `It keeps serving with ${plural(failures, 'node')} down. ${describeDurability(tolerance)}`;
+  return `It survives ${plural(failures, 'node failure')}; ${failures + 1} can stop it. ${describeDurability(tolerance)}`;
 }
 
 export function describeDurability({ lostDisks, crashLosesWrites }: Tolerance): string {
   if (crashLosesWrites) return 'A crash can lose an acknowledged write, even if no disk is lost.';
   if (lostDisks === 0) return 'One lost disk can lose an acknowledged write.';
-  return `An acknowledged write survives ${plural(lostDisks, 'lost disk')}.`;
+  return `It takes ${lostDisks + 1} lost disks to lose an acknowledged write.`;
 }
 
 function anyOf(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 
-function describeRunnerUp(best: Profile, runnerUp: Profile, requirements: Requirements): string {
-  const [lost, gained] = [advantages(runnerUp, best, requirements), advantages(best, runnerUp, requirements)];
-  const gains = gained.map(({ what, better, worse }) => `${what} (${better} against ${worse})`);
-  const losses = lost.map(({ what, better, worse }) => `${what} (${worse} against ${better})`);
-  const flaw = runnerUp.failures === 0 && requirements.failures > 0 ? ' which survives no node failure,' : '';
-  const against = `Against the runner-up, ${runnerUp.name},${flaw} it gives up`;
-  const loses = lost.length === 0 ? `${against} nothing that was compared.` : `${against} ${listed(losses)}.`;
-  return gains.length === 0 ? loses : `${loses} It gains ${listed(gains)}.`;
-}
+/** Completes `It would …`, for a profile that misses this requirement. */
+type Loss = (profile: Profile, requirements: Requirements) => string;
 
-interface Advantage {
-  readonly what: string;
-  readonly better: string;
-  readonly worse: string;
-}
+const losses: Partial<Record<Need['name'], Loss>> = {
+  staleness: (_, { staleness }) =>
+    staleness === 'linearizable'
+      ? 'give up linearizability'
+      : `give up being ${describeStaleness(staleness)}`,
+  guarantee: (_, { guarantee }) => `give up the guarantee ${guarantee}`,
+  failures: ({ failures, tolerance }) => {
+    const down = `${plural(failures + 1, 'node')} down`;
+    return tolerance ? `stop with ${down}` : `not be known to serve with ${down}`;
+  },
+  lostDisks: ({ tolerance }) => {
+    if (tolerance === null) return 'have an unknown durability';
+    return `lose writes with ${tolerance.crashLosesWrites ? 'a crash' : plural(tolerance.lostDisks + 1, 'lost disk')}`;
+  },
+  lostRegions: (profile) =>
+    `not ${profile.tolerance ? '' : 'be known to '}survive ${plural(regionsSurvived(profile) + 1, 'lost region')}`,
+};
 
-/** Where `one` is better than `other`. Latencies within 5 % are equal, and what is not known is not compared. */
-function advantages(one: Profile, other: Profile, requirements: Requirements): readonly Advantage[] {
-  const compare = <T>(
-    what: string,
-    of: (profile: Profile) => T | null,
-    isBetter: (a: T, b: T) => boolean,
-    text: (value: T) => string,
-  ): Advantage[] => {
-    const [a, b] = [of(one), of(other)];
-    const differs = a !== null && b !== null && isBetter(a, b) && text(a) !== text(b);
-    return differs ? [{ what, better: text(a), worse: text(b) }] : [];
-  };
-  const isFaster = (a: number, b: number): boolean => !isAboutAsCheap(b, { meanMs: a });
-  const mean = (ms: number): string => `mean ${milliseconds(ms)}`;
-  const isLess = (a: number, b: number): boolean => a < b;
-  const isMore = (a: number, b: number): boolean => a > b;
-  return [
-    ...compare('read speed', ({ readMs }) => readMs, isFaster, mean),
-    ...compare('write speed', ({ writeMs }) => writeMs, isFaster, mean),
-    ...compare(
-      'consistency',
-      ({ staleness }) => staleness,
-      (a, b) => strictnessOf(a) > strictnessOf(b),
-      describeStaleness,
-    ),
-    ...compare('availability', (profile) => downOf(profile, requirements), isLess, availabilityText),
-    ...compare(
-      'continuity when a node fails',
-      ({ failures, interruptionMs }) => (failures === 0 ? null : interruptionMs),
-      (a, b) => b - a >= interruptionMinMs,
-      (ms) => (ms < interruptionMinMs ? 'no interruption' : `an interruption of ${milliseconds(ms)}`),
-    ),
-    ...compare('tolerance of node failures', ({ failures }) => failures, isMore, String),
-    ...compare('tolerance of lost disks', ({ tolerance }) => tolerance?.lostDisks ?? null, isMore, String),
-    ...compare(
-      'tolerance of lost regions',
-      (profile) => (profile.tolerance?.regions ? regionsSurvived(profile) : null),
-      isMore,
-      String,
-    ),
-    ...compare(
-      'a smaller cluster',
-      ({ nodes }) => nodes,
-      isLess,
-      (nodes) => plural(nodes, 'node'),
-    ),
-  ];
+export function describeNextFaster(
+  best: PricedProfile,
+  faster: PricedProfile,
+  requirements: Requirements,
+): string {
+  const lost = unmetNeeds(faster, requirements).flatMap(
+    ({ name }) => losses[name]?.(faster, requirements) ?? [],
+  );
+  const [down, bestDown] = [downOf(faster, requirements), downOf(best, requirements)];
+  if (down === null && requirements.nines > 0) lost.push('have an unknown availability');
+  if (down !== null && bestDown !== null && down > bestDown)
+    lost.push(`be down ${downtimeText(down)} a year`);
+  const saved = milliseconds(best.meanMs - faster.meanMs);
+  return `The next faster, ${faster.name}, would save ${saved}, but ${listed(lost)}.`;
 }

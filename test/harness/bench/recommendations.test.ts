@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { recommend } from '../../../harness/bench/recommendations.ts';
+import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import type {
+  Comparison,
   Recommendation,
   FailureResults,
   SubjectResults,
@@ -8,6 +9,7 @@ import type {
 } from '../../../harness/contract/bench.ts';
 import type { Validity } from '../../../harness/contract/verdict.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
+import { results as resultsOf } from './plan/measured.ts';
 
 interface Traits {
   readonly nodes?: number;
@@ -80,65 +82,45 @@ function subject(name: string, traits: Traits): SubjectResults {
   };
 }
 
+const recommend = (subjects: readonly SubjectResults[], comparisons: readonly Comparison[] = []) =>
+  withAnswers({ ...resultsOf(...subjects), comparisons }).answers;
 const linearizable = (...subjects: readonly SubjectResults[]): Recommendation | undefined =>
   recommend(subjects)[0];
 const fresh = (...subjects: readonly SubjectResults[]): Recommendation | undefined => recommend(subjects)[1];
+
+const notesOf = (answer: Recommendation | undefined) => [answer?.tradeOffs, answer?.details].flat().join(' ');
 
 describe('benchmark recommendations', () => {
   const fast = subject('fast', { readMs: 1, writeMs: 1, claim: 'convergence' });
   const cheap = subject('cheap', { readMs: 2, writeMs: 4 });
   const costly = subject('dear', { readMs: 4, writeMs: 4 });
 
-  it('choose the lowest mean latency, and compare it with the fastest overall', () =>
+  it('choose the lowest mean latency, and compare it with the next faster', () =>
     assert.deepEqual(linearizable(costly, fast, cheap), {
       question: 'linearizable',
       subject: 'cheap',
-      sentence:
-        'cheap is the best linearizable configuration that survives one node failure: reads take 2 ms (p99 4 ms), writes 4 ms (p99 8 ms).',
-      details: ['The fastest overall is fast: reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms).'],
+      sentence: 'cheap is the best linearizable configuration: reads take 2 ms and writes 4 ms on average.',
+      details: [],
       runnerUp: 'dear',
+      tradeOffs: [
+        'Required: be linearizable and keep serving with 1 node down.',
+        'As measured, it keeps serving with 1 node down. Whether its writes outlive a lost disk is not known.',
+        'The next faster, fast, would save 2 ms, but give up linearizability.',
+      ],
     }));
 
-  it('give the freshness of the fastest subject only in the recommendation for fresh reads', () => {
-    const all = subject('all', { readMs: 2, writeMs: 2, fresh: { share: 1, low: 0.9995, high: 1 } });
-    const few = { share: 0.94, low: 0.93, high: 0.95 };
-    const most = subject('most', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few });
-    const cost = 'reads take 1 ms (p99 2 ms), writes 1 ms (p99 2 ms)';
-    assert.deepEqual(fresh(all, most)?.details, [
-      `The fastest overall is most: ${cost}, and 94 % of its reads are fresh after 10 ms.`,
-    ]);
-    // A busy machine makes reads staler, so freshness must come from the same mode as the latency.
-    const busy = subject('most', { readMs: 9, writeMs: 9, fresh: { share: 0.8, low: 0.7, high: 0.9 } }).sim;
-    assert.match(
-      fresh(all, { ...most, ...(busy && { real: busy }) })?.details.join() ?? '',
-      /and 94 % of its/,
-    );
-    assert.deepEqual(linearizable(all, most)?.details, [`The fastest overall is most: ${cost}.`]);
-  });
+  it('require of a measured system of any size only the one failure that is measured', () =>
+    assert.equal(linearizable(subject('five', { readMs: 1, writeMs: 1, nodes: 5 }))?.subject, 'five'));
 
   it('warn about a subject that guarantees nothing, however fresh its reads were', () => {
     const all = subject('all', { readMs: 1, writeMs: 1, fresh: { share: 1, low: 0.9995, high: 1 } });
     const claim = { guarantees: [], because: 'a lost leader takes along what it answered' };
     const careless = { ...all, claim };
     assert.match(
-      fresh(careless)?.details.join(' ') ?? '',
-      /It guarantees nothing: a lost leader takes along what it answered\./,
+      notesOf(fresh(careless)),
+      /a lost leader takes along what it answered.*It claims no guarantee/,
     );
-    assert.doesNotMatch(fresh(all)?.details.join(' ') ?? '', /guarantees/);
-  });
-
-  it('omit percentiles that have too few samples', () => {
-    const textOf = (at: object): string | undefined => {
-      const { response, ...rest } = times(4);
-      const write = { ...rest, response: { ...response, at: { ...response.at, ...at } } };
-      const loads = (cheap.sim?.loads ?? []).map((load) => ({ ...load, write }));
-      const few = { ...cheap, ...(cheap.sim && { sim: { ...cheap.sim, loads } }) };
-      return linearizable(few)?.sentence.replace(/.*, writes /, '');
-    };
-    assert.equal(textOf({}), '4 ms (p99 8 ms).');
-    assert.equal(textOf({ p99: null }), '4 ms (p90 4 ms).');
-    assert.equal(textOf({ p99: null, p90: null }), '4 ms.');
-    assert.equal(textOf({ p99: null, p90: null, p50: null }), '4 ms on average.');
+    assert.doesNotMatch(notesOf(fresh(all)), /guarantee/);
   });
 
   it('prefer a subject that survives a node failure, and name the faster one', () => {
@@ -147,25 +129,21 @@ describe('benchmark recommendations', () => {
     const recommendation = linearizable(fragile, sturdy);
     assert.equal(recommendation?.subject, 'sturdy');
     assert.match(
-      recommendation?.details.join(' ') ?? '',
-      /fragile is faster, but its writes fail while one node is down/,
+      notesOf(recommendation),
+      /fragile, would save 1 ms, but not be known to serve with 1 node down/,
     );
     const unknown = linearizable(subject('unknown', { readMs: 1, writeMs: 1, down: null }));
-    assert.match(unknown?.details.join(' ') ?? '', /Its availability with one node down was not measured/);
+    assert.match(notesOf(unknown), /If you accept that no node failure was tested, choose unknown/);
     const alone = linearizable(fragile);
-    assert.equal(alone?.subject, 'fragile');
-    for (const { sentence = '' } of [{ ...alone }, { ...unknown }]) assert.doesNotMatch(sentence, /survives/);
-    assert.match(
-      alone?.details.join(' ') ?? '',
-      /Its writes fail while one node is down, as in every configuration that qualifies/,
-    );
+    assert.match(notesOf(alone), /If you accept that one node failure stops it, choose fragile/);
+    assert.deepEqual([unknown?.subject, alone?.subject], [null, null]);
   });
 
   it('count a leader failure as a node failure', () => {
     const led = subject('led', { readMs: 1, writeMs: 1, leaderless: { read: 0, write: 0 } });
     const recommendation = linearizable(led, costly);
     assert.equal(recommendation?.subject, 'dear');
-    assert.match(recommendation?.details.join(' ') ?? '', /led is faster, but its reads and writes fail/);
+    assert.match(notesOf(recommendation), /next faster, led, .* 1 node down/);
   });
 
   it('warn if the machine was busy', () => {
@@ -195,18 +173,18 @@ describe('benchmark recommendations', () => {
     return { ...results, ...(results.sim && { sim: { ...results.sim, loads } }) };
   }
 
-  it('say how many operations failed, since latencies leave them out', () => {
+  it('say that operations failed, since latencies leave them out', () => {
     const textOf = (errors: number): string => linearizable(failing(costly, errors))?.details.join(' ') ?? '';
-    assert.match(textOf(25), /20 % of its operations failed/);
+    assert.match(textOf(25), /operations failed without any fault: dear/);
     assert.doesNotMatch(textOf(0), /failed/);
   });
 
   it('prefer a subject without errors to a faster one with errors', () => {
     const recommendation = linearizable(failing(cheap, 25), costly);
     assert.equal(recommendation?.subject, 'dear');
-    assert.match(recommendation.details.join(' '), /cheap is faster, but 20 % of its operations failed/);
+    assert.match(recommendation.details.join(' '), /operations failed without any fault: cheap/);
     const fragile = subject('fragile', { readMs: 9, writeMs: 9, down: { read: 1, write: 0 } });
-    assert.equal(linearizable(failing(cheap, 25), fragile)?.subject, 'fragile');
+    assert.equal(linearizable(failing(cheap, 25), fragile)?.subject, null);
   });
 
   it('say which differences on real processes are not significant', () => {
@@ -225,35 +203,16 @@ describe('benchmark recommendations', () => {
     assert.doesNotMatch(found(true), /significant/);
   });
 
-  it('break a tie in favour of the smaller cluster', () => {
-    const large = subject('large', { readMs: 2.9, writeMs: 3, nodes: 5 });
-    const small = subject('small', { readMs: 3, writeMs: 3 });
-    assert.equal(linearizable(large, small)?.subject, 'small');
-    assert.match(
-      linearizable(large, small)?.details.join(' ') ?? '',
-      /Within 5 % of its latency: large on 5 nodes/,
-    );
-    const named = subject('quorum n=5', { readMs: 2.9, writeMs: 3, nodes: 5 });
-    assert.match(
-      linearizable(named, small)?.details.join(' ') ?? '',
-      /Within 5 % of its latency: quorum n=5\./,
-    );
-    assert.equal(
-      linearizable(subject('large', { readMs: 2, writeMs: 3, nodes: 5 }), small)?.subject,
-      'large',
-    );
-  });
-
-  it('break a tie in favour of the stronger guarantee', () => {
-    const all = { share: 1, low: 0.9995, high: 1 };
-    const weak = subject('weak', { readMs: 2.9, writeMs: 3, claim: 'regular', fresh: all });
-    const strong = subject('strong', { readMs: 3, writeMs: 3, fresh: all });
-    assert.equal(fresh(weak, strong)?.subject, 'strong');
-    assert.deepEqual(fresh(weak, strong)?.details, [
-      'No other configuration is faster by more than 5 %.',
-      'Within 5 % of its latency: weak.',
-    ]);
-    assert.equal(fresh(weak, subject('dear', { readMs: 3, writeMs: 4, fresh: all }))?.subject, 'weak');
+  it('break an exact tie in favour of the smaller cluster, then of the stronger guarantee', () => {
+    const same = { readMs: 3, writeMs: 3, fresh: { share: 1, low: 0.9995, high: 1 } };
+    const [large, small] = [subject('large', { ...same, nodes: 5 }), subject('small', same)];
+    const answer = linearizable(large, small);
+    assert.deepEqual([answer?.subject, answer?.ties], ['small', ['large']]);
+    assert.deepEqual(answer?.details, ['Within 5 % of its latency: large.']);
+    assert.equal(linearizable(subject('large', { ...same, readMs: 2, nodes: 5 }), small)?.subject, 'large');
+    const regular = subject('regular', { ...same, claim: 'regular' });
+    assert.equal(fresh(regular, small)?.subject, 'small');
+    assert.equal(fresh(regular, subject('dear', { ...same, writeMs: 4 }))?.subject, 'regular');
   });
 
   it('also name the best subject on fewer nodes', () => {
@@ -264,8 +223,7 @@ describe('benchmark recommendations', () => {
     const small = subject('n=3 r=2', { readMs: 3, writeMs: 3 });
     assert(one && other);
     assert.deepEqual(linearizable(one, other, large, small)?.details, [
-      'On 3 nodes, the best is n=3 r=2: reads take 3 ms (p99 6 ms), writes 3 ms (p99 6 ms).',
-      'The fastest overall is n=3 r=1: reads take 1 ms (p99 2 ms), writes 1.01 ms (p99 2.02 ms).',
+      'On fewer nodes, the best is n=3 r=2: reads take 3 ms and writes 3 ms on average.',
     ]);
   });
 
@@ -275,25 +233,27 @@ describe('benchmark recommendations', () => {
     assert.equal(linearizable(broken, lucky, costly)?.subject, 'dear');
     assert.equal(fresh(broken, costly)?.subject, 'dear');
     assert.deepEqual(linearizable(broken, costly)?.details, [
-      'Faster configurations that violated their claimed guarantee: broken.',
+      'Left out for violating the claimed guarantee: broken.',
     ]);
   });
 
   it('say when evidence is lacking, and when nothing qualifies', () => {
+    const none = 'No configuration is known to be linearizable and keep serving with 1 node down.';
     const open = subject('open', { readMs: 1, writeMs: 1, linearizable: 'unknown', valid: 'unknown' });
     assert.match(linearizable(open, costly)?.details.join(' ') ?? '', /Not enough evidence for: open/);
     assert.deepEqual(linearizable(open), {
       question: 'linearizable',
       subject: null,
-      sentence: 'The best linearizable configuration is unknown.',
+      sentence: none,
+      tradeOffs: ['To accept weaker consistency, use --guarantee with another level, or none.'],
       details: ['Not enough evidence for: open.'],
     });
-    assert.equal(linearizable(fast)?.sentence, 'No configuration is linearizable.');
+    assert.equal(linearizable(fast)?.sentence, none);
     const silent = { ...costly, ...(costly.sim && { sim: { ...costly.sim, loads: [] } }) };
-    assert.equal(linearizable(silent, fast)?.sentence, 'No configuration that responded is linearizable.');
+    assert.match(notesOf(linearizable(silent, fast)), /1 of 2 configurations .* did not respond/);
     assert.match(
       linearizable(silent, cheap)?.sentence ?? '',
-      /^cheap is the best linearizable configuration that survives one node failure:/,
+      /^cheap is the best linearizable configuration:/,
     );
     const unclaimed = subject('unclaimed', {
       readMs: 1,
@@ -301,14 +261,11 @@ describe('benchmark recommendations', () => {
       claim: 'regular',
       linearizable: 'unknown',
     });
-    assert.equal(linearizable(unclaimed, fast)?.sentence, 'No configuration is known to be linearizable.');
+    assert.equal(linearizable(unclaimed, fast)?.sentence, none);
     const few = { share: 1, low: 0.99, high: 1 };
     assert.deepEqual(
       fresh(subject('few', { readMs: 1, writeMs: 1, claim: 'convergence', fresh: few }))?.details,
-      [
-        'Not enough evidence for: few.',
-        'Confirming 99.9 % takes about 4,000 reads, all fresh. Fewer are enough if the configuration is predicted or guaranteed to reach 99.9 %.',
-      ],
+      ['Not enough evidence for: few.'],
     );
     const unmeasured = { subject: costly.subject, claim: costly.claim };
     assert.equal(linearizable(unmeasured)?.subject, null);
@@ -322,7 +279,7 @@ describe('benchmark recommendations', () => {
     );
     assert.equal(
       linearizable(unmeasured, fast)?.sentence,
-      'No configuration measured so far is linearizable.',
+      none.replace('configuration', '$& measured so far'),
     );
   });
 
@@ -335,9 +292,7 @@ describe('benchmark recommendations', () => {
       )?.subject;
     const stale = (name: string, share: number) =>
       subject(name, { ...weak, fresh: { share, low: share - 0.001, high: share + 0.001 } });
-    assert.deepEqual(fresh(stale('a', 0.5), stale('b', 0.9957))?.details, [
-      'The closest is b, with 99.57 %.',
-    ]);
+    assert.equal(fresh(stale('a', 0.5), stale('b', 0.9957))?.subject, null);
     assert.equal(found(1, 0.9995, 1), 'weak');
     assert.equal(found(1, 0.996, 1), 'dear');
     assert.equal(found(1, 0.996, 1, 0.9999), 'weak');

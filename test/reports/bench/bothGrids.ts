@@ -1,5 +1,5 @@
 /** The default benchmark, with round numbers derived from the quorum sizes. */
-import { recommend } from '../../../harness/bench/recommendations.ts';
+import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults, Times } from '../../../harness/contract/bench.ts';
 import { oneRoundOptions } from '../../../reports/bench/findings.ts';
 import { toleranceOf } from './profiles.ts';
@@ -56,5 +56,5 @@ export function bothGrids(): BenchResults {
   const subjects = [false, true].flatMap((isAbd) =>
     sizes.flatMap((r) => sizes.map((w) => subjectOf(isAbd, r, w))),
   );
-  return { ...results(...subjects), answers: recommend(subjects) };
+  return withAnswers(results(...subjects));
 }

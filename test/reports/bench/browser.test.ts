@@ -41,30 +41,35 @@ describe('the benchmark page in a browser', () => {
   it('opens on the recommendation and the grid, and unfolds a section for its link', async () => {
     const { page } = await openFolded(html);
     const isShown = (selector: string): Promise<boolean> => page.locator(selector).first().isVisible();
-    assert.deepEqual(await Promise.all(['.answer', '.cell', '#choice'].map(isShown)), [true, true, false]);
+    assert.deepEqual(await Promise.all(['.answer', '.cell', '#requirements'].map(isShown)), [
+      true,
+      true,
+      false,
+    ]);
     await page.getByRole('link', { name: 'Your needs' }).click();
-    await page.locator('#choice').waitFor();
+    await page.locator('#requirements').waitFor();
   });
 
   it('shows the selected metric, using only CSS', async () => {
     const { page } = await open(html);
     const seen = await page.evaluate<string>(choose);
-    assert.match(seen, /^\d+ µs\|\d+ µs\|\d+ µs\|\d+ µs\|[\d,]+\/s\|\d\d\.\d %\|.* %\|.* %\|100 %\|100 %$/);
+    assert.match(seen, /^\d+ µs\|\d\d\.\d %\|100 %$/);
   });
 
   it('recommends by the share of reads, the failures to survive and the tolerated staleness', async () => {
     const { page, consoleMessages } = await open(renderBench(bothGrids(), {}));
     const after = async (control: string, label: string): Promise<string> => {
       await page.getByRole('radiogroup', { name: control }).getByText(label, { exact: true }).click();
-      return (await page.locator('.result:visible .sentence').allInnerTexts()).join('|');
+      return (await page.locator('.sentence strong, .key-metrics > :first-child dd').allInnerTexts()).join(
+        '|',
+      );
     };
-    const best = (name: string, mean: string): string =>
-      `${name} is the best choice, with a mean latency of ${mean}.`;
+    const best = (name: string, mean: string): string => `${name}|${mean}`;
     assert.equal(await after('Share of reads', '50 %'), best('ABD r=2 w=2', '1.6 ms'));
     assert.equal(await after('Tolerated staleness', '0 ms'), best('one-round r=2 w=2', '1.35 ms'));
     assert.equal(await after('Node failures to survive', '0'), best('one-round r=3 w=1', '525 µs'));
     assert.equal(await after('Share of reads', '99 %'), best('one-round r=1 w=3', '258 µs'));
-    assert.equal(await after('Tolerated staleness', '100 ms'), best('one-round r=1 w=1', '201 µs'));
+    assert.equal(await after('Tolerated staleness', '100 ms'), best('ABD r=1 w=1', '201 µs'));
     assert.deepEqual(consoleMessages, []);
   });
 
@@ -72,7 +77,7 @@ describe('the benchmark page in a browser', () => {
     const { page } = await open(renderBench(bothGrids(), {}));
     const names = page.locator('#verdicts .subject:visible');
     assert.deepEqual(await names.allInnerTexts(), [
-      ...['one-round r=1 w=1', 'one-round r=2 w=2'],
+      ...['one-round r=1 w=1', 'one-round r=1 w=3'],
       ...['ABD r=1 w=1', 'ABD r=2 w=2'],
     ]);
     await page.locator('#verdicts').getByLabel('Show all 18 rows').check();
@@ -97,16 +102,15 @@ describe('the benchmark page in a browser', () => {
     const { page, consoleMessages } = await open(renderBench(bothGrids(), {}));
     const select = (control: string, label: string): Promise<void> =>
       page.getByRole('radiogroup', { name: control }).getByText(label, { exact: true }).click();
-    const result = (): Promise<string> => page.locator('.result').innerText();
+    const result = async () => (await page.locator('.answer').innerText()).replaceAll(/\s+/g, ' ');
     const chosen = (): Promise<string | null> => page.locator('.dot.chosen title').textContent();
     await select('Tolerated staleness', 'any');
+    assert.match(await result(), /^one-round r=1 w=2 is the best/);
+    await select('Lost disks to survive', '0');
     assert.match(await result(), /r=1 w=1 is the best[^]*One lost disk can lose an acknowledged write/);
     await select('Lost disks to survive', '1');
-    assert.match(
-      await result(),
-      /^one-round r=1 w=2 is the best[^]*99\.97 %[^]*runner-up, one-round r=2 w=2/,
-    );
-    assert.equal(await chosen(), 'one-round r=1 w=2: 1.1 ms, 99.97 %');
+    assert.match(await result(), /^one-round r=1 w=2 is the best[^]*99\.97 %[^]*next faster, \S+ r=\d w=1/);
+    assert.equal(await chosen(), 'one-round r=1 w=2: 1.1 ms, 2.6 h');
     await select('Availability needed', '99.999 %');
     assert.match(await result(), /^No configuration[^]*accept that 1 lost disk can lose a write, choose/);
     assert.match(await result(), /accept an availability of 99\.97 %, choose one-round r=1 w=2/);
@@ -129,7 +133,7 @@ describe('the benchmark page in a browser', () => {
     const { page } = await open(renderBench(bothGrids(), {}), { width: 390 });
     await page.locator('#staleness-linearizable').focus();
     await page.keyboard.press('ArrowRight');
-    assert.match(await page.locator('.result').innerText(), /^one-round r=2 w=2 is the best/);
+    assert.match(await page.locator('.answer').innerText(), /^one-round r=2 w=2\s+is the best/);
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 390);
   });
 
@@ -142,9 +146,9 @@ describe('the benchmark page in a browser', () => {
     const { page } = await open(renderBench(quorumBench(1, [3, 7]), {}));
     const lines = page.locator('#charts svg.chart:has(path.line > title)');
     assert.equal(await lines.locator('path.line > title').count(), await lines.locator('.line-name').count());
-    await page.locator('#plane label', { hasText: 'write median' }).click();
+    await page.locator('#plane label', { hasText: 'fresh after 0 ms' }).click();
     const metrics = await page.locator('.plane caption .metric:visible').allInnerTexts();
-    assert.deepEqual(metrics, ['write median', 'write median']);
+    assert.deepEqual(metrics, ['fresh after 0 ms', 'fresh after 0 ms']);
   });
 
   it('draws distinguishable lines, with labels that do not overlap', async () => {

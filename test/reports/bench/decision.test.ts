@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 import type { BenchResults } from '../../../harness/contract/bench.ts';
-import { recommend } from '../../../harness/bench/recommendations.ts';
+import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import { dotsOf, unbeaten, type Dot } from '../../../reports/bench/decision/availabilityChart.tsx';
-import { decisionOf, tradeOffsOf } from '../../../reports/bench/decision/data.ts';
+import { decisionOf } from '../../../reports/bench/decision/data.ts';
+import { answerOf } from '../../../reports/bench/decision/answer.ts';
 import { describeRelaxations } from '../../../reports/bench/decision/relaxations.ts';
 import { profileOf, type Profile } from '../../../reports/bench/decision/profile.ts';
 import { ranked, relaxations } from '../../../reports/bench/decision/ranking.ts';
@@ -13,10 +14,10 @@ import {
   type Need,
   type Requirements,
 } from '../../../reports/bench/decision/requirements.ts';
-import { describeTradeOffs } from '../../../reports/bench/decision/tradeOffs.ts';
+import { describeRisks } from '../../../reports/bench/decision/tradeOffs.ts';
 import { viewOf } from '../../../reports/bench/view.ts';
 import { bothGrids } from './bothGrids.ts';
-import { abd, anything, toleranceOf, withTolerances } from './profiles.ts';
+import { abd, anything, toleranceOf } from './profiles.ts';
 import { modelsBench, quorumBench } from './syntheticBench.ts';
 
 const [loose, three, five, seven] = [
@@ -29,7 +30,9 @@ const all = [seven, five, three, loose];
 const strict = { ...anything, staleness: 'linearizable' } as const;
 
 function notesOf(results: BenchResults): string[] {
-  return results.answers.map((answer) => tradeOffsOf(answer, viewOf(results, {})).join(' '));
+  return withAnswers(results).answers.map(({ tradeOffs = [], details }) =>
+    [...tradeOffs, ...details].join(' '),
+  );
 }
 
 function randomProfiles(prng: Prng): Profile[] {
@@ -74,7 +77,8 @@ describe('choosing a configuration', () => {
       tolerance: { ...toleranceOf(3, 2, 2, 2), regions: [safe, { ...safe, region: 'london', ...change }] },
     });
     assert.equal(best({ lostRegions: 1 }, [withRegion({})]), three.name);
-    const textOf = (change: object) => describeTradeOffs(withRegion(change), undefined, anything).slice(2);
+    const textOf = (change: object) =>
+      describeRisks(withRegion(change), anything).join().split('a year. ').slice(1);
     assert.deepEqual(textOf({}), ['It survives the loss of any region.']);
     assert.deepEqual(textOf({ write: false }), ['Losing london stops its reads or writes.']);
     assert.deepEqual(textOf({ keepsWrites: false }), ['Losing london can lose acknowledged writes.']);
@@ -102,46 +106,36 @@ describe('choosing a configuration', () => {
 });
 
 describe('the trade-offs of a choice', () => {
-  it('state its availability and durability, and how it differs from the runner-up', () =>
-    assert.deepEqual(describeTradeOffs(three, five, strict), [
-      'If each node is down 1 % of the time, it is available 99.97 % of the time: down 2.6 h a year.',
-      'An acknowledged write survives 1 lost disk.',
-      'Against the runner-up, n=5 r=3 w=3, it gives up availability (99.97 % against 99.99901 %), tolerance of node failures (1 against 2) and tolerance of lost disks (1 against 2). ' +
-        'It gains read speed (mean 10 ms against mean 12 ms), write speed (mean 20 ms against mean 30 ms) and a smaller cluster (3 nodes against 5 nodes).',
-    ]));
-
-  it('warn that w=1, or a write that is not synced, can be lost', () => {
-    assert.equal(
-      describeTradeOffs(loose, undefined, anything)[1],
-      'One lost disk can lose an acknowledged write.',
-    );
-    const unsynced = { ...loose, tolerance: { ...toleranceOf(3, 1, 1, 1), crashLosesWrites: true } } as const;
-    assert.match(describeTradeOffs(unsynced, undefined, anything)[1] ?? '', /^A crash can lose/);
+  it('state the requirements, its risks, and what the next faster choice gives up', () => {
+    const initial = { ...strict, failures: 2, lostDisks: 'as-failures' } as const;
+    assert.deepEqual(answerOf({ profiles: all, initial }).notes, [
+      'Required: be linearizable and survive 2 node failures (keep serving, and lose no acknowledged write).',
+      'It survives 2 node failures; 3 can stop it. It takes 3 lost disks to lose an acknowledged write. ' +
+        'If each node is down 1 % of the time, it is available 99.99901 % of the time: down 5.2 min a year.',
+      'The next faster, n=3 r=2 w=2, would save 6 ms, but stop with 2 nodes down, lose writes with 2 lost disks and be down 2.6 h a year.',
+    ]);
   });
 
-  it('ignore a difference in latency within 5 %, and what is not known', () => {
-    const twin = { ...three, name: 'twin', readMs: 9.6, tolerance: null };
-    assert.equal(
-      describeTradeOffs(three, twin, strict).at(-1),
-      'Against the runner-up, twin, it gives up nothing that was compared.',
+  it('warn that w=1, or a write that is not synced, can be lost, and do not call that surviving', () => {
+    assert.match(
+      describeRisks(loose, anything)[0]!,
+      /^It keeps serving with 2 nodes down\. One lost disk can lose/,
     );
+    const unsynced = { ...loose, tolerance: { ...toleranceOf(3, 1, 1, 1), crashLosesWrites: true } } as const;
+    assert.match(describeRisks(unsynced, anything)[0]!, /A crash can lose/);
+  });
+
+  it('ignore a difference in latency within 5 %', () => {
+    const twin = { ...loose, name: 'twin', readMs: 9.6, writeMs: 20 };
+    assert.doesNotMatch(answerOf({ profiles: [three, twin], initial: strict }).notes.join(), /twin/);
   });
 
   it('mention a failover, and freshness that was only measured', () => {
-    const wanted = { ...anything, staleness: 100 } as const;
-    assert.deepEqual(describeTradeOffs({ ...loose, interruptionMs: 1200 }, undefined, wanted).slice(2), [
+    assert.deepEqual(describeRisks({ ...loose, interruptionMs: 1200, freshAtOnce: 0.5 }, anything).slice(1), [
       'A node failure interrupted it for 1.2 s.',
-      'Its freshness was measured without faults, and is not guaranteed: r + w ≤ n.',
+      'Reads may be stale: r + w ≤ n. Without faults, 50 % saw a write at once.',
     ]);
-    assert.deepEqual(describeTradeOffs(three, undefined, wanted).slice(2), []);
-  });
-
-  it('count a failover against a configuration', () => {
-    const led = { ...three, name: 'raft', interruptionMs: 350 };
-    assert.equal(
-      describeTradeOffs(led, three, strict).at(-1),
-      'Against the runner-up, n=3 r=2 w=2, it gives up continuity when a node fails (an interruption of 350 ms against no interruption).',
-    );
+    assert.deepEqual(describeRisks(three, anything).slice(1), []);
   });
 
   it('warn that the seed decides the region of a leader', () => {
@@ -155,7 +149,7 @@ describe('the trade-offs of a choice', () => {
       }));
       return notesOf({ ...results, subjects })[0] ?? '';
     };
-    assert.match(withRegion({ hasLeader: true }), /depends on the leader’s region/);
+    assert.match(withRegion({ hasLeader: true }), /seed picks the leader’s region/);
     assert.doesNotMatch(withRegion({}), /leader/);
   });
 
@@ -164,17 +158,8 @@ describe('the trade-offs of a choice', () => {
     assert.equal(results.answers[0]?.subject, 'quorum r=2 w=2');
     assert.match(results.answers[0].sentence, /^ABD r=2 w=2 is the best/);
     const [linearizable = '', fresh = ''] = notesOf(results);
-    assert.match(
-      linearizable,
-      /down 10 % .* 97\.2 % .* runner-up, ABD r=3 w=1, which survives no node failure,/,
-    );
-    assert.match(fresh, /runner-up, ABD r=2 w=2, it gives up consistency/);
-    assert.doesNotMatch(linearizable + fresh, /most available/);
-  });
-
-  it('name the most available configuration, if it is another one', () => {
-    const [notes = ''] = notesOf(withTolerances(quorumBench(2, [3, 7])));
-    assert.match(notes, /most available is n=7 r=4 w=4: 99\.999965 %/);
+    for (const notes of [linearizable, fresh]) assert.match(notes, /down 10 % .* 97\.2 % /);
+    assert.equal(results.answers[1]?.subject, 'quorum one-round r=2 w=2');
   });
 });
 
@@ -185,26 +170,19 @@ describe('if no configuration qualifies', () => {
   it('names each requirement that could be relaxed, by as little as possible', () => {
     assert.deepEqual(advice({ nines: 6 }, [five, three, loose]), [
       'If you accept an availability of 99.99901 %, choose n=5 r=3 w=3.',
-      'If you accept a staleness of 100 ms, choose n=3 r=1 w=1. Its freshness is measured, not guaranteed. One lost disk can lose an acknowledged write.',
     ]);
     assert.deepEqual(advice({ failures: 4, lostDisks: 4 }), [
-      'If you accept surviving only 3 node failures and that 4 lost disks can lose a write, choose n=7 r=4 w=4.',
+      'If you accept that 4 node failures stop it and that 4 lost disks can lose a write, choose n=7 r=4 w=4.',
     ]);
     assert.deepEqual(advice({}), []);
   });
 
   it('says so in the recommendation too', () => {
     const oneRound = bothGrids().subjects.filter(({ subject }) => subject.name.includes('one-round'));
-    const notes = (subjects: BenchResults['subjects']) =>
-      notesOf({ ...bothGrids(), subjects, answers: recommend(subjects) })[0];
     assert.equal(
-      notes(oneRound),
-      'If you accept reads that are fresh but not linearizable, choose one-round r=2 w=2. Its freshness is measured, not guaranteed.',
+      notesOf({ ...bothGrids(), subjects: oneRound })[0],
+      'To accept weaker consistency, use --guarantee with another level, or none.',
     );
-    const unmeasured = bothGrids()
-      .subjects.slice(-1)
-      .map(({ subject, claim }) => ({ subject, claim }));
-    assert.equal(notes([...oneRound, ...unmeasured]), '');
   });
 
   it('never relaxes more requirements than some configuration needs', () => {
@@ -224,7 +202,7 @@ describe('if no configuration qualifies', () => {
           .length > 0;
       const subsets = Array.from({ length: 2 ** needs.length }, (_, bits) =>
         needs.filter((_need, at) => bits & (1 << at)).map(({ name }) => name),
-      ).filter(works);
+      ).filter((names) => !names.includes('staleness') && works(names));
       const fewest = Math.min(...subsets.map(({ length }) => length));
       const found = relaxations(profiles, wanted);
       assert.deepEqual(

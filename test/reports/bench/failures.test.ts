@@ -90,7 +90,7 @@ describe('availability for people', () => {
     assert.match(summary, /n=5 r=1\.\.3 w=3 +2 +99\.99901 % +5\.2 min +2 +99\.99901 % +5\.2 min +2$/m);
   });
 
-  it('says that a system survives after a failover, and on the majority side of a partition', () => {
+  it('says that a system serves after a failover, and on the majority side of a partition', () => {
     const common = { goodput: 0.4, available: { read: 0.4, write: 0.4, all: 0.4 } };
     const steady = { read: 1, write: 1, stopped: [], afterMs: 0, watchedMs: 3000 };
     const results = benchOf({ model: 'raft' }, [
@@ -103,10 +103,7 @@ describe('availability for people', () => {
       },
     ]);
     const page = renderBench(results, {});
-    for (const text of [summaryOf(results), page]) assert.match(text, /survives, after 1\.2 s/);
-    assert.match(
-      page,
-      /majority side.*minority side.*<div>survives<\/div>.*<td>reads 0 %, writes 0 %<\/td>/s,
-    );
+    for (const text of [summaryOf(results), page]) assert.match(text, /serves, after 1\.2 s/);
+    assert.match(page, /majority side.*minority side.*<div>serves<\/div>.*<td>reads 0 %, writes 0 %<\/td>/s);
   });
 });

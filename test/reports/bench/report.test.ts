@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { recommend } from '../../../harness/bench/recommendations.ts';
+import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import type { BenchResults, SubjectResults } from '../../../harness/contract/bench.ts';
 import { networkNamed } from '../../../harness/latency/networks.ts';
 import { renderBench } from '../../../reports/bench/report.tsx';
-import { alsoFresh, repeatedRecommendation } from '../../../reports/bench/view.ts';
 import { benchScript } from '../../../harness/build/reportScripts.ts';
 import { attacks } from '../hostileRun.ts';
 import { decoded } from '../outline.ts';
@@ -32,21 +31,22 @@ function changed(
 }
 
 describe('the report of a benchmark', () => {
-  it('starts with the recommendations', () => {
-    const text = textOf(page);
-    const places = quorum.answers.map((answer) =>
-      text.indexOf(answer === repeatedRecommendation(quorum.answers) ? alsoFresh : answer.sentence.slice(20)),
+  it('starts with one recommendation, its four metrics and its plot', () => {
+    const results = bothGrids();
+    const text = textOf(renderBench(results, environment));
+    const top = text.slice(0, 1500);
+    assert.ok(top.includes(results.answers[0]!.sentence), top);
+    assert.match(
+      top,
+      /mean latency 1\.6 ms fresh reads 100 % down a year 2\.6 h lost disks survived 1 .*Downtime/,
     );
-    assert.ok(
-      places.every((place) => place > 0 && place < 1500),
-      places.join(' '),
-    );
+    assert.ok(!text.includes(results.answers[1]!.sentence));
   });
 
   it('has a cell for each r and w, and marks strict quorums and recommendations', () => {
     assert.equal(page.match(/<td class="cell/g)?.length, 9);
     assert.equal(page.match(/<td class="cell strict/g)?.length, 6);
-    assert.match(page, /<td class="cell strict linearizable/);
+    assert.match(page, /<td class="cell strict recommended/);
   });
 
   it('notes that operations need max(r, w) replicas, but only with ABD', () => {
@@ -62,7 +62,9 @@ describe('the report of a benchmark', () => {
 
   it('says how many replicas the reads and writes of a recommendation need', () => {
     const subjects = quorum.subjects.filter(({ subject }) => subject.name === 'quorum r=1 w=3');
-    const text = textOf(renderBench({ ...quorum, subjects, answers: recommend(subjects) }, environment));
+    const text = textOf(
+      renderBench(withAnswers({ ...quorum, subjects, requirements: { failures: 0 } }), environment),
+    );
     assert.match(
       text,
       /queries 1.of.3 replicas, a write is stored on all.3; each operation uses both quorums, so it needs all.3 to be up/,
@@ -85,7 +87,7 @@ describe('the report of a benchmark', () => {
 
   it('says in a cell how many failures it survives, and how available it is', () => {
     const text = textOf(renderBench(withTolerances(quorumBench(1, [7])), environment));
-    assert.match(text, /99\.999965 % .{0,200}✓ survives 3 nodes down/);
+    assert.match(text, /99\.999965 % .{0,200}✓ survives 3 node failures/);
   });
 
   it('is the same for the same results', () => assert.equal(renderBench(quorum, environment), page));
@@ -219,7 +221,7 @@ describe('the report of a benchmark', () => {
       ...(sim ? { sim: { ...sim, capacity: null, staleness: null, failures: [] } } : {}),
     }));
     const [, cell = ''] = /(<td class="cell[^"]*">[^]*?<\/td>)/.exec(renderBench(bare, environment)) ?? [];
-    assert.equal(cell.match(/<b>–<\/b><small>not measured<\/small>/g)?.length, 6);
+    assert.equal(cell.match(/<b>–<\/b><small>not measured<\/small>/g)?.length, 2);
     assert.doesNotMatch(textOf(`<body>${cell}`), /\b0 (%|\/s)/);
   });
 

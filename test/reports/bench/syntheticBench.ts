@@ -15,7 +15,7 @@ import type {
   SubjectResults,
   Times,
 } from '../../../harness/contract/bench.ts';
-import { recommend } from '../../../harness/bench/recommendations.ts';
+import { withAnswers } from '../../../harness/bench/recommendations.ts';
 import type { Guarantee } from '../../../harness/contract/guarantee.ts';
 import { createPrng, type Prng } from '../../../harness/base/prng.ts';
 
@@ -217,15 +217,14 @@ function quorumShape(n: number, r: number, w: number, sweepsN: boolean): Shape {
 
 function benchOf(subjects: readonly SubjectResults[], comparisons: readonly Comparison[]): BenchResults {
   const lan = { kind: 'exponential', minMs: 0.25, meanMs: 0.7 } as const;
-  return {
+  return withAnswers({
     version: 1,
     seed: 1,
     repro: 'npm run bench -- --seed 1',
     network: { name: 'lan', places: ['here'], between: { here: { here: { write: lan, other: lan } } } },
     subjects,
     comparisons,
-    answers: recommend(subjects),
-  };
+  });
 }
 
 /** Every (r, w) for these cluster sizes. Those of the first size with r = w also have results on real processes. */
@@ -317,5 +316,5 @@ export function partialBench(seed: number): BenchResults {
     } as const;
     return { subject, claim, sim: { ...sim, capacity: null, staleness: null, failures: [], verdict } };
   });
-  return { ...whole, subjects, comparisons: [], answers: recommend(subjects), isPartial: true };
+  return withAnswers({ ...whole, subjects, comparisons: [], isPartial: true });
 }

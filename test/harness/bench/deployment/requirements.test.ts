@@ -22,7 +22,10 @@ describe('the requirements of a benchmark', () => {
     [{ clientsIn, model: 'raft', surviveDisks: 3 }, 'raft n=6'],
     [{ model: 'raft', sweep: ['nodes=3,5'], latency: 'wan', surviveRegions: 2 }, 'raft nodes=5'],
     [{ model: 'raft', nodes: 3, leader: ['london', 'Mumbai'] }, 'raft n=3 led from mumbai'],
-    [{ compare: 'raft,eventual', guarantee: 'convergence', surviveRegions: 0 }, 'eventual n=3'],
+    [
+      { compare: 'raft,eventual', guarantee: 'convergence', surviveRegions: 0, surviveDisks: 0 },
+      'eventual n=3',
+    ],
     [{ latency: 'lan', surviveNodes: 2 }, 'ABD n=5 r=3 w=3'],
   ];
   for (const [flags, name] of answers)
@@ -42,7 +45,7 @@ describe('the requirements of a benchmark', () => {
       assert(lines.length <= 32 && lines.every(({ length }) => length <= 80), text);
       assert(text.lastIndexOf(`\n${name} is the best`) > text.indexOf('\nreport'), text);
       const page = renderBench(results, {});
-      assert(page.includes(`<strong>${name}</strong>`) && page.includes(`<b>${name}</b> is the best choice`));
+      assert(page.includes(`<strong>${name}</strong>`));
     });
 
   it('apply to the candidates for fresh reads too', () => {
@@ -66,13 +69,16 @@ describe('the requirements of a benchmark', () => {
   it('do not give up surviving a node failure to meet a limit', () => {
     const results = resultsFor({ latency: 'lan', nodes: 3, surviveDisks: 2 });
     assert.equal(results.answers[0]?.subject, null);
-    assert.match(outcomeText(results, []), /If you accept surviving no node failure, choose ABD r=1 w=3/);
-    assert.match(renderBench(results, {}), /No configuration is known to meet these requirements/);
+    assert.match(
+      outcomeText(results, []),
+      /If you accept that one node failure stops it, choose ABD r=1 w=3/,
+    );
+    assert.match(renderBench(results, {}), /No configuration is known to be linearizable, keep serving/);
   });
 
   it('are relaxed no further than the largest cluster needs', () => {
     const text = outcomeText(resultsFor({ latency: 'lan', surviveNodes: 4 }), []);
-    assert.match(text, /surviving only 3 node failures, choose ABD n=7 r=4 w=4/);
+    assert.match(text, /that 4 node failures stop it[^]*choose ABD n=7 r=4 w=4/);
   });
 
   it('leave both grids whole under a weak guarantee, and warn of stale reads', () => {
@@ -85,11 +91,51 @@ describe('the requirements of a benchmark', () => {
     assert.match(outcomeText(results, []), /Reads may be stale: with r = 1, w = 2 and n = 3/);
   });
 
-  it('include the loss of a region only if some deployment survives it', () => {
-    const lostRegions = ['wan:tokyo,oregon', 'wan:tokyo,oregon,seoul'].map(
-      (latency) => planOf({ model: 'raft', latency }).requirements?.lostRegions,
-    );
-    assert.deepEqual(lostRegions, [0, 1]);
+  const cures: Cases<object | undefined> = [
+    [
+      { latency: 'lan', nodes: 2 },
+      { name: 'ABD n=3 r=2 w=2', nodes: 3 },
+    ],
+    [
+      { latency: 'lan', nodes: 20, set: ['n=1'] },
+      { name: 'ABD n=3 r=2 w=2', nodes: 3 },
+    ],
+    [
+      { latency: 'lan', nodes: 4, surviveNodes: 2 },
+      { name: 'ABD n=5 r=3 w=3', nodes: 5 },
+    ],
+    [
+      { latency: 'lan', nodes: 3, surviveDisks: 3 },
+      { name: 'ABD n=5 r=2 w=4', nodes: 5 },
+    ],
+    [
+      { latency: 'lan', model: 'raft', surviveNodes: 4 },
+      { name: 'raft n=9', nodes: 9 },
+    ],
+    [
+      { latency: 'wan:tokyo,oregon', model: 'raft' },
+      { name: 'raft n=3', nodes: 3, regions: 3 },
+    ],
+    [{ latency: 'lan', model: 'eventual' }, undefined],
+    [{ model: 'raft', maxLatency: '30ms' }, undefined],
+  ];
+  for (const [flags, cure] of cures)
+    it(`name the smallest cluster that meets them, if there is one, for ${JSON.stringify(flags)}`, () => {
+      const results = resultsFor(flags);
+      assert.deepEqual([results.answers[0]?.subject, results.smallestCluster], [null, cure]);
+      assert.equal(outcomeText(results, []).includes('The smallest cluster'), cure !== undefined);
+    });
+
+  it('do not depend on the order of a sweep', () => {
+    for (const sweep of ['r=4,3', 'r=3,4']) {
+      const flags = { latency: 'lan', nodes: 5, set: ['w=3'], sweep: [sweep], surviveNodes: 1 };
+      assert.equal(resultsFor(flags).answers[0]?.subject, 'quorum r=3');
+    }
+  });
+
+  it('bring in the cheapest protocol that gives the guarantee', () => {
+    const { subjects } = planOf({ latency: 'lan', set: ['r=1'], guarantee: 'regular', surviveNodes: 0 });
+    assert.deepEqual(subjects.at(-1)?.options, { r: 1, w: 3, readRepair: 'off' });
   });
 
   const refusals: Cases<RegExp> = [

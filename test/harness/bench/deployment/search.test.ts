@@ -84,8 +84,9 @@ describe('the search for a deployment', () => {
       });
       const expected = Math.min(...means.map(({ meanMs }) => meanMs));
       const flags = { ...flagsOf(world), compare: 'raft,quorum', nodes, mix: `${percent}%`, surviveRegions };
-      const results = resultsFor(flags);
-      const found = standingsOf(viewOf(results, {}))[0]?.profile?.meanMs ?? NaN;
+      const results = resultsFor({ ...flags, surviveNodes: 1 });
+      const qualifying = standingsOf(viewOf(results, {})).filter(({ isSuitable }) => isSuitable);
+      const found = Math.min(...qualifying.map(({ profile }) => profile!.meanMs));
       // Four nodes in three regions do not survive the loss of the largest.
       if (means.length === 0) assert.equal(results.answers[0]?.subject, null);
       else assert(Math.abs(found - expected) < 0.01, `seed ${seed}: ${found} ms, not ${expected} ms`);
@@ -113,9 +114,9 @@ describe('the search for a deployment', () => {
   });
 
   it('measures all suitable quorum sizes if no formula can rank them', () => {
-    const { subjects } = planOf({ latency: 'wan', nodes: 6, set: ['n=5'] });
+    const { subjects } = planOf({ latency: 'wan', nodes: 6, set: ['n=5'], surviveNodes: 1 });
     assert.deepEqual(
-      subjects.map(({ options }) => options['r']),
+      subjects.map(({ options }) => options['r']).sort((a, b) => Number(a) - Number(b)),
       [2, 3, 4],
     );
   });

@@ -7,6 +7,7 @@ import { assessmentLines, benchSummary } from '../../../../harness/cli/bench/sum
 import { assess } from '../../../../harness/bench/assessment.ts';
 import type { SubjectResults } from '../../../../harness/contract/bench.ts';
 import { load, measured, results, subject, times } from '../../bench/plan/measured.ts';
+import { bothGrids } from '../../../reports/bench/bothGrids.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
 
 const linesOf = (...subjects: readonly SubjectResults[]): readonly string[] =>
@@ -32,15 +33,10 @@ describe('the summary of a benchmark', () => {
     assert.match(lines.join('\n'), /p50\/p90 latency.*\n.*\n.* 1\.0\/2\.0 +1\.0\/2\.0 /);
   });
 
-  it('names a configuration once if both recommendations agree', () => {
-    const answers = (['linearizable', 'fresh'] as const).map((question) => ({
-      ...{ question, subject: 'raft', sentence: `raft is ${question}.`, details: [] },
-    }));
-    const text = outcomeText({ ...results(subject('raft', { sim: measured() })), answers }, []);
-    assert.match(
-      stripVTControlCharacters(text),
-      /^raft is linearizable\.\nIt is also the best choice if 99\.9 % of reads/m,
-    );
+  it('has one recommendation, beside the figures that decided it', () => {
+    const text = stripVTControlCharacters(outcomeText(bothGrids(), []));
+    assert.deepEqual(text.match(/.* is the best/g), ['ABD r=2 w=2 is the best']);
+    assert.match(text, /^ABD r=2 w=2 +0\.7 +2\.5 +1\.6 +1 +1 +99\.97 % +linearizable$/m);
   });
 
   it('shows prediction, overhead and measurement together', () => {
