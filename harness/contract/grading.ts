@@ -290,6 +290,7 @@ export interface Reconciliation {
     /** Absent in the gradebooks of earlier releases, as is `contradictions`. */
     readonly scale?: RosterScale;
     readonly contradictions?: readonly Contradiction[];
+    readonly ambiguities?: readonly Ambiguity[];
   };
 }
 
@@ -317,6 +318,12 @@ export interface Contradiction {
   readonly byId: readonly string[];
   /** The students who have its name. */
   readonly byName: readonly string[];
+}
+
+/** A submission whose name can mean several students. None of them gets a grade. */
+export interface Ambiguity {
+  readonly submission: string;
+  readonly students: readonly string[];
 }
 
 /** A file or folder that was not graded. */

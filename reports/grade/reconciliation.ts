@@ -28,6 +28,7 @@ type List =
   | 'unmatched'
   | 'missing'
   | 'contradictions'
+  | 'ambiguities'
   | NotEntered['why'];
 
 interface Words {
@@ -56,6 +57,7 @@ const english: Words = {
     unmatched: 'No unique match in the roster for',
     missing: 'No submission from',
     contradictions: 'No grade entered, because the id and the name contradict each other',
+    ambiguities: 'No grade entered, because the name can mean several students (rename the folder)',
     withheld: 'No grade entered, because items need a rerun or manual review',
     several: 'No grade entered, because the student has submissions with different scores',
     scale: "No grade entered, because the column's maximum is unknown (give it with --out-of)",
@@ -81,6 +83,7 @@ const spanish: Words = {
     unmatched: 'Sin coincidencia única en la lista',
     missing: 'Sin entrega',
     contradictions: 'Nota no registrada, porque el identificador y el nombre se contradicen',
+    ambiguities: 'Nota no registrada, porque el nombre puede ser de varios estudiantes (renombra la carpeta)',
     withheld: 'Nota no registrada, porque hay criterios por repetir o revisar',
     several: 'Nota no registrada, porque hay varias entregas con notas distintas',
     scale: 'Nota no registrada, porque se desconoce el máximo de la columna (indícalo con --out-of)',
@@ -113,6 +116,9 @@ export function accountOf(
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),
+    ambiguities: (roster?.ambiguities ?? []).map(
+      ({ submission, students }) => `${submission} (${students.join(' / ')})`,
+    ),
     withheld: notEntered('withheld'),
     several: notEntered('several'),
     scale: notEntered('scale'),

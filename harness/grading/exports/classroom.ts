@@ -23,3 +23,9 @@ export function assignmentPrefix(
   }
   return best;
 }
+
+/** If a name is taken, Classroom appends `-1`, `-2` and so on. So `ana-1` is the login `ana-1`, or a second repository of `ana`. */
+export function ownerReadings(rest: string): readonly string[] {
+  const [, shorter] = /^(.+)-[1-9]\d?$/.exec(rest) ?? [];
+  return shorter === undefined ? [rest] : [rest, shorter];
+}

@@ -1,7 +1,7 @@
 /** Reads whom a submission may belong to: from its name, or from what its platform says about it. */
 import type { Submitter } from '../../contract/grading.ts';
 import { platformName, prefixName, type PlatformName } from '../submissions/platformNames.ts';
-import { assignmentPrefix } from './classroom.ts';
+import { assignmentPrefix, ownerReadings } from './classroom.ts';
 import { githubColumn, type ClassRoster, type Row } from './roster.ts';
 import { RowIndex } from './rowIndex.ts';
 
@@ -23,6 +23,8 @@ export interface Clues {
   readonly named: readonly (readonly Row[])[];
   /** The members of the one group that it is named after. */
   readonly members: readonly Row[];
+  /** If its name can be read in two ways that point to different students: all of those. */
+  readonly rivals?: readonly Row[];
 }
 
 const groupName =
@@ -58,7 +60,7 @@ export class ClueReader {
     // Without logins to compare, the first name in a lone `ana-lee` must not pass for an assignment.
     this.prefix = assignmentPrefix(
       submissions.map(({ name }) => name),
-      (rest) => this.ownersOf(rest).length + this.membersOf(rest).length > 0,
+      (rest) => ownerReadings(rest).some((name) => this.holdersOf(name).length > 0),
       this.login < 0 ? 2 : 1,
     );
   }
@@ -96,7 +98,9 @@ export class ClueReader {
     );
     const { prefix } = this;
     const owner =
-      prefix !== undefined && submission.startsWith(prefix) ? [submission.slice(prefix.length)] : [];
+      prefix !== undefined && submission.startsWith(prefix)
+        ? ownerReadings(submission.slice(prefix.length))
+        : [];
     const groups = [submission, ...person, ...owner].map((name) => this.membersOf(name));
     return {
       submission,
@@ -108,7 +112,19 @@ export class ClueReader {
         ...names.map((name) => this.students.find(name)),
       ],
       members: groups.find(({ length }) => length > 0) ?? [],
+      rivals: this.rivalsAmong(owner),
     };
+  }
+
+  private rivalsAmong(readings: readonly string[]): readonly Row[] {
+    const found = readings.map((name) => this.holdersOf(name)).filter(({ length }) => length > 0);
+    const all = [...new Set(found.flat())];
+    return found.some(({ length }) => length < all.length) ? all : [];
+  }
+
+  private holdersOf(name: string): readonly Row[] {
+    const members = this.membersOf(name);
+    return members.length > 0 ? members : this.ownersOf(name);
   }
 
   /** A start that several submissions share and no student has, as in `cs_425_1001_lab`, is a course and not Canvas's. */

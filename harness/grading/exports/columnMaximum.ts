@@ -13,10 +13,27 @@ const doubtfulName = /group|grupo|team|equipo|section|notes/i;
 /** `Lab 2 /50`, `Lab 2 (out of 50)`, `Lab 2 (max 50)`, `Lab 2 [Total Pts: 50]` or `Lab 2 (50 points)`. */
 const statedInHeading =
   /(?:[\s(]\/|\b(?:out of|sobre|max\.?|m[aá]ximo|total pts|maxpoints):?\s*)(\d+(?:[.,]\d+)?)(?<!^max\.?\s*\d+)|[([](\d+(?:[.,]\d+)?)\s*(?:pts?|points|puntos)\b/i;
+/** `Lab 2 (0-10)`, `Nota de 0 a 10` or `Nota/10`. In `Labs 0-3` and `Lab 1/2`, the numbers may be anything. */
+const statedAsRange =
+  /(?:[([]|^(?:grade|score|mark|nota|calificaci[oó]n))\s*(?:\/|(?:de )?0\s*(?:[-–—]|\.\.|a|to))\s*(\d+(?:[.,]\d+)?)\s*%?\s*(?:[)\]]|$)/i;
+/** With a number, as in `Lab 2 (20 %)`, it is more likely the weight in the course. */
+const statedAsPercentage = /[([]\s*%\s*[)\]]|^\D*%$/;
+/** No scale in use ends below 4, so a smaller number is an assignment's. So is one that follows the assignment's one-word name. */
+const assignmentNumber =
+  /^[^\d([/]*0?[0-3](?!\d)|^(?!grade|score|mark|not[ae]|calific|pun[tk]|point)\p{L}+[\s#_-]*\d{1,2}(?!\d)/iu;
+const scaleHint = /[\d%]|\b(?:out of|sobre|scale|escala|percent(?:age)?|porcentaje)\b/i;
 
 export function maximumInHeading(name: string): number | undefined {
-  const [, before, after] = statedInHeading.exec(name) ?? [];
+  if (statedAsPercentage.test(name)) return 100;
+  const [, before, after] = statedAsRange.exec(name) ?? statedInHeading.exec(name) ?? [];
   return numberIn(before ?? after ?? '') || undefined;
+}
+
+/** Whether the heading has more than a name and an assignment's number, so that it may state a scale in some other way. */
+export function mayStateScale(name: string): boolean {
+  return (
+    /\d\s*(?:pts?|points|puntos|marks)\b/i.test(name) || scaleHint.test(name.replace(assignmentNumber, ''))
+  );
 }
 
 /** Whether the heading is that of some column's maximum: `Max`, `Points possible`, `Lab 2 - Max Points`. */

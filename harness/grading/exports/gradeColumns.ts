@@ -2,7 +2,13 @@
 import { UsageError } from '../../contract/exit.ts';
 import type { RosterScale } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
-import { isMaximumName, maximumColumn, maximumInHeading, possibleGradeColumns } from './columnMaximum.ts';
+import {
+  isMaximumName,
+  maximumColumn,
+  maximumInHeading,
+  mayStateScale,
+  possibleGradeColumns,
+} from './columnMaximum.ts';
 import {
   assignmentId,
   commonCell,
@@ -38,6 +44,7 @@ export interface ColumnChoice {
 
 /** Column names, in English and Spanish. */
 const gradeName = /^(grade|score|mark|nota|calificaci[oó]n|puntuaci[oó]n)$/i;
+const trailingScale = /\s*(?:[([][^)\]]*[)\]]|\/\s*[\d.,]+|%)$/;
 const feedbackName =
   /^(feedback( comments)?|retroalimentaci[oó]n|comentarios( de (la )?retroalimentaci[oó]n)?)$/i;
 /** Most translations of Moodle's "Feedback comments" have one of these. */
@@ -64,10 +71,10 @@ function canvasColumns({ below }: ClassRoster, names: Row, chosen: string | unde
 }
 
 function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string | undefined): Found {
-  const find = (pattern: RegExp): number => names.findIndex((name) => pattern.test(name));
   const isMoodle = platform === 'moodle';
   const scale = isMoodle ? moodleScaleColumn(names, rows) : -1;
-  const usual = find(gradeName) < 0 && scale >= 0 ? scale - 1 : find(gradeName);
+  const byName = usualColumn(names);
+  const usual = byName < 0 && scale >= 0 ? scale - 1 : byName;
   const grade = chosen === undefined ? usual : chooseColumn(names, names, chosen);
   const next = grade < 0 ? undefined : numberIn(commonCell(rows, grade + 1) ?? '');
   const named = maximumColumn(names, rows, grade);
@@ -79,6 +86,7 @@ function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string
   const hasScale =
     (grade >= 0 && (isMoodle || names.some(isMaximumName))) ||
     next !== undefined ||
+    mayStateScale(names[grade] ?? '') ||
     displayType.test(names[grade] ?? '');
   const inHeading = maximumInHeading(names[grade] ?? '');
   return {
@@ -86,6 +94,15 @@ function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string
     feedback,
     maximum: (row) => inHeading ?? (max >= 0 ? positive(row[max]) : hasScale ? undefined : 'rubric'),
   };
+}
+
+/** `Nota`, or else the only heading that adds nothing but a scale, as `Nota (0-10)` does. */
+function usualColumn(names: Row): number {
+  const plain = names.findIndex((name) => gradeName.test(name));
+  const scaled = names.filter(
+    (name) => maximumInHeading(name) !== undefined && gradeName.test(name.replace(trailingScale, '')),
+  );
+  return plain < 0 && scaled.length === 1 ? names.indexOf(scaled[0]!) : plain;
 }
 
 /** If each assignment has its own feedback, that follows its grades. */

@@ -98,7 +98,7 @@ export function rosterAccount({
   matched,
   columns,
 }: MatchedRoster): NonNullable<Reconciliation['roster']> {
-  const { submissionsOf, missing, unmatched, contradictions } = matched;
+  const { submissionsOf, missing, unmatched, contradictions, ambiguities } = matched;
   return {
     students: roster.rows.length,
     matched: submissionsOf.size,
@@ -108,6 +108,7 @@ export function rosterAccount({
     notEntered: [],
     scale: columns.scale,
     contradictions,
+    ...(ambiguities.length > 0 && { ambiguities }),
   };
 }
 

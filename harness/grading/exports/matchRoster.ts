@@ -2,7 +2,7 @@
  * Matches submissions to the students of a roster, by id and by name. A doubtful submission stays unmatched, and where
  * the two contradict each other, so do the students concerned. O(submissions × rows).
  */
-import type { Contradiction } from '../../contract/grading.ts';
+import type { Ambiguity, Contradiction } from '../../contract/grading.ts';
 import type { PlatformName } from '../submissions/platformNames.ts';
 import { ClueReader, idOf, type Clues, type NamedSubmission } from './clues.ts';
 import { labelOf, participantOf, type ClassRoster, type Row } from './roster.ts';
@@ -12,20 +12,22 @@ export interface RosterMatch {
   /** The submissions of each row that has any. If there are several, none has a better claim than the others. */
   readonly submissionsOf: ReadonlyMap<Row, readonly string[]>;
   /**
-   * Submissions that match no student, or several, or a student who has a better match. A group of which only some
+   * Submissions that match no student, or several, or are no longer that student's current one. A group of which only some
    * members match is listed once for each of the others, as `submission (member)`.
    */
   readonly unmatched: readonly string[];
   /** The names of students without a submission. */
   readonly missing: readonly string[];
   readonly contradictions: readonly Contradiction[];
-  /** The rows of the students in `contradictions`. They are neither matched nor missing. */
+  readonly ambiguities: readonly Ambiguity[];
+  /** The rows of the students in `contradictions` and `ambiguities`. They are neither matched nor missing. */
   readonly disputed: ReadonlySet<Row>;
 }
 
 interface Claim {
   readonly rows: readonly Row[];
-  readonly isByName?: boolean;
+  /** The students whom its name may mean, if there are several. */
+  readonly candidates?: readonly Row[];
   /** The students that the id and the name point to, if those differ. */
   readonly conflict?: { readonly byId: readonly Row[]; readonly byName: readonly Row[] };
 }
@@ -43,22 +45,22 @@ export function matchRoster(
   const claims = matcher.clues.map((clues) => {
     const claim = matcher.claimOf(clues);
     const isEarlier = earlier.some(({ name }) => name === clues.submission);
-    return { ...clues, ...claim, rank: 2 * Number(isEarlier) + Number(claim.isByName === true) };
+    return { ...clues, ...claim, rank: Number(isEarlier) };
   });
   const claimed = new Set(claims.flatMap(({ rows }) => rows));
   // A submission with an id that nobody has is a namesake's, if the student in the roster has one of their own.
   const conflicts = claims
     .flatMap(({ submission, conflict }) => (conflict === undefined ? [] : [{ submission, ...conflict }]))
     .filter(({ byId, byName }) => byId.length > 0 || !byName.some((row) => claimed.has(row)));
-  const disputed = new Set(conflicts.flatMap(({ byId, byName }) => [...byId, ...byName]));
+  const ambiguous = claims.flatMap(({ submission, rank, candidates = [] }) =>
+    rank === 0 && candidates.length > 1 ? [{ submission, candidates }] : [],
+  );
+  const disputed = new Set([
+    ...conflicts.flatMap(({ byId, byName }) => [...byId, ...byName]),
+    ...ambiguous.flatMap(({ candidates }) => candidates),
+  ]);
 
-  const submissionsOf = new Map<Row, readonly string[]>();
-  for (const row of claimed) {
-    if (disputed.has(row)) continue;
-    const own = claims.filter(({ rows }) => rows.includes(row));
-    const best = own.filter(({ rank }) => own.every((other) => rank <= other.rank));
-    submissionsOf.set(row, [...new Set(best.map(({ submission }) => submission))].sort());
-  }
+  const submissionsOf = submissionsByRow(claims, disputed);
   const matched = new Set([...submissionsOf.values()].flat());
   const strangers = claims.flatMap(({ submission, submitter, rows, conflict }) =>
     submitter !== undefined && matched.has(submission) && rows.length === 0 && conflict === undefined
@@ -75,8 +77,27 @@ export function matchRoster(
       byId: labelsOf(byId),
       byName: labelsOf(byName),
     })),
+    ambiguities: ambiguous.map(({ submission, candidates }) => ({
+      submission,
+      students: labelsOf(candidates),
+    })),
     disputed,
   };
+}
+
+/** A lower rank displaces a higher one. */
+function submissionsByRow(
+  claims: readonly (Claim & { readonly submission: string; readonly rank: number })[],
+  disputed: ReadonlySet<Row>,
+): ReadonlyMap<Row, readonly string[]> {
+  const submissionsOf = new Map<Row, readonly string[]>();
+  for (const row of new Set(claims.flatMap(({ rows }) => rows))) {
+    if (disputed.has(row)) continue;
+    const own = claims.filter(({ rows }) => rows.includes(row));
+    const best = own.filter(({ rank }) => own.every((other) => rank <= other.rank));
+    submissionsOf.set(row, [...new Set(best.map(({ submission }) => submission))].sort());
+  }
+  return submissionsOf;
 }
 
 class Matcher {
@@ -103,8 +124,9 @@ class Matcher {
   }
 
   claimOf(clues: Clues): Claim {
-    const { parsed, members } = clues;
+    const { parsed, members, rivals = [] } = clues;
     const { rows, platform } = this.roster;
+    if (rivals.length > 0) return { rows: [], candidates: rivals };
     if (members.length > 0) return { rows: members };
     if (parsed === undefined || platform === undefined || (parsed.platform ?? platform) !== platform)
       return this.byIdOrName(clues);
@@ -148,7 +170,7 @@ class Matcher {
     const found = candidates.find(({ length }) => length === 1) ?? [];
     if (found.some((row) => this.proven.some((at) => hasOtherId(row, at, clues))))
       return { rows: [], conflict: { byId: byId.filter((row) => !found.includes(row)), byName: found } };
-    return { rows: found, isByName: true };
+    return { rows: found, candidates: found.length === 0 ? byName : [] };
   }
 
   /** A proven column outranks one that only has the heading of an id. */

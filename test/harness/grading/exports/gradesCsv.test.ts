@@ -188,9 +188,9 @@ describe('an id', () => {
     assert.deepEqual(matches(canvas, ['ruizana_501_502_lab', 'anon_00502_9_lab']), [undefined]);
   });
 
-  it('outranks a name', () => {
+  it('matches despite an unknown name, and does not hide a second submission under the right one', () => {
     assert.deepEqual(matches(worksheet, ['Ana Ruiz', upload('Ana Soto_102')]), [
-      upload('Ana Soto_102'),
+      `Ana Ruiz and ${upload('Ana Soto_102')}`,
       undefined,
     ]);
     assert.deepEqual(matches('name,id\nAna,102\nBo,103\n', ['Bob_103']), [undefined, 'Bob_103']);

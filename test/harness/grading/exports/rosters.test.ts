@@ -35,8 +35,26 @@ describe('the scale of a column', () => {
     ['Name,Team lab,Max,Lab 2\nAna,9,10,', 'Lab 2', 'unknown'],
     ['Name,Lab 1,Team,Max\nAna,,3,10', 'Lab 1', 10],
     ['Name,Lab 1,Max\nAna,9,10', undefined, 'rubric'],
-    ['Name,Lab 1/2\nAna,', 'Lab 1/2', 'rubric'],
+    ['Name,Nota (0-10)\nAna,', undefined, 10],
+    ['Name,Nota (0-10),Nota (%)\nAna,,', undefined, 'rubric'],
   ];
+  const headings = [
+    [10, ['Nota (0-10)', 'Nota/10', 'Nota de 0 a 10', 'Lab 2 [0–10]', 'Práctica 1 (0-10) 30%']],
+    [100, ['Grade (%)', 'Grade %', 'Lab 2 (0-100 %)']],
+    [
+      'unknown',
+      ['Lab 2 [20]', 'Lab 1/2', 'Nota (1-7)', 'Lab 2 (20%)', 'Note sur 20', 'Nota 10', 'Lab 50 pts'],
+    ],
+    ['unknown', ['Nota sobre diez', 'Labs 0-3', 'Lab (3)', 'Exam 100']],
+    ['rubric', ['Lab 2', 'Lab 10', 'HW07', 'Trabajo práctico 3', 'Nota 1', 'Lab 4 (Raft)']],
+  ] as const;
+  for (const [expected, columns] of headings)
+    it(`is ${expected} under ${columns.join(', ')}`, () => {
+      for (const column of columns) {
+        const { maxima, source } = gradeColumns(readRoster(`Name,${column}\nAna,`, 'r'), { column }).scale;
+        assert.equal(maxima[0] ?? source, expected, column);
+      }
+    });
   for (const [text, column, expected] of cases)
     it(`${column ?? 'without a name'} in ${text.split('\n')[0]} is ${expected}`, () => {
       const { maxima, source } = gradeColumns(readRoster(text, 'r'), { column }).scale;
@@ -121,6 +139,19 @@ describe("GitHub Classroom's folders", () => {
     const { rows, missing } = match(roster, ['lab-3-ana-lee', 'lab-3-lee']);
     assert.deepEqual([rows, missing], [['lab-3-ana-lee', 'lab-3-lee', ''], ['Cy']]);
     assert.deepEqual(match(roster, ['lab-3-ana-lee']).rows, ['lab-3-ana-lee', '', '']);
+  });
+
+  it('include the second repository of a student or team', () => {
+    assert.equal(match(roster, ['lab-3-lee', 'lab-3-lee-1']).rows[1], 'lab-3-lee and lab-3-lee-1');
+    assert.deepEqual(match(`${header},group_name\nAna,a,1,,Red\n`, ['lab-3-red-2']).rows, ['lab-3-red-2']);
+    assert.deepEqual(match(`${header}\nAna,ana-1,1,\n`, ['lab-3-ana-1']).rows, ['lab-3-ana-1']);
+  });
+
+  it('give no grade to either student whom a numbered name can mean', () => {
+    const list = 'Name,Email\nFirst,ana@example.org\nSecond,ana1@example.org\nThird,bo@example.org\n';
+    const { rows, ambiguities, missing } = match(list, ['lab-3-ana', 'lab-3-ana-1', 'lab-3-bo']);
+    assert.deepEqual([rows, missing], [['', '', 'lab-3-bo'], []]);
+    assert.deepEqual(ambiguities, [{ submission: 'lab-3-ana-1', students: ['Second', 'First'] }]);
   });
 
   it("are not matched by the end of a stranger's login", () => {
