@@ -40,7 +40,7 @@ export type Work =
   | { readonly kind: 'record'; readonly seed: number }
   | { readonly kind: 'replay'; readonly scenario: Scenario };
 
-/** Apart from `test`, the options are the same in every task of a worker. `folder` holds the built program, if it has a build. */
+/** All tasks of a worker are about one program. `folder` holds the built program, if it has a build. */
 export type Task = Work & { readonly options: CampaignOptions; readonly folder?: string | undefined };
 
 /** One run with everything that its run folder needs. */

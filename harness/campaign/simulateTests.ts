@@ -3,15 +3,25 @@ import { availableParallelism } from 'node:os';
 import { Semaphore } from '../base/semaphore.ts';
 import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
+import type { CampaignOptions } from './campaign.ts';
 import { withCaveat, withFallback } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
-import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
+import { perMinute, simResultOf, type SimResult } from './result.ts';
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
 
 export interface TestResult extends SimResult {
   readonly test: string;
+}
+
+/** A test with settings of its own, as a rubric gives them. */
+export interface ChosenTest {
+  readonly test: string;
+  /** Unique among the tests of one call. */
+  readonly title: string;
+  readonly seed?: number | undefined;
+  readonly options?: Partial<CampaignOptions>;
 }
 
 interface FinishedTest {
@@ -25,11 +35,12 @@ const defaults = { seeds: 1, seed: 1 } as const;
 
 /**
  * Reports each test's result in order, as soon as it is known. Returns how many tests there are, which is more than were reported
- * if the signal aborted. Throws UsageError.
+ * if the signal aborted. `chosen` replaces the tests that `options.test` selects. Throws UsageError.
  */
 export async function simulateTests(
   options: SimOptions,
-  onResult: (result: TestResult, count: number) => void,
+  onResult: (result: TestResult, count: number, title: string) => void,
+  chosen?: readonly ChosenTest[],
 ): Promise<number> {
   validate(options);
   const [unused] = flagArgs(options, [
@@ -42,51 +53,60 @@ export async function simulateTests(
   ]);
   if (unused !== undefined || options.shard !== undefined)
     throw new UsageError(`--test defines its own operations and faults: omit ${unused ?? '--shard'}`);
-  const { seeds = defaults.seeds, seed = defaults.seed, jobs = availableParallelism(), signal } = options;
-  return Workers.use(options, signal, async (workers) => {
-    const { tests } = workers;
+  const { seeds = defaults.seeds, jobs = availableParallelism(), signal } = options;
+  const first = chosen?.[0];
+  return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {
+    const tests = chosen ?? workers.tests.map((test) => ({ test, title: test }));
     await workers.pooled(tests.length * seeds, jobs, async (pooled) => {
-      for (const [test, running] of startTests(pooled, { first: seed, count: seeds }, jobs, options)) {
+      for (const [{ test, title }, running] of startTests(pooled, tests, jobs, options)) {
         const finished = await running;
         if (finished === undefined) continue;
         const stored = await storeFirstFinding(finished.result, finished.workers, options);
-        onResult({ test, ...withCaveat(stored, finished.workers.fallback) }, tests.length);
+        onResult({ test, ...withCaveat(stored, finished.workers.fallback) }, tests.length, title);
       }
     });
     return tests.length;
   });
 }
 
+function optionsOf(chosen: ChosenTest, common: SimOptions): SimOptions {
+  return { ...common, ...chosen.options, test: chosen.test };
+}
+
 /** By test. Each starts in the first guest, so that it runs as it would alone. Undefined for one that was stopped. */
 function startTests(
   all: Workers,
-  range: SeedRange,
+  tests: readonly ChosenTest[],
   jobs: number,
-  { onTestProgress }: SimOptions,
-): ReadonlyMap<string, Promise<FinishedTest | undefined>> {
+  options: SimOptions,
+): ReadonlyMap<ChosenTest, Promise<FinishedTest | undefined>> {
   const startedMs = performance.now();
   let seedsDone = 0;
   let testsDone = 0;
-  const runWith = async (workers: Workers): Promise<FinishedTest | undefined> => {
+  const runWith = async (workers: Workers, first: number): Promise<FinishedTest | undefined> => {
+    const range = { first, count: options.seeds ?? defaults.seeds };
     const tally = new Tally();
     await workers.runSeeds(range, jobs, (trial) => {
       tally.add(trial);
       seedsDone++;
     });
     if (tally.seeds < range.count) return undefined;
-    onTestProgress?.(++testsDone, all.tests.length);
+    options.onTestProgress?.(++testsDone, tests.length);
     return {
       result: simResultOf(tally.summary(), perMinute(seedsDone, startedMs), workers.options),
       workers,
     };
   };
-  const run = (test: string): Promise<FinishedTest | undefined> =>
-    withFallback(
-      () => runWith(all.forTest(test)),
-      async (feature) => runWith((await all.natively(feature)).forTest(test)),
+  const run = async (chosen: ChosenTest): Promise<FinishedTest | undefined> => {
+    const seed = options.seed ?? chosen.seed ?? defaults.seed;
+    const own = chosen.options === undefined ? all : await all.reopened(optionsOf(chosen, options));
+    return withFallback(
+      () => runWith(own.forTest(chosen.test), seed),
+      async (feature) => runWith((await own.natively(feature)).forTest(chosen.test), seed),
     );
+  };
   const turns = new Semaphore(jobs);
-  const started = new Map(all.tests.map((test) => [test, turns.holding(1, () => run(test))]));
+  const started = new Map(tests.map((test) => [test, turns.holding(1, () => run(test))]));
   // An error surfaces when its test's turn comes.
   for (const running of started.values()) running.catch(() => undefined);
   return started;

@@ -129,14 +129,15 @@ export class Workers {
     );
   }
 
+  /** The same workers and the same build, under other options. Throws UsageError. */
+  async reopened(given: Partial<CampaignOptions>, fallback = this.fallback): Promise<Workers> {
+    const { campaign, options } = await openCampaign({ ...given, ...(fallback && { native: true }) });
+    return new Workers({ ...this.subject, given, campaign, options, fallback }, this.signal);
+  }
+
   /** The same workers, after the first guest has refused `feature`. Throws UsageError. */
-  async natively(feature: Phrase): Promise<Workers> {
-    const { subject, signal } = this;
-    const { campaign, options } = await openCampaign({ ...subject.given, native: true });
-    return new Workers(
-      { ...subject, campaign, options, fallback: message('fell-back', { feature }) },
-      signal,
-    );
+  natively(feature: Phrase): Promise<Workers> {
+    return this.reopened(this.subject.given, message('fell-back', { feature }));
   }
 
   /** The workers that `run` gets share one pool for all their seeds, of which there are `count`. */

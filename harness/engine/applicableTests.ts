@@ -2,7 +2,7 @@
 import type { ActionKind } from '../contract/action.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import { testsFor } from '../directed/applicable.ts';
+import { testsFor, type ProgramTraits } from '../directed/applicable.ts';
 import { openTarget } from '../targets/index.ts';
 import { planRun } from './plan.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
@@ -18,12 +18,18 @@ export async function applicableTests(settings: RunSettings): Promise<readonly s
   return testsOf(await openTarget(settings), processRuntime);
 }
 
-export function testsOf(target: SystemUnderTest, runtime: RuntimeAbilities): readonly string[] {
+export function traitsOf(target: SystemUnderTest, runtime: RuntimeAbilities): ProgramTraits {
   const { model, profile, config } = planRun(target, target.settings, runtime);
   const { options, nodes } = config;
   const offered = target.offered ?? (Object.keys(profile.operations) as ActionKind[]);
   const faults = applicableFaults(target, options, runtime);
-  const tests = testsFor({ model, options, nodes, profile, faults, offered });
+  return { model, options, nodes, profile, faults, offered };
+}
+
+export function testsOf(target: SystemUnderTest, runtime: RuntimeAbilities): readonly string[] {
+  const traits = traitsOf(target, runtime);
+  const { model } = traits;
+  const tests = testsFor(traits);
   if (tests.length === 0)
     throw new UsageError(`no directed test applies to ${model.name}: omit --test to run random operations`);
   return tests.map(({ name }) => name);

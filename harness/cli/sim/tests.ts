@@ -8,12 +8,13 @@ import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
 import { simulateTests, type TestResult } from '../../campaign/simulateTests.ts';
+import type { SelfCheck } from '../../grading/selfCheck.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { testsVerdict } from '../jepsen/testsVerdict.ts';
 import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { marked, paragraph } from '../summary.ts';
-import { clearStatus, print } from '../terminal.ts';
+import { clearStatus, print, printNote } from '../terminal.ts';
 import { commandLine, reportLine, warningLine } from '../words.ts';
 import { campaignJson, diagnosisLines, reportCases, secondsOf, whyUnknown } from './summary.ts';
 import { sourceLines } from './sourceLines.ts';
@@ -30,10 +31,10 @@ export async function printTests(
   const cases: Case[] = [];
   // These are about the program and not about a test, so they are printed once, at the end.
   const general = new Set<string>();
-  const count = await simulateTests(options, (result, total) => {
-    verdicts.set(result.test, result.valid);
+  const onResult = (result: TestResult, total: number, name: string): void => {
+    verdicts.set(name, result.valid);
     clearStatus();
-    const title = total === 1 ? result.test : `${result.test} (${verdicts.size}/${total})`;
+    const title = total === 1 ? name : `${name} (${verdicts.size}/${total})`;
     const details = testLines(localized(result, language), language);
     for (const caveat of result.coded ?? [])
       if (generalCaveats.has(caveat.code))
@@ -41,13 +42,24 @@ export async function printTests(
     const own = details.filter((line) => !general.has(line));
     if (json) process.stdout.write(`${campaignJson(result)}\n`);
     else print(paragraph(result.valid, title, own));
-    cases.push(caseOfText(result.test, result.valid, secondsOf(result), details.join('\n')));
-  });
+    cases.push(caseOfText(name, result.valid, secondsOf(result), details.join('\n')));
+  };
+  const { tests, notes } = await selfCheckFor(options);
+  const count = await simulateTests(options, onResult, tests);
   const { valid, text, exitCode } = testsVerdict(verdicts, count, language);
   if (!json && count > 1) print(`\n${marked(valid, text)}`);
   if (!json) for (const line of general) print(`  ${line}`);
+  const show = json ? printNote : print;
+  for (const note of notes) show(`  ${legible(phraseIn(note, language))}`);
   reportCases(reporter, cases);
   process.exitCode = options.signal?.aborted === true ? exitCodes.interrupted : exitCode;
+}
+
+async function selfCheckFor(options: SimOptions): Promise<SelfCheck> {
+  const { test, submission } = options;
+  if (test !== 'all' || submission === undefined) return { notes: [] };
+  const { planSelfCheck } = await import('../../grading/selfCheck.ts');
+  return planSelfCheck({ ...options, submission });
 }
 
 function testLines(result: TestResult, language: Language): readonly string[] {

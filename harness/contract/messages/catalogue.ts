@@ -9,6 +9,7 @@ import { gradingMessages } from './areas/grading.ts';
 import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { hostMessages } from './areas/hosts.ts';
+import { selfCheckMessages } from './areas/selfCheck.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
 import { lockStateMessages } from './areas/lockState.ts';
@@ -41,6 +42,7 @@ export const catalogue = {
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,
+  ...selfCheckMessages,
   ...memberMessages,
   ...ownTestMessages,
   ...invariantMessages,

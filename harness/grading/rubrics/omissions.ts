@@ -27,14 +27,19 @@ export function filterTests(
   return {
     item: kept.length === 0 ? withoutTests : { ...item, tests: kept },
     isEmpty: kept.length === 0 && random === undefined,
-    omission: { id, title, tests: omitted.map(({ name, mismatch }) => ({ name, why: explain(mismatch) })) },
+    omission: {
+      id,
+      title,
+      tests: omitted.map(({ name, mismatch }) => ({ name, why: explainMismatch(mismatch) })),
+    },
     lacks: [
       ...new Set(omitted.flatMap(({ mismatch }) => (mismatch.kind === 'operation' ? [mismatch.name] : []))),
     ],
   };
 }
 
-function explain(mismatch: Mismatch): Text {
+/** Completes `The test …`. */
+export function explainMismatch(mismatch: Mismatch): Text {
   switch (mismatch.kind) {
     case 'model':
       return { en: 'is for another model', es: 'es para otro modelo' };

@@ -1,0 +1,33 @@
+/** What `sim --test all` says about the tests that it chose for a student's program. */
+import { entry, type Texts } from '../message.ts';
+
+export const selfCheckMessages = {
+  'self-check.rubric': entry<Texts<'file'>>({
+    en: ({ file }) => `These are the directed tests of ${file}.`,
+    es: ({ file }) => `Estas son las pruebas dirigidas de ${file}.`,
+  }),
+  'self-check.unused': entry<Texts<'file' | 'why'>>({
+    en: ({ file, why }) => `${file} was not used: ${why}`,
+    es: ({ file, why }) => `No se usó ${file}: ${why}`,
+  }),
+  'self-check.overridden': entry<Texts<'flag'>>({
+    en: ({ flag }) => `${flag} changes what is tested`,
+    es: ({ flag }) => `${flag} cambia lo que se prueba`,
+  }),
+  'self-check.no-tests': entry({
+    en: () => 'none of its directed tests can run on this program',
+    es: () => 'ninguna de sus pruebas dirigidas se puede ejecutar con este programa',
+  }),
+  'self-check.item-not-run': entry<Texts<'title' | 'why'>>({
+    en: ({ title, why }) => `“${title}” cannot earn its points yet: ${why}`,
+    es: ({ title, why }) => `«${title}» aún no puede obtener sus puntos: ${why}`,
+  }),
+  'self-check.random': entry<Texts<'title'>>({
+    en: ({ title }) => `“${title}” also has random runs, which only grade makes.`,
+    es: ({ title }) => `«${title}» tiene también ejecuciones aleatorias, que solo hace grade.`,
+  }),
+  'self-check.left-out': entry<Texts<'why' | 'tests'>>({
+    en: ({ why, tests }) => `Left out (${why}): ${tests}`,
+    es: ({ why, tests }) => `Sin ejecutar (${why}): ${tests}`,
+  }),
+};

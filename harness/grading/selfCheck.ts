@@ -1,0 +1,153 @@
+/** `sim --test all` for a student: the directed tests that grading would run, with its options and at its pace. */
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative, resolve } from 'node:path';
+import { orElse } from '../base/orElse.ts';
+import { withFallback } from '../campaign/fallback.ts';
+import type { SimOptions } from '../campaign/simulate.ts';
+import type { ChosenTest } from '../campaign/simulateTests.ts';
+import { openCampaign } from '../campaign/workers.ts';
+import { UsageError } from '../contract/exit.ts';
+import { textIn, type Rubric } from '../contract/grading.ts';
+import type { Language } from '../contract/language.ts';
+import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
+import type { Pace } from '../contract/pace.ts';
+import { mismatches } from '../directed/applicable.ts';
+import { directedTests } from '../directed/index.ts';
+import { traitsOf } from '../engine/applicableTests.ts';
+import { simRuntime } from '../simulator/abilities.ts';
+import { isFile } from '../targets/submission/manifestFile.ts';
+import { flagArgs } from '../text/flags.ts';
+import { capacityFor } from './capacity.ts';
+import { explainMismatch } from './rubrics/omissions.ts';
+import { loadRubric } from './rubrics/select.ts';
+import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
+import { Scheduler } from './scheduler.ts';
+import { Simulator } from './simulation/simulator.ts';
+import { programFolder } from './submissions/program.ts';
+import { atPace, needsPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
+import { trialsOf } from './trials/plan.ts';
+import { planItem, type ItemPlan } from './trials/planItem.ts';
+import { combineOptions } from './trials/trialOptions.ts';
+
+export interface SelfCheck {
+  /** Undefined without a rubric. The tests are then those that the program's own claim calls for. */
+  readonly tests?: readonly ChosenTest[];
+  /** What these tests do not cover. */
+  readonly notes: readonly Phrase[];
+}
+
+/** As a hand-out names it. */
+const rubricName = 'rubric.yaml';
+/** With one of these, the user asks about another program or claim than the one that would be graded. */
+const overridingFlags = ['manifest', 'rules', 'set', 'nodes', 'guarantee'] as const;
+
+export async function planSelfCheck(
+  options: SimOptions & { readonly submission: string },
+): Promise<SelfCheck> {
+  const folder = resolve(options.submission);
+  const file = [folder, dirname(folder)].map((each) => join(each, rubricName)).find(isFile);
+  if (file === undefined) return { notes: await leftOutByClaim(options) };
+  const unused = async (why: Phrase): Promise<SelfCheck> => ({
+    notes: [
+      message('self-check.unused', { file: relative('', file), why }),
+      ...(await leftOutByClaim(options)),
+    ],
+  });
+  const [flag] = flagArgs(options, overridingFlags);
+  if (flag !== undefined) return unused(message('self-check.overridden', { flag }));
+  try {
+    return await followRubric(file, folder, options);
+  } catch (error) {
+    if (error instanceof UsageError) return unused(phraseOfError(error));
+    throw error;
+  }
+}
+
+async function followRubric(file: string, folder: string, options: SimOptions): Promise<SelfCheck> {
+  const rubric = loadRubric(file);
+  // The commands that repeat a test name these files, so they stay with the runs.
+  const teacher = await stageTeacherFiles(rubric, dirname(file), resolve(options.out ?? 'runs'));
+  const root = rubric.programs === undefined ? folder : dirname(file);
+  const isThisProgram = (program: string | undefined): boolean =>
+    orElse(() => realpathSync(programFolder(root, rubric, program)) === realpathSync(folder), false);
+  const plans = rubric.items
+    .filter(({ program }) => isThisProgram(program))
+    .map((item) => planItem({ folder: root, rubric, teacher }, item, 'netns'));
+  const runnable = plans.filter(({ withheld, unimplemented }) => (withheld ?? unimplemented) === undefined);
+  if (runnable.every(({ item }) => item.tests === undefined))
+    throw new UsageError(message('self-check.no-tests'));
+  const pace = await measuredPace(rubric, runnable, options.signal);
+  const notes = plans.flatMap((plan) => notesOn(plan, options.language ?? 'en'));
+  return {
+    tests: testsIn(rubric, runnable, pace),
+    notes: [message('self-check.rubric', { file: relative('', file) }), ...notes],
+  };
+}
+
+/** A test that several items list runs once for each set of options. */
+function testsIn(rubric: Rubric, plans: readonly ItemPlan[], pace: Pace | undefined): readonly ChosenTest[] {
+  const tests = new Map<string, ChosenTest>();
+  for (const plan of plans) {
+    const { program } = atPace({ ...plan, identity: [] }, pace);
+    for (const trial of trialsOf(rubric, plan.item)) {
+      const { test, seed, ...options } = combineOptions(program, trial.simulated);
+      const key = JSON.stringify([test, options]);
+      if (test === undefined || tests.has(key)) continue;
+      const isRepeated = [...tests.values()].some((other) => other.test === test);
+      tests.set(key, { test, title: isRepeated ? `${test} [${plan.item.id}]` : test, seed, options });
+    }
+  }
+  return [...tests.values()];
+}
+
+/** Undefined if it is the usual one or cannot be measured. The tests themselves then show what is wrong. */
+async function measuredPace(
+  rubric: Rubric,
+  plans: readonly ItemPlan[],
+  signal: AbortSignal = new AbortController().signal,
+): Promise<Pace | undefined> {
+  const plan = plans.find(({ item }) => needsPace(item));
+  const trial = plan && paceTrialOf(rubric, plan.item, plan.program);
+  if (plan === undefined || trial === undefined) return undefined;
+  const runners = new Scheduler(capacityFor(1, 1));
+  let pace: Pace | undefined;
+  await runners.runAll([plan], signal, async () => {
+    const out = mkdtempSync(join(tmpdir(), 'ordeal-pace-'));
+    const simulator = new Simulator({ runners, signal });
+    try {
+      const measured = await simulator.run(trial, { ...plan, out, runs: out });
+      if (!('whyNot' in measured)) pace = paceFrom(measured, plan.program);
+    } finally {
+      await simulator.close();
+      rmSync(out, { recursive: true, force: true });
+    }
+  });
+  return pace;
+}
+
+function notesOn({ item, withheld, unimplemented }: ItemPlan, language: Language): readonly Phrase[] {
+  const title = textIn(item.title, language);
+  const why = withheld ?? unimplemented;
+  if (why !== undefined) return [message('self-check.item-not-run', { title, why: textIn(why, language) })];
+  return item.random === undefined ? [] : [message('self-check.random', { title })];
+}
+
+/** The tests for the program's model that its claim does not call for, by reason. A rubric may still require them. */
+async function leftOutByClaim(options: SimOptions): Promise<readonly Phrase[]> {
+  const { campaign } = await withFallback(
+    () => openCampaign(options),
+    () => openCampaign({ ...options, native: true }),
+  );
+  const traits = traitsOf(campaign.target, simRuntime);
+  const byReason = new Map<string, string[]>();
+  for (const test of directedTests) {
+    const [mismatch] = mismatches(test, traits);
+    if (mismatch === undefined || mismatch.kind === 'model') continue;
+    const why = textIn(explainMismatch(mismatch), options.language ?? 'en');
+    byReason.set(why, [...(byReason.get(why) ?? []), test.name]);
+  }
+  return [...byReason].map(([why, names]) =>
+    message('self-check.left-out', { why, tests: names.join(', ') }),
+  );
+}
