@@ -191,7 +191,9 @@ const mayImport: Record<string, readonly string[]> = {
   ],
   'harness/init': [
     'nodes/index.ts',
-    ...modules('base', 'contract', 'text', 'client', 'run', 'store'),
+    'workloads/index.ts',
+    'reports/story/en.ts',
+    ...modules('base', 'contract', 'text', 'verdict', 'client', 'run', 'results', 'store'),
     ...modules('wire', 'runtime', 'guests', 'targets', 'engine'),
     'node:',
     'yaml',

@@ -1,7 +1,7 @@
 /** What `ordeal init` asks on a terminal, and what it says instead without one. */
 import { createInterface } from 'node:readline/promises';
 import { Interrupted, UsageError } from '../contract/exit.ts';
-import { promises } from '../init/claims.ts';
+import { offeredModels, promiseOf } from '../init/claims.ts';
 import { suggestionIn, type Suggestion } from '../init/demonstration/readme.ts';
 import type { InitSettings } from '../init/draft.ts';
 import { Project } from '../init/project.ts';
@@ -91,8 +91,8 @@ async function askLines(ask: Ask, question: string): Promise<readonly string[]> 
 }
 
 async function askPromise(ask: Ask): Promise<string | undefined> {
-  const names = Object.keys(promises);
-  const menu = names.map((name, at) => `  ${at + 1}  ${name.padEnd(15)}  ${promises[name]}`);
+  const names = offeredModels;
+  const menu = names.map((name, at) => `  ${at + 1}  ${name.padEnd(15)}  ${promiseOf(name)}`);
   let answer = await ask(['What does the program promise? (Enter to let init choose)', ...menu].join('\n'));
   while (answer !== '') {
     const model = names.includes(answer) ? answer : names[Number(answer) - 1];

@@ -28,7 +28,7 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     ];
     return { manifest, notes: [], failure: lines.join('\n  '), gap: 'operations' };
   }
-  const { slowestMs, losesData, writers, missed = [] } = findings;
+  const { slowestMs, losesData, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
   const claim = settings.model === undefined ? claimOf(manifest, findings) : {};
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
@@ -38,10 +38,12 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     writers[0] === 1 &&
     (settings.model === undefined || (writers.length === 1 && !findings.refusesClearly));
   const drafted = typeof manifest.api === 'object' ? manifest.api.operations : undefined;
+  const removed = Object.fromEntries(Object.keys(unserved).map((kind) => [kind, null]));
+  const operations = { ...drafted, ...findings.api.operations, ...removed };
   const api: ApiOverrides = {
     ...(isLeaderOnly && { writes: 'leader' }),
     ...findings.api,
-    ...(drafted && { operations: { ...drafted, ...findings.api.operations } }),
+    ...(Object.keys(operations).length > 0 && { operations }),
   };
   const found: Manifest = {
     ...{ ...manifest, ...claim },
@@ -63,7 +65,10 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
       (name) =>
         `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
     ),
-    ...(settings.model === undefined ? claimNotes(found) : []),
+    ...Object.entries(unserved).map(
+      ([kind, exchange]) => `"${kind}" is null, so runs leave it out: ${exchange}`,
+    ),
+    ...claimNotes(found, settings.model === undefined),
     ...(losesData ? ['"durable" is false: the value was gone after all nodes were killed'] : []),
     ...(slowestMs > slowMs
       ? [`"timeoutMs" is ${timeoutMs}: a request took ${Math.round(slowestMs)} ms`]

@@ -119,7 +119,10 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
 
 async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
   const { manifest, sources, steps } = draft;
-  if (manifest.model === 'crdt') return followSuggestions(settings, manifest, signal);
+  if (manifest.model === 'crdt') {
+    const conclusion = await followSuggestions(settings, manifest, signal);
+    return { ...conclusion, notes: [...conclusion.notes, ...claimNotes(conclusion.manifest, false)] };
+  }
   writeManifest(settings.manifest, manifest);
   const { build, inMemory } = draft.settings;
   const trial = {
@@ -163,7 +166,7 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
   if (services.length === 0) {
     const conclusion = await followSuggestions(settings, { ...draft.manifest, transport: 'grpc' }, signal);
     const note = 'the program speaks gRPC, and was tried with the service of kv.proto';
-    const claim = draft.settings.model === undefined ? claimNotes(conclusion.manifest) : [];
+    const claim = claimNotes(conclusion.manifest, draft.settings.model === undefined);
     return { ...conclusion, notes: [note, ...conclusion.notes, ...claim] };
   }
   const refusals: string[] = [];

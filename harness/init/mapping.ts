@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import { withNumbers } from '../client/foreignResponses.ts';
+import type { Action } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
 import type { ApiOverrides } from '../contract/submission.ts';
 import { classify, type Rejection } from '../run/preflight/classify.ts';
@@ -34,6 +35,7 @@ interface Pair {
 const showMs = 3000;
 /** Nodes may be electing a leader while they respond as if they understood nothing. */
 const patienceMinMs = 4000;
+const optionalKinds = ['cas', 'delete', 'txn'] as const;
 const exchangesMax = 6;
 const notYet = /leader|l[ií]der|primary|qu[oó]rum|majorit|elect|ready|unavailable/i;
 
@@ -70,6 +72,28 @@ export class MappingSearch {
       kind: 'unmapped',
       exchanges: telling.slice(0, exchangesMax).map(describe),
     };
+  }
+
+  /** Tries each optional operation that the mapping keeps. Returns the exchanges of those that the program lacks. */
+  async unserved({ api, profile: mapped, node }: Mapping): Promise<Readonly<Record<string, string>>> {
+    const profile = { ...mapped, operations: { ...this.base.operations, ...mapped.operations } };
+    const exchanges: Record<string, string> = {};
+    for (const kind of optionalKinds) {
+      if (profile.operations[kind] === undefined || api.operations?.[kind] === null) continue;
+      const [key, value] = [this.prober.newKey(), this.prober.newValue()];
+      // Once the key exists, a 404 can only be about the route.
+      await this.prober.write(profile, node, key, value);
+      const exists = async (): Promise<boolean> => (await this.prober.valueAt(profile, node, key)) === value;
+      if (!(await this.prober.eventually(showMs, exists))) continue;
+      const actions: Readonly<Record<typeof kind, Action>> = {
+        cas: { kind: 'cas', key, from: value, to: this.prober.newValue() },
+        delete: { kind: 'delete', key },
+        txn: { kind: 'txn', txn: [['r', key, null]] },
+      };
+      const probe = await this.prober.send(profile, node, actions[kind]);
+      if (isNotUnderstood(probe)) exchanges[kind] = describe(probe);
+    }
+    return exchanges;
   }
 
   private async round(waitMs: number, isOver: () => boolean): Promise<Mapping | undefined> {
@@ -190,7 +214,7 @@ export class MappingSearch {
     const changed = (['read', 'write'] as const).filter((kind) => pair[kind] !== operations[kind]);
     const isOwnApi = changed.some((kind) => pair[kind].path !== operations[kind]?.path);
     // Nothing shows that a program with other routes has these.
-    const untried = isOwnApi ? (['cas', 'delete', 'txn'] as const).filter((kind) => kind in operations) : [];
+    const untried = isOwnApi ? optionalKinds.filter((kind) => kind in operations) : [];
     const overrides = changed.map((kind) => {
       const { siblings: _siblings, ...operation } = pair[kind];
       return [
@@ -236,6 +260,14 @@ function statusOf({ response }: Probe): number | string {
 
 function lacksRoute(probe: Probe): boolean {
   return [404, 405, 501].includes(Number(statusOf(probe)));
+}
+
+/** A mismatch or an unavailable node is no reason to stop testing an operation. */
+function isNotUnderstood(probe: Probe): boolean {
+  if (lacksRoute(probe)) return true;
+  if (probe.outcome.kind === 'ok' || (probe.outcome.kind === 'noEffect' && probe.outcome.decided))
+    return false;
+  return [200, 400, 422, 'broken'].includes(statusOf(probe));
 }
 
 function textOf({ response }: Probe): string {

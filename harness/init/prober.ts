@@ -77,7 +77,7 @@ export class Prober {
   }
 
   /** Throws Interrupted. */
-  private async send(profile: ApiProfile, node: NodeId, action: Action): Promise<Probe> {
+  async send(profile: ApiProfile, node: NodeId, action: Action): Promise<Probe> {
     if (this.signal.aborted) throw new Interrupted('the trial was interrupted');
     // A request of the wrong shape may have crashed it.
     if (this.cluster.isDown(node)) await this.cluster.perform([{ kind: 'start', node }]);

@@ -44,7 +44,8 @@ export async function tryProgram(
     if (isMisunderstood && (await protocolAt(cluster.endpoint(first))) === 'grpc')
       return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
     const readyMs = target.startupMs ?? 0;
-    const mapping = await new MappingSearch(prober, profile, candidates).find(readyMs);
+    const search = new MappingSearch(prober, profile, candidates);
+    const mapping = await search.find(readyMs);
     if ('kind' in mapping) return mapping;
     const written = { key: prober.newKey(), value: prober.newValue() };
     await prober.write(mapping.profile, mapping.node, written.key, written.value);
@@ -63,6 +64,7 @@ export async function tryProgram(
       writers: writes.filter(({ outcome }) => outcome.kind === 'ok').map(({ node }) => nodeNumber(node)),
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: (await cluster.traffic()).some(({ passed }) => passed > 0),
+      unserved: await search.unserved(mapping),
       losesData: kills && (await losesData(cluster, prober, mapping, written, readyMs)),
     };
   } finally {

@@ -207,7 +207,7 @@ describe('ordeal init', () => {
     >;
     assert.deepEqual(manifest, {
       ...{ name: basename(folder()), model: 'eventual', nodes: 1, durable: false, run: ['node', 'node.cjs'] },
-      ...{ env: { PORT: '{port}' }, api: { values: 'string' } },
+      ...{ env: { PORT: '{port}' }, api: { values: 'string', operations: { delete: null } } },
     });
     assert.match((await runCommand(args)).stderr, /exists already\. Use --force/);
   });

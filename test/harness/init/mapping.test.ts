@@ -128,3 +128,37 @@ describe('the mapping that init keeps', () => {
     assert.deepEqual(found, [null, null, null, null]);
   });
 });
+
+describe('the optional operations that init leaves out', () => {
+  /** For a program with the default write and read, which gives this response to everything else. */
+  async function unservedWith(status: number, other: string): Promise<readonly string[]> {
+    let value: unknown;
+    const send = (_: unknown, { path, body }: WireRequest): Promise<ReturnType<typeof outcomeOf>> => {
+      if (path === '/put') value = fieldsOf(body)['value'];
+      const isServed = /^\/(put|get)/.test(path);
+      return Promise.resolve(
+        outcomeOf(isServed ? { status: 200, body: JSON.stringify({ value }) } : { status, body: other }, ''),
+      );
+    };
+    const cluster = { isDown: () => false, endpoint: () => ({}) } as unknown as RunningCluster;
+    const [node, profile] = [nodeId(1), { ...keyValueProfile, isForeign: true } as const];
+    const prober = new Prober(
+      cluster,
+      { send, close: () => undefined },
+      [node],
+      new AbortController().signal,
+    );
+    const search = new MappingSearch(prober, profile, { writes: [], reads: [] });
+    return Object.keys(
+      await search.unserved({ api: {}, profile, node, slowestMs: 0, unclearMissing: undefined }),
+    );
+  }
+
+  it('are those without a route', async () =>
+    assert.deepEqual(await unservedWith(404, 'no such page'), ['cas', 'delete', 'txn']));
+
+  it('are not those that succeed, conflict or are unavailable', async () => {
+    for (const status of [200, 409, 503])
+      assert.deepEqual(await unservedWith(status, '{"txn":[["r","k",1]]}'), [], `${status}`);
+  });
+});
