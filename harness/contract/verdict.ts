@@ -14,6 +14,8 @@ export interface Anomaly extends Coded {
   readonly key?: string;
   /** The longest legal prefix: invocation indices in order, and the state after each. */
   readonly prefix?: readonly { readonly op: number; readonly state: string }[];
+  /** How many earlier steps a long `prefix` leaves out. */
+  readonly prefixOmitted?: number;
   /** The events of the smallest sub-history found that the same checker rejects for the same reason. */
   readonly minimal?: readonly number[];
   /** The invocations of the transactions that the explanation calls T1, T2, …, in that order. */

@@ -25,12 +25,18 @@ export function LegalOrder({
   const language = useLanguage();
   const bars = new Map(layout.bars.map((bar) => [bar.operation.index, bar]));
   const points: { x: number; y: number; step: number; state: string }[] = [];
+  const { prefixOmitted: omitted = 0 } = found.anomaly;
   let x = 0;
   for (const [at, { op, state }] of (found.anomaly.prefix ?? []).entries()) {
     const bar = bars.get(op);
     if (!bar) continue;
     x = Math.max(x + 3, bar.from + 5);
-    points.push({ x, y: bar.lane * laneHeight + barTop, step: at + 1, state: stateText(state, language) });
+    points.push({
+      x,
+      y: bar.lane * laneHeight + barTop,
+      step: omitted + at + 1,
+      state: stateText(state, language),
+    });
   }
   if (points.length === 0) return null;
   return (

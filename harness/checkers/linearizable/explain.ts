@@ -59,7 +59,7 @@ export function explain(violation: Violation): Anomaly {
     kind: 'non-linearizable',
     ops,
     explanation: `${describeOutcome(operationAt(violation, blocked))}, but ${reason.sentence}.${caveat(effort)}`,
-    prefix: prefixOf(violation.history, furthest.order, violation),
+    ...shownPrefixOf(violation.history, furthest.order, violation),
     ...(violation.key === undefined ? {} : { key: violation.key }),
   };
 }
@@ -69,7 +69,20 @@ export function caveat({ isCutShort }: Effort): string {
   return isCutShort ? ' (The search ran out of budget; an earlier or smaller counterexample may exist.)' : '';
 }
 
-/** The last steps of an order, each with the state after it: the `prefix` field of an anomaly. */
+export type ShownPrefix = Pick<Anomaly, 'prefix' | 'prefixOmitted'>;
+
+/** The fields of an anomaly that describe this order. */
+export function shownPrefixOf(
+  history: History,
+  order: Order,
+  search: Pick<Violation, 'problem' | 'automaton'>,
+): ShownPrefix {
+  const prefix = prefixOf(history, order, search);
+  const prefixOmitted = order.length - prefix.length;
+  return prefixOmitted === 0 ? { prefix } : { prefix, prefixOmitted };
+}
+
+/** The last steps of an order, each with the state after it. */
 export function prefixOf(
   { events }: History,
   { length, place, state }: Order,

@@ -12,7 +12,7 @@ import type { Part, SpecialCase } from './fast/specialCase.ts';
 import { explanationWordsMax } from './attempt.ts';
 import { earliestRefutation, type Refuted } from './earliest.ts';
 import { Effort } from './effort.ts';
-import { caveat, explain, prefixOf } from './explain.ts';
+import { caveat, explain, shownPrefixOf, type ShownPrefix } from './explain.ts';
 import { furthestOf } from './furthest.ts';
 import type { Search } from './search.ts';
 import { searchOf } from './searchOf.ts';
@@ -101,22 +101,19 @@ export class Violations {
       kind: 'non-linearizable',
       ops: eventsOfRows(this.history, rows),
       explanation: `${sentence}${caveat(effort)}`,
-      prefix: this.prefixOfRows(withSources(rows, part), effort),
+      ...this.prefixOfRows(withSources(rows, part), effort),
       ...(key === undefined ? {} : { key }),
     };
   }
 
   /** The longest legal prefix of these rows alone. */
-  private prefixOfRows(
-    rows: readonly number[],
-    effort: Effort,
-  ): { readonly op: number; readonly state: string }[] {
+  private prefixOfRows(rows: readonly number[], effort: Effort): ShownPrefix {
     const allowance = { wordsLeft: memoryWordsMax };
     const ascending = Int32Array.from(rows).sort();
     const search = searchOf(this.history, ascending, this.spec, this.initial, allowance);
     search.run(nodesForPrefixMax);
-    if (search.status !== 'not-linearizable') return [];
-    return prefixOf(this.history, furthestOf(search, effort).order, search);
+    if (search.status !== 'not-linearizable') return { prefix: [] };
+    return shownPrefixOf(this.history, furthestOf(search, effort).order, search);
   }
 }
 
@@ -150,6 +147,9 @@ function lazyAnomaly(key: string | undefined, explanation: () => Anomaly): Anoma
     },
     get prefix() {
       return explained().prefix ?? [];
+    },
+    get prefixOmitted() {
+      return explained().prefixOmitted ?? 0;
     },
   };
 }

@@ -224,7 +224,7 @@ function describeVerdict(name: string, verdict: Verdict, context: Context): stri
 function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Context): string[] {
   const { language } = context;
   const words = checkWords[language];
-  const { kind, explanation, prefix = [], minimal } = anomaly;
+  const { kind, explanation, prefix = [], prefixOmitted = 0, minimal } = anomaly;
   const shown = prefix.slice(-prefixShownMax).map(({ op, state }) => `op ${op} → ${elideMiddle(state)}`);
   const earlier = prefix.length > shown.length ? '… ' : '';
   return [
@@ -232,7 +232,7 @@ function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Cont
     ...(shown.length === 0
       ? []
       : [
-          `      ${words.longestOrder} (${sharedWords[language].operations(prefix.length)}): ${earlier}${shown.join(', ')}`,
+          `      ${words.longestOrder} (${sharedWords[language].operations(prefixOmitted + prefix.length)}): ${earlier}${shown.join(', ')}`,
         ]),
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []
