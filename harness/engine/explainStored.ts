@@ -1,5 +1,4 @@
 /** Explains a run's violation from everything in its folder, as its report does. */
-import { readFileSync } from 'node:fs';
 import { explainRun } from '../../reports/story/explanation.ts';
 import type { Sentences } from '../../reports/story/sentences.ts';
 import { orElse } from '../base/orElse.ts';
@@ -9,7 +8,9 @@ import type { Explanation } from '../contract/explanation.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
 import { readStates, runPaths } from '../store/runFolder.ts';
+import { storedText } from '../store/storedFile.ts';
 import { messagesIn } from './messageLog.ts';
+import { outputIn } from './nodeOutput.ts';
 
 /** Undefined if the run has no violation. A missing file only leaves the explanation shorter. */
 export function explainStored(
@@ -21,9 +22,10 @@ export function explainStored(
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
   const paths = runPaths(folder);
-  const config = orElse(() => JSON.parse(readFileSync(paths.config, 'utf8')) as RunConfig, undefined);
+  const config = orElse(() => JSON.parse(storedText(paths.config)) as RunConfig, undefined);
   const mistake = directedTestNamed(config?.test ?? '')?.mistake;
   const messages = trace ? undefined : messagesIn(paths.messages);
   const states = trace ? undefined : readStates(folder);
-  return explainRun(sentences, history, results, { config, mistake, messages, trace, states });
+  const outputOf = outputIn(paths.nodes);
+  return explainRun(sentences, history, results, { config, mistake, messages, trace, states, outputOf });
 }

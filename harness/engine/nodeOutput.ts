@@ -14,6 +14,8 @@ const slackNs = 250e6;
 /** Limits on the lines shown, and on the bytes read to find them. */
 const linesMax = 20;
 const bytesMax = 8 * 1024;
+/** Enough for a traceback, and for the access log that follows it until a test ends. */
+const tailBytesMax = 64 * 1024;
 
 interface SizeSample {
   readonly timeNs: number;
@@ -58,6 +60,16 @@ export class NodeOutput {
     // Drop the first line if it may be partial, and the empty string after the final newline.
     return lines.slice(end <= bytesMax ? 0 : 1, lines.at(-1) === '' ? -1 : undefined).slice(-linesMax);
   }
+}
+
+/** Reads the end of a node's logs in `folder`. A stored history may name any node, so only real subfolders count. */
+export function outputIn(folder: string): (node: string) => string {
+  return (node) => {
+    if (!foldersIn(folder).includes(node)) return '';
+    return streams
+      .map((stream) => textBefore(join(folder, node, `${stream}.log`), Infinity, tailBytesMax))
+      .join('\n');
+  };
 }
 
 /** The logs in each node's subfolder of `folder`, in node order. */

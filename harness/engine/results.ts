@@ -18,7 +18,7 @@ import { linearizationsOf, linearizeBudgetMs } from '../verdict/linearizations.t
 import { environment } from './environment.ts';
 import type { Execution } from './execute.ts';
 import { messagesIn } from './messageLog.ts';
-import { nodeFilesIn } from './nodeOutput.ts';
+import { nodeFilesIn, outputIn } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { judge, type JudgedPlan } from '../results/judge.ts';
@@ -61,6 +61,7 @@ export async function writeResults(
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
       describe: model.describe,
       nodeFiles: nodeFilesIn(folder.paths.nodes),
+      outputOf: outputIn(folder.paths.nodes),
       changedOptions: changedOptions(config, model),
       mistake: directedTestNamed(config.test ?? '')?.mistake,
       meanings: meaningsOf({ config, workload, claim: model.claim(config.options) }),

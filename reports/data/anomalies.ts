@@ -7,6 +7,7 @@ import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type RunContext, type Checked } from '../story/context.ts';
 import { diagnose, isLostWithoutFault, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
+import { exceptionAt, type Printed } from '../story/exception.ts';
 import { observationsOf, type Witness } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
 
@@ -28,11 +29,11 @@ export interface FoundAnomaly {
   readonly diagnosis: Diagnosis;
 }
 
-export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'> {
+export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'>, Printed {
   readonly results: Checked & Pick<HistoryResults, 'isRecorded'>;
   readonly config?: RunConfig | undefined;
   readonly messages?: FindMessages | undefined;
-  readonly trace?: (Pick<SimTrace, 'messages'> & Partial<Pick<SimTrace, 'states'>>) | undefined;
+  readonly trace?: (Pick<SimTrace, 'messages'> & Partial<Pick<SimTrace, 'states' | 'logs'>>) | undefined;
   /** The sampled states of a real run. */
   readonly states?: readonly NodeState[] | undefined;
 }
@@ -85,8 +86,10 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     .map(({ ofKey, ...item }, at) => {
       // The order depends on the history alone, so that all accounts of a run begin with the same violation.
       if (at > 0 || !context) return { number: at + 1, ...item };
-      const lookUp =
-        find && ((witness: Witness): Finding => findingOf(witness, item.anomaly.key, { ...view, find }));
+      const lookUp = (witness: Witness): Finding => ({
+        ...(find && findingOf(witness, item.anomaly.key, { ...view, find })),
+        ...(witness.kind === 'outcome' && { exception: exceptionAt(witness.request, view) }),
+      });
       const states = view.trace?.states ?? view.states;
       return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp, states) };
     });

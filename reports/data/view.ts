@@ -48,6 +48,8 @@ interface HistoryInput {
   readonly meanings?: Readonly<Record<string, Phrase>>;
   /** A node's output up to a given time in the run, if available. */
   readonly printedBy?: (node: string, timeNs: number) => PrintedLines | undefined;
+  /** The end of everything that a node printed. */
+  readonly outputOf?: (node: string) => string;
   /** The message log, if the harness relayed the messages. */
   readonly messages?: FindMessages;
   /** How a reference model labels its messages. The log has the labels only in English. */

@@ -1,11 +1,23 @@
-/** What the message log adds to the witness of a violation. It is plain data, so it can be described in any language. */
-import { isRead } from '../story/observations.ts';
+/** What the message log and the nodes' output add to the witness of a violation. It is plain data, so it can be described in any language. */
+import { isRead, observationOf } from '../story/observations.ts';
+import { isCrash } from '../story/relevantFault.ts';
 import type { StaleRead, Witness } from '../story/witness.ts';
 import { inboundOf, type Inbound } from './inbound.ts';
 import { journeyOf, type Journey } from './journey.ts';
 import { findLostUpdate, type LostUpdate } from './lostUpdate.ts';
-import { carrying, lostValueIn, type Sources } from './trace.ts';
-import { hasAny, isBetweenNodes, type FindMessages } from './transit.ts';
+import { isNeverResent } from './resending.ts';
+import { lostValueIn, type LostValue, type Sources } from './trace.ts';
+import {
+  carries,
+  hasAny,
+  isBetweenNodes,
+  mayCarry,
+  mayCarryUndetected,
+  spellsOut,
+  transitsOf,
+  type FindMessages,
+  type Transit,
+} from './transit.ts';
 
 export interface Finding {
   /** Whether the log is complete, and has no message between nodes. */
@@ -15,24 +27,66 @@ export interface Finding {
   readonly inbound?: Inbound | undefined;
   /** If two reads disagree: of the value that this read returned instead, to the other reader. */
   readonly rival?: Journey | undefined;
-  /** Set if the nodes exchanged the value that a stale read returned, and no time of day went with it. */
-  readonly lacksWallTime?: boolean;
+  /** If the nodes exchanged the value that a stale read returned: whether a time of day went with it. */
+  readonly hasWallTime?: boolean | undefined;
   readonly lostUpdate?: LostUpdate | undefined;
+  /** Whether any node sent the value that the read lacks. */
+  readonly wasSent?: boolean | undefined;
+  /** Whether a node that had that value asked for votes with an empty log after a crash. */
+  readonly hadEmptyLog?: boolean | undefined;
+  /** For a replica that was not repaired: whether the write is in no message that it received. */
+  readonly isNeverResent?: boolean;
+  /** For a request that failed: the exception that its node printed. */
+  readonly exception?: string | undefined;
 }
 
 export function findingOf(witness: Witness, key: string | undefined, sources: Sources): Finding {
   const { operations, find } = sources;
   const isComplete = find.isComplete?.(0, operations.at(-1)?.startNs ?? 0) === true;
   const lost = lostValueIn(witness, key, operations);
+  const about = aboutValue(witness, key, sources);
   return {
     isSilent: isComplete && !hasAny(find, 0, isBetweenNodes),
     inbound: lost && inboundOf(lost, find),
-    ...aboutValue(witness, key, sources),
+    wasSent: lost && messagesWith(lost, find).length > 0,
+    hadEmptyLog: lost && hadEmptyLog(lost, about.journey, sources),
+    ...about,
   };
+}
+
+/** The messages between nodes that have the value with its key, also in a format that is not understood. */
+function messagesWith(lost: LostValue, find: FindMessages): readonly Transit[] {
+  const hasValue = mayCarry(lost);
+  const lines = find(
+    lost.writer.startNs,
+    lost.reader.endNs,
+    (line) => isBetweenNodes(line) && hasValue(line),
+  );
+  return transitsOf(lines).filter(
+    (each) => carries(each, lost) || (spellsOut(each, lost) && mayCarryUndetected(each, lost)),
+  );
+}
+
+/** RequestVote's `lastLogTerm` for an empty log. Indexes would not tell, since they may start at 0. */
+const noLastTerm = /"last_?(log)?_?term": ?"?(0|-1)\b/i;
+
+function hadEmptyLog(
+  { writer, reader }: LostValue,
+  journey: Journey | undefined,
+  { bands, find }: Sources,
+): boolean {
+  const crash = bands.find((band) => isCrash(band) && band.fromNs >= writer.endNs);
+  if (crash === undefined) return false;
+  const holders = [observationOf(writer).node, ...(journey?.reached ?? [])];
+  return find(crash.fromNs, reader.endNs, (line) => noLastTerm.test(line)).some(({ from }) =>
+    holders.includes(from),
+  );
 }
 
 function aboutValue(witness: Witness, key: string | undefined, sources: Sources): Finding {
   const { operations, find } = sources;
+  if (witness.kind === 'outcome')
+    return { isNeverResent: witness.expected === 'repair' && isNeverResent(witness.request, sources) };
   if (witness.kind === 'sum')
     return witness.side === 'less' ? { lostUpdate: findLostUpdate(operations, find) } : {};
   const follow = (lacking: Witness): Journey | undefined => {
@@ -45,7 +99,7 @@ function aboutValue(witness: Witness, key: string | undefined, sources: Sources)
       overwritten && isRead(newer.operation) && follow({ ...witness, read: newer, newer: overwritten });
     return {
       journey: follow(witness),
-      lacksWallTime: lacksWallTime(witness, key, find),
+      hasWallTime: hasWallTime(witness, key, find),
       ...(rival && { rival }),
     };
   }
@@ -57,17 +111,13 @@ function aboutValue(witness: Witness, key: string | undefined, sources: Sources)
 /** Seconds since 1970, or any finer unit, or a formatted time. */
 const wallTime = /\d{10}|\d\d:\d\d:\d\d/;
 
-function lacksWallTime(
+function hasWallTime(
   { overwritten, read }: StaleRead,
   key: string | undefined,
   find: FindMessages,
-): boolean {
-  if (overwritten === undefined) return false;
-  const sent = carrying(
-    { value: overwritten.value, key },
-    find,
-    overwritten.operation.startNs,
-    read.operation.endNs,
-  );
-  return sent.length > 0 && !sent.some(({ message }) => wallTime.test(JSON.stringify(message)));
+): boolean | undefined {
+  if (overwritten === undefined) return undefined;
+  const older = { value: overwritten.value, key, writer: overwritten.operation, reader: read.operation };
+  const sent = messagesWith(older, find);
+  return sent.length === 0 ? undefined : sent.some(({ message }) => wallTime.test(JSON.stringify(message)));
 }

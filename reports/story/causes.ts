@@ -1,7 +1,8 @@
 /**
  * The likely causes of violations, each with the evidence that it needs and the vetoes that rule it out. There is a table
  * for each kind of witness, in which the first rule that applies wins. A wrong hint costs the reader more time than no
- * hint, so a rule needs a veto for every other mistake that leaves the same evidence.
+ * hint, so a rule needs a veto for every other mistake that leaves the same evidence. Where the evidence is only a
+ * symptom, the cause is a suspicion until its mechanism is observed.
  */
 import { holdsAcrossRoles } from './acrossRoles.ts';
 import type { Cause } from './causeNames.ts';
@@ -23,6 +24,13 @@ interface Rule<Of> {
   readonly evidence: readonly Sign<Of>[];
   /** None of these may hold. */
   readonly vetoes?: readonly Sign<Of>[];
+  /** The observation of what the cause names, unless the evidence includes it. Without it, no cause is stated. */
+  readonly mechanism?: Sign<Of>;
+}
+
+export interface Suspicion {
+  readonly cause: Cause;
+  readonly isObserved: boolean;
 }
 
 /** Signs that the value may have been destroyed, and was not just late. */
@@ -83,11 +91,12 @@ const staleRules: readonly Rule<stale.Stale>[] = [
     vetoes: [stale.readerForgotOwnValue],
   },
   { cause: 'unsynced-write', evidence: [missing.wasLostWithPower] },
-  { cause: 'volatile-state', evidence: [missing.wasLostInRestart] },
+  { cause: 'volatile-state', evidence: [missing.wasLostInRestart], mechanism: missing.isGoneFromLog },
   { cause: 'no-total-order', evidence: [run.isQuorumStore, stale.isTie], vetoes: [stale.followsCrash] },
   {
     cause: 'wall-clock',
     evidence: [stale.lostUnderSkew],
+    mechanism: anyOf(stale.wasStored, stale.winnerHadWallTime),
     vetoes: [stale.followsCrash, run.hasLeader, run.losesWithoutFault],
   },
   {
@@ -98,11 +107,13 @@ const staleRules: readonly Rule<stale.Stale>[] = [
   {
     cause: 'no-tombstone',
     evidence: [stale.isFinal, stale.returnsOlderValue, stale.missesDelete],
+    mechanism: stale.wasStored,
     vetoes: [run.hasLeader, run.isSingleCopy, ...mayBeLost],
   },
   {
     cause: 'older-wins',
     evidence: [stale.isFinal, stale.returnsOlderValue],
+    mechanism: stale.wasStored,
     vetoes: [run.hasLeader, run.isSingleCopy, ...mayBeLost],
   },
   {
@@ -152,11 +163,13 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
   {
     cause: 'volatile-state',
     evidence: [diverged.readerCrashedWithIt, missing.wasLostInRestart],
+    mechanism: missing.isGoneFromLog,
     vetoes: [diverged.logsMayConflict],
   },
   {
     cause: 'no-retransmission',
     evidence: [diverged.wasMissedInFault],
+    mechanism: diverged.isInNoMessage,
     vetoes: [missing.readerHadIt, diverged.wasResent, diverged.logsMayConflict],
   },
   {
@@ -175,10 +188,15 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
 const sumRules: readonly Rule<value.Sum>[] = [
   { cause: 'no-messages', evidence: [run.isSilent] },
   { cause: 'applied-twice', evidence: [value.exceedsAllAttempts] },
-  { cause: 'volatile-state', evidence: [value.isTooLow, value.isLocal, value.readerCrashed] },
+  {
+    cause: 'volatile-state',
+    evidence: [value.isTooLow, value.isLocal, value.readerCrashed],
+    mechanism: value.readerCrashedWithCount,
+  },
   {
     cause: 'lost-update',
     evidence: [value.isTooLow, anyOf(value.isLocal, value.isFinal)],
+    mechanism: value.wasOverwritten,
     vetoes: [run.followsFault],
   },
 ];
@@ -190,14 +208,15 @@ const garbageRules: readonly Rule<value.Garbage>[] = [
 ];
 
 const outcomeRules: readonly Rule<outcome.Outcome>[] = [
-  { cause: 'no-retransmission', evidence: [outcome.isUnrepaired] },
+  { cause: 'no-retransmission', evidence: [outcome.isUnrepaired], mechanism: outcome.wasNeverResent },
   { cause: 'local-read', evidence: [outcome.wasNotRejected, outcome.isRead] },
   { cause: 'minority-write', evidence: [outcome.wasNotRejected], vetoes: [outcome.isRead] },
-  { cause: 'uncaught-error', evidence: [outcome.hasFailed, outcome.showsCrash] },
+  { cause: 'uncaught-error', evidence: [outcome.hasFailed, outcome.showsCrash], mechanism: outcome.threw },
   {
     cause: 'waits-for-all',
     evidence: [outcome.hasFailed, outcome.overlapsFault],
-    vetoes: [outcome.mayLackLeader],
+    vetoes: [outcome.mayLackLeader, outcome.failsWithoutFault],
+    mechanism: outcome.gaveUpOnPeer,
   },
 ];
 
@@ -205,7 +224,7 @@ const otherRules: readonly Rule<grant.Other>[] = [
   { cause: 'applied-twice', evidence: [grant.isAppliedTwice] },
   { cause: 'volatile-state', evidence: [grant.isRepeatedAfterRestart] },
   { cause: 'minority-write', evidence: [run.isSingleCopy, grant.wasMadeInIsolation], vetoes: [grant.isOfId] },
-  { cause: 'check-then-act', evidence: [grant.isRace], vetoes: [run.followsFault] },
+  { cause: 'check-then-act', evidence: [grant.isRace], vetoes: [run.followsFault, grant.needsNoRace] },
   {
     cause: 'local-stock',
     evidence: [settings.isCorrect, sale.overlookedOtherNodes],
@@ -233,18 +252,19 @@ const finalVetoes: Readonly<Partial<Record<Cause, readonly Sign<Case>[]>>> = {
   'volatile-state': [run.hasOwnCrashes],
 };
 
-export function causeOf(violation: Case): Cause | undefined {
-  const cause = suggestedCause(violation);
-  if (cause === undefined) return undefined;
+export function suspicionOf(violation: Case): Suspicion | undefined {
+  const suspicion = suggestedCause(violation);
+  if (suspicion === undefined) return undefined;
+  const { cause } = suspicion;
   const isVetoed =
     finalVetoes[cause]?.some((holds) => holds(violation)) === true ||
     settings.hasSpecialQuorums(violation) ||
     settings.contradictsDesign(cause, violation) ||
     (violation.context.hasRoles === true && !holdsAcrossRoles(cause, violation.loss));
-  return isVetoed ? undefined : cause;
+  return isVetoed ? undefined : suspicion;
 }
 
-function suggestedCause(violation: Case): Cause | undefined {
+function suggestedCause(violation: Case): Suspicion | undefined {
   const { witness, loss } = violation;
   switch (witness.kind) {
     case 'stale':
@@ -262,7 +282,8 @@ function suggestedCause(violation: Case): Cause | undefined {
   }
 }
 
-function firstMatch<Of>(rules: readonly Rule<Of>[], violation: Of): Cause | undefined {
+function firstMatch<Of>(rules: readonly Rule<Of>[], violation: Of): Suspicion | undefined {
   const holds = (sign: Sign<Of>): boolean => sign(violation);
-  return rules.find(({ evidence, vetoes = [] }) => evidence.every(holds) && !vetoes.some(holds))?.cause;
+  const rule = rules.find(({ evidence, vetoes = [] }) => evidence.every(holds) && !vetoes.some(holds));
+  return rule && { cause: rule.cause, isObserved: rule.mechanism?.(violation) ?? true };
 }

@@ -6,6 +6,7 @@ import type { Band } from '../data/bands.ts';
 import type { HistoryData } from '../data/view.ts';
 import {
   emptyNodes,
+  isRead,
   needsMajority,
   undisturbedWrites,
   wasMissed,
@@ -55,6 +56,8 @@ export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
    * absent, and undefined if the history shows neither.
    */
   readonly wasResent: (fault: Band) => boolean | undefined;
+  /** Whether a write to any key started and succeeded between these times. */
+  readonly acknowledgedWrite: (fromNs: number, toNs: number) => boolean;
 }
 
 /** With fewer writes outside faults, it may be chance that no other node returned any of them. */
@@ -107,6 +110,10 @@ export function contextOf(
       probes['connections-reset'] === 0 &&
       traffic.every(([name, count]) => name === 'messages-passed' || count === 0),
     mayBypassLinks: system !== undefined || isReplicated === true,
+    acknowledgedWrite: (fromNs, toNs) =>
+      operations.some(
+        (each) => each.startNs >= fromNs && each.endNs <= toNs && each.outcome === 'ok' && !isRead(each),
+      ),
     wasResent: (fault) => {
       if (!resent.has(fault)) resent.set(fault, crosses(fault));
       return resent.get(fault);

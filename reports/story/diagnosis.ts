@@ -5,7 +5,7 @@ import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
 import { faultAcrossRoles } from './acrossRoles.ts';
 import { causes, type Cause } from './causeNames.ts';
-import { causeOf } from './causes.ts';
+import { suspicionOf } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
@@ -25,6 +25,8 @@ export interface Diagnosis {
   /** What the message log shows. Only a run's first violation is looked up there. */
   readonly finding?: Finding | undefined;
   readonly cause: Cause | undefined;
+  /** The cause that the symptom suggests. It is never shown, and only selects the violation to look up. */
+  readonly suspected?: Cause | undefined;
   readonly architecture: Architecture;
 }
 
@@ -46,13 +48,24 @@ export function diagnose(
         : relevantFaultOf(witness, suspects, loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    const cause = causeOf({ ...proof, ...finding, witness, loss, context, states });
+    const suspicion = suspicionOf({ ...proof, ...finding, witness, loss, context, states });
+    const cause = suspicion?.isObserved ? suspicion.cause : undefined;
     // Nodes that never exchange a message diverge whatever the faults, and a test of repair only looks through its last ones.
     const isIncidental =
       cause === 'no-messages' || (witness.kind === 'outcome' && witness.expected === 'repair');
     const fault = isIncidental || (suspect && isCleared(suspect, witness, finding)) ? undefined : suspect;
     const overlapping = overlappingFaults(witness, proof, loss, bands);
-    return { witness, fault, overlapping, loss, breakpoint, finding, cause, architecture };
+    return {
+      witness,
+      fault,
+      overlapping,
+      loss,
+      breakpoint,
+      finding,
+      cause,
+      suspected: suspicion?.cause,
+      architecture,
+    };
   } catch (error) {
     // Comparing deeply nested values overflows the stack. Fall back to the checker's explanation.
     if (!(error instanceof RangeError)) throw error;
@@ -90,8 +103,9 @@ export function undiagnosed(proof: Proof): Diagnosis {
  * Lower ranks are more informative. A missing write-back sorts after a stale read of unknown cause, because it cannot
  * explain that read: a system with both has a more basic bug.
  */
-export function rankOf({ witness, cause }: Diagnosis): number {
+export function rankOf({ witness, cause, suspected }: Diagnosis): number {
   if (cause !== undefined) return causes.indexOf(cause);
+  if (suspected !== undefined) return causes.indexOf(suspected) + 0.25;
   if (witness.kind === 'other') return causes.length;
   // A replica that never gets a write also breaks session guarantees, but the final reads show that more directly.
   const isOfSession = witness.kind === 'stale' && (witness.order === 'session' || witness.order === 'causal');

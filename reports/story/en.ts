@@ -85,9 +85,9 @@ function witness(described: Described): string {
       if (described.seconds !== undefined)
         return `${nodeOf(described.request)} was too slow to complete ${requestOf(described.request)}: it took ${described.seconds.took} s, limit ${described.seconds.limit} s`;
       if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} long after it had reconnected, so it never got the write that it missed`;
+        return `${returned(described.request)} long after it had reconnected, so it still lacked the write that it missed`;
       if (described.expected === 'repair')
-        return `The node that missed the write never got it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
+        return `The node that missed the write still lacked it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
       return described.expected === 'rejection'
         ? `${nodeOf(described.request)} acknowledged ${requestOf(described.request)}, which it should have rejected`
         : `${nodeOf(described.request)} did not complete ${requestOf(described.request)}, although enough nodes were reachable`;
@@ -190,6 +190,7 @@ export const en: Sentences = {
     afterPowerLoss: (headline, nodes) => `${headline}, after ${listed(nodes)} lost power`,
   },
   witness,
+  response: (error) => `Its response was "${error}"`,
   fault,
   overlapping: (faults, omitted) =>
     [...faults.map(timedFault), ...(omitted > 0 ? [`and ${omitted} more`] : [])].join('; '),

@@ -109,9 +109,9 @@ function witness(described: Described): string {
       if (described.seconds !== undefined)
         return `${nodeOf(described.request)} completó ${requestOf(described.request)} demasiado tarde: tardó ${described.seconds.took} s, límite ${described.seconds.limit} s`;
       if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} mucho después de reconectarse, así que nunca recibió la escritura que se perdió`;
+        return `${returned(described.request)} mucho después de reconectarse, así que seguía sin la escritura que se perdió`;
       if (described.expected === 'repair')
-        return `El nodo que se perdió la escritura nunca la recibió. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
+        return `El nodo que se perdió la escritura seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
       return described.expected === 'rejection'
         ? `${nodeOf(described.request)} confirmó ${requestOf(described.request)}, que debía rechazar`
         : `${nodeOf(described.request)} no completó ${requestOf(described.request)}, aunque había suficientes nodos disponibles`;
@@ -234,6 +234,7 @@ export const es: Sentences = {
     afterPowerLoss: (headline, nodes) => `${headline}, cuando ${listed(nodes)} ${lostPower(nodes)}`,
   },
   witness,
+  response: (error) => `Su respuesta fue «${error}»`,
   fault,
   overlapping: (faults, omitted) =>
     [...faults.map(timedFault), ...(omitted > 0 ? [`y ${omitted} más`] : [])].join('; '),

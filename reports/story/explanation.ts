@@ -5,11 +5,13 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { localized, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { decodeError } from '../../harness/contract/operationError.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
 import { capitalised } from '../data/format.ts';
+import { visible } from '../data/text.ts';
 import { historyDataOf, type HistoryData } from '../data/view.ts';
 import { clausesOf, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
@@ -33,7 +35,7 @@ export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
   results: Checked & Pick<Results, 'valid'>,
-  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace' | 'states'> = {},
+  recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace' | 'states' | 'outputOf'> = {},
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
   const run = { ...historyDataOf(history), ...recorded, results };
@@ -159,9 +161,35 @@ export function describeViolation(
         )
       : sentences.witness(witness);
   const boundary = breakpoint === undefined ? [] : [sentences.breakpoint(breakpoint)];
-  return [what, ...describeFault(sentences, diagnosis), ...boundary, ...describeFinding(sentences, diagnosis)]
+  return [
+    what,
+    ...quoteFailure(sentences, diagnosis),
+    ...describeFault(sentences, diagnosis),
+    ...boundary,
+    ...describeFinding(sentences, diagnosis),
+  ]
     .map((text) => `${text}.`)
     .join(' ');
+}
+
+const quotedLengthMax = 120;
+
+/** The program's own words about a request that it should have completed. */
+function quoteFailure(
+  { response, language }: Sentences,
+  { witness, finding, cause }: Diagnosis,
+): readonly string[] {
+  if (witness.kind !== 'outcome' || witness.expected !== 'success') return [];
+  const { node = '', operation } = witness.request;
+  if (cause === 'uncaught-error' && finding?.exception !== undefined)
+    return [
+      phraseIn(
+        message('node-printed', { node, output: visible(finding.exception, quotedLengthMax) }),
+        language,
+      ),
+    ];
+  const { error = '' } = operation.operation.completion ?? {};
+  return decodeError(error).code === 'status' ? [response(visible(error, quotedLengthMax))] : [];
 }
 
 function describeFinding(sentences: Sentences, diagnosis: Diagnosis): readonly string[] {

@@ -93,6 +93,8 @@ export interface Sentences {
     readonly afterPowerLoss: (headline: string, nodes: readonly string[]) => string;
   };
   readonly witness: (witness: Described) => string;
+  /** Quotes the error with which a node responded. */
+  readonly response: (error: string) => string;
   /** Describes any other anomaly, given the checker's own explanation. */
   readonly other: (witness: OtherWitness, explanation: string) => string;
   readonly faults: Readonly<Record<DescribedFault, FaultPhrases>>;

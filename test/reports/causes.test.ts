@@ -72,6 +72,9 @@ const examples: readonly (readonly [folder: string, search: SimOptions, causes: 
   ],
 ];
 
+/** Their runs do not single out one mechanism. Every other example must get its cause. */
+const unexplained: readonly string[] = ['counter-flask-larger-sum'];
+
 describe('the cause of a bug in an example', () => {
   const out = temporaryFolder();
 
@@ -88,6 +91,9 @@ describe('the cause of a bug in an example', () => {
         const text = en.causes[cause].cause;
         return typeof text === 'string' ? text : Object.values(text);
       });
-      assert.ok(stated === undefined || texts.includes(stated), `${what} Likely cause: ${stated}`);
+      assert.ok(
+        stated === undefined ? unexplained.includes(folder) : texts.includes(stated),
+        `${what} Likely cause: ${stated}`,
+      );
     });
 });

@@ -34,6 +34,8 @@ export interface Scenario {
   readonly minimal?: readonly number[];
   /** The error of the last completion. */
   readonly error?: string;
+  /** What every node printed. */
+  readonly output?: string;
 }
 
 interface Explained extends Explanation {
@@ -75,6 +77,7 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
     ...view,
     results,
     trace: scenario.messages && { messages: scenario.messages },
+    outputOf: () => scenario.output ?? '',
     states: scenario.states,
     config: scenario.config && { ...run.config, ...scenario.config },
   });

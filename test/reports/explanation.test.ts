@@ -207,6 +207,9 @@ describe('the explanation of a stale read', () => {
 
 describe('the explanation of a lost write', () => {
   const kind = 'lost-write';
+  /** Shows that write 2 was stored. */
+  const message = { type: 'POST /copy', body: { key: 'x', value: 2 } };
+  const messages = [{ from: 'n1', to: 'n2', sentNs: 3e9, timeNs: 3e9, fate: 'dropped', message } as const];
 
   it('names the fault next to the write, not a later one next to the final read', () => {
     const drawing = `
@@ -235,7 +238,8 @@ describe('the explanation of a lost write', () => {
 
   it('blames volatile state only if the writer crashed after the write', () => {
     const causeOf = (node: string, fromS: number): string | undefined =>
-      explain(overwritten, { ...eventual, kind, bands: [band('kill', node, fromS, fromS + 0.1)] }).cause;
+      explain(overwritten, { ...eventual, kind, messages, bands: [band('kill', node, fromS, fromS + 0.1)] })
+        .cause;
     const emptied = overwritten.replace('read -> 1', 'read -> null');
     const scenario = { ...eventual, kind, proof: [1, 2], bands: [band('kill', 'n1', 4.2, 4.3)] };
     assert.equal(explain(emptied, scenario).cause, 'volatile-state');
@@ -247,21 +251,27 @@ describe('the explanation of a lost write', () => {
   it('does not expect a majority from an eventually consistent store', () => {
     const bands = [band('partition', 'n1', 0, 4.2)];
     assert.equal(explain(overwritten, { kind, bands }).cause, 'minority-write');
-    assert.equal(explain(overwritten, { ...eventual, kind, bands }).cause, 'older-wins');
+    assert.equal(explain(overwritten, { ...eventual, kind, messages, bands }).cause, 'older-wins');
   });
 
   it('blames the clock only if it was skewed at a writer', () => {
     const causeOf = (node: string): string | undefined =>
       explain(`${overwritten}p2@n3  ${' '.repeat(18)}|- y: read -> 5 -|\np3@n1  |- y: write 5 -|`, {
-        ...{ ...eventual, kind, bands: [band('clock', node, 0, 2.4)] },
+        ...eventual,
+        kind,
+        messages,
+        bands: [band('clock', node, 0, 2.4)],
       }).cause;
     assert.equal(causeOf('n1'), 'wall-clock');
     assert.equal(causeOf('n2'), 'older-wins');
   });
 
   it('suggests tombstones if a deleted value comes back', () => {
-    const drawing = 'p0@n1  |- x: write 1 -|  |- x: delete -|  |- x: read -> 1 -|';
-    assert.equal(explain(drawing, { ...eventual, kind: 'resurrected' }).cause, 'no-tombstone');
+    const drawing = 'p0@n1  |- x: write 1 -|  |- x: delete -|  |- x: read -> null -|  |- x: read -> 1 -|';
+    assert.equal(
+      explain(drawing, { ...eventual, kind: 'resurrected', proof: [0, 1, 3] }).cause,
+      'no-tombstone',
+    );
   });
 });
 
@@ -488,7 +498,8 @@ describe('the explanation of other anomalies', () => {
     ]);
     assert.equal(explain(drawing, { kind: 'unanswered' }).cause, undefined);
     assert.equal(
-      explain(drawing, { kind: 'unanswered', error: 'connection broken: reset' }).cause,
+      explain(drawing, { kind: 'unanswered', error: 'connection broken: reset', output: 'KeyError: x' })
+        .cause,
       'uncaught-error',
     );
   });

@@ -101,6 +101,8 @@ export const replicaTests: readonly DirectedTest[] = [
       // The others keep sending node 1 their old value, and do not receive its newer one.
       { start: 'partition', from: [1], to: 'others', mode: 'reset' },
       { ask: 'write', value: 2, at: 1 },
+      // Tells a write that was replaced from one that was never stored.
+      { ask: 'read', at: 1, expect: 'anything' },
       { wait: 'exchange' },
     ],
   },
@@ -159,6 +161,8 @@ export const replicaTests: readonly DirectedTest[] = [
       { ask: 'get', at: 2, until: 1 },
       { start: 'partition', nodes: [2], mode: 'reset' },
       { ask: 'delete', at: 1 },
+      // Tells a value that came back from one that was never deleted.
+      { ask: 'get', at: 1, expect: 'anything' },
       { stop: 'partition' },
     ],
   },

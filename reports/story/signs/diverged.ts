@@ -73,3 +73,8 @@ export function wasWithheld(violation: Diverged): boolean {
     (!otherHadRival(violation) && rival?.missed !== undefined)
   );
 }
+
+/** Whether no message to the reader was logged, or those that were are known to lack the value. */
+export function isInNoMessage({ inbound, journey }: Diverged): boolean {
+  return inbound === undefined || journey?.missed !== undefined || journey?.isNeverSent === true;
+}

@@ -51,3 +51,17 @@ export function isRace(violation: Other): boolean {
       ({ operation }) => !isBefore(operation, blamed.operation) && !isBefore(blamed.operation, operation),
     );
 }
+
+/** Whether the lock was also granted to one owner after another, with no release that could have come between. */
+export function needsNoRace({ ofKey }: Other): boolean {
+  const grants = ofKey.filter(
+    ({ operation, outcome }) => operation.invocation.f === 'acquire' && outcome === 'ok',
+  );
+  const releases = ofKey.filter(
+    ({ operation, outcome }) => operation.invocation.f === 'release' && outcome !== 'fail',
+  );
+  return grants.slice(1).some((next, at) => {
+    const held = grants[at]!;
+    return isBefore(held, next) && releases.every((each) => isBefore(each, held) || isBefore(next, each));
+  });
+}

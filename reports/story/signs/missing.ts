@@ -1,6 +1,8 @@
 /** Signs of what became of a value that a read lacks, in a stale read or a divergence. */
 import type { Json } from '../../../harness/base/json.ts';
+import { sameValue } from '../../../harness/specs/describe.ts';
 import type { Band } from '../../data/bands.ts';
+import { isRead, observationOf } from '../observations.ts';
 import { hits } from '../relevantFault.ts';
 import type { Divergence, Loss, StaleRead } from '../witness.ts';
 import type { Case } from './case.ts';
@@ -82,6 +84,18 @@ export function wasLostInRestart(violation: Missing): boolean {
     (!hasLeader(violation) || readerHadIt(violation)) &&
     loss.crashes.some((band) => band.nodes.length !== 1 && involved.every((node) => hits(band, node)));
   return isQuorumBound || isOnlyCopy || (isEverywhere && isWiped(loss));
+}
+
+/** A Raft node that has reloaded its log also returns nothing, until it commits a new entry and applies the log. */
+export function isGoneFromLog(violation: Missing): boolean {
+  const { witness, loss, context, hadEmptyLog } = violation;
+  if (!isRaft(violation) || hadEmptyLog === true) return true;
+  if (context.config?.submission?.manifest.durable === false) return true;
+  const crashedNs = loss?.crashes.at(-1)?.fromNs ?? Infinity;
+  const lastRead = violation.ofKey.findLast(
+    (each) => isRead(each) && sameValue(observationOf(each).value, witness.read.value),
+  );
+  return context.acknowledgedWrite(crashedNs, (lastRead ?? witness.read.operation).startNs);
 }
 
 export function wasForgotten(violation: Missing): boolean {

@@ -1,7 +1,7 @@
 /** Signs in a request that did not end as a directed test expected. */
-import { isCrashSymptom } from '../../../harness/contract/operationError.ts';
+import { hasStatus, isCrashSymptom } from '../../../harness/contract/operationError.ts';
 import { activeIn } from '../../data/bands.ts';
-import { readNames } from '../observations.ts';
+import { observationOf, readNames } from '../observations.ts';
 import { hits } from '../relevantFault.ts';
 import type { WrongOutcome } from '../witness.ts';
 import type { Case } from './case.ts';
@@ -11,6 +11,8 @@ export type Outcome = Case<WrongOutcome>;
 
 export const isUnrepaired = ({ witness }: Outcome): boolean => witness.expected === 'repair';
 export const wasNotRejected = ({ witness }: Outcome): boolean => witness.expected === 'rejection';
+
+export const wasNeverResent = ({ isNeverResent }: Outcome): boolean => isNeverResent === true;
 
 export function hasFailed({ witness }: Outcome): boolean {
   return witness.expected === 'success' && witness.seconds === undefined;
@@ -32,4 +34,32 @@ export function overlapsFault({ witness: { request }, context }: Outcome): boole
 export function mayLackLeader(violation: Outcome): boolean {
   const { bands } = violation.context;
   return hasLeader(violation) && bands.some((band) => band.leader === undefined || hits(band, band.leader));
+}
+
+/** What servers respond with when a handler throws: the status, alone or with its standard page. */
+const standardResponse = /^500\W*$|internal server error|<!doctype|<html/i;
+
+/** Whether the node printed an exception, and did not go on to respond in its own words. */
+export function threw({ witness: { request }, exception }: Outcome): boolean {
+  if (exception === undefined) return false;
+  const { error = '' } = request.operation.operation.completion ?? {};
+  return !hasStatus(error, 500) || standardResponse.test(error);
+}
+
+/** Shorter than the timeouts that programs put on requests to their peers. */
+const waitNsMin = 100e6;
+
+/** Whether the node held the request for a while, or responded that it lacks another node. */
+export function gaveUpOnPeer({ witness: { request } }: Outcome): boolean {
+  const { startNs, endNs, operation } = request.operation;
+  return endNs - startNs >= waitNsMin || hasStatus(operation.completion?.error, 502, 503, 504);
+}
+
+/** Whether the node got such requests while it could reach every peer, and completed none of those either. */
+export function failsWithoutFault({ witness: { request }, ofKey, context }: Outcome): boolean {
+  const undisturbed = ofKey
+    .filter((each) => each.operation.invocation.f === request.operation.operation.invocation.f)
+    .filter((each) => observationOf(each).node === request.node)
+    .filter(({ startNs, endNs }) => activeIn(context.bands, startNs, endNs).length === 0);
+  return undisturbed.length > 0 && undisturbed.every(({ outcome }) => outcome !== 'ok');
 }

@@ -15,6 +15,7 @@ export type Stale = Case<StaleRead> & { readonly loss: Loss };
 
 export const isFinal = ({ witness }: Stale): boolean => witness.order === 'final';
 export const isRealTime = ({ witness }: Stale): boolean => witness.order === 'real-time';
+export const winnerHadWallTime = ({ hasWallTime }: Stale): boolean => hasWallTime === true;
 export const missesDelete = ({ witness }: Stale): boolean => witness.newer.value === null;
 
 export function returnsOlderValue({ witness }: Stale): boolean {
@@ -73,9 +74,9 @@ export function isTie({ journey, rival }: Stale): boolean {
 }
 
 /** Whether the value lost for good to an older one, and a clock that may have stamped either was skewed. */
-export function lostUnderSkew({ witness, loss, lacksWallTime, context }: Stale): boolean {
+export function lostUnderSkew({ witness, loss, hasWallTime, context }: Stale): boolean {
   const { read, newer, overwritten } = witness;
-  if (read.value === null || loss.isReadLater || lacksWallTime === true) return false;
+  if (read.value === null || loss.isReadLater || hasWallTime === false) return false;
   return skewDuring([newer, overwritten], context.bands) !== undefined;
 }
 
@@ -141,4 +142,9 @@ export function missedEveryCopy(violation: Stale): boolean {
     !mayBeOutranked &&
     ![read.node, ...(journey?.answered ?? [])].some((node) => holders.includes(node ?? ''))
   );
+}
+
+/** Whether a read or a message showed the newer value. A write that was acknowledged and ignored met no conflict. */
+export function wasStored({ loss, wasSent }: Stale): boolean {
+  return loss.wasRead || wasSent === true;
 }

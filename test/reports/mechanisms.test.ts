@@ -1,0 +1,164 @@
+/** A cause is stated if its mechanism was observed, and not for a run with the same symptom for another reason. */
+import assert from 'node:assert/strict';
+import type { Json } from '../../harness/base/json.ts';
+import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
+import type { Cause } from '../../reports/story/causeNames.ts';
+import { band, explain, type Scenario } from './explainDrawing.ts';
+
+type Run = Scenario & { readonly drawing: string };
+
+interface Twins {
+  readonly cause: Cause;
+  readonly run: Run;
+  /** How the run differs, by the other reason. */
+  readonly unless: Readonly<Record<string, Partial<Run>>>;
+}
+
+function sent(to: string, atS: number, body: Json): MessageRecord {
+  const timeNs = atS * 1e9;
+  return { from: 'n1', to, sentNs: timeNs, timeNs, fate: 'arrived', message: { type: 'POST /copy', body } };
+}
+
+const later = ' '.repeat(50);
+const item = { key: 'x', value: 23 };
+const copy = sent('n2', 1, item);
+const encoded = sent('n3', 4, { state: 'eDIz' });
+const missed = `p0@n1  |- x: write 23 -|\np1@n3${later}|- x: read -> null -|`;
+const away = [band('partition', 'n3', 0, 3)];
+const failed = { drawing: 'p0@n1  |- x: write 1 -x', kind: 'unanswered', bands: away };
+const traceback = 'Traceback (most recent call last):\n  File "node.py", line 7\nTypeError: no reply\n';
+const lost = { model: 'eventual', level: 'no-lost-writes', kind: 'lost-write' } as const;
+const overwritten = `p0@n1  |- x: write 11 -|  |- x: write 23 -|${later}|- x: read -> 11 -|`;
+const counted = (atFirst: number): string =>
+  `p0@n1  |- x: add 5 -|  |- x: read -> ${atFirst} -|\np1@n2  |- x: add 7 -|${later}|- x: read -> 7 -|`;
+const race = 'p0@n1  |- x: acquire -> null -|\np1@n1        |- x: acquire -> null -|';
+
+const twins: readonly Twins[] = [
+  {
+    cause: 'uncaught-error',
+    run: { ...failed, error: '500', output: traceback },
+    unless: {
+      'the handler returns 500 on purpose': { output: '' },
+      'it logs an exception that it caught': { error: '500 quorum not reached' },
+      'another thread died': { output: `Exception in thread Thread-1 (gossip):\n${traceback}` },
+      'it closes the connection on purpose': { error: 'connection broken: reset', output: '' },
+    },
+  },
+  {
+    cause: 'waits-for-all',
+    run: { ...failed, error: 'timeout', proof: [0] },
+    unless: {
+      'writes fail with every peer up too': { drawing: `${failed.drawing}${later}|- x: write 2 -x` },
+    },
+  },
+  {
+    cause: 'no-retransmission',
+    run: {
+      drawing: missed,
+      kind: 'not-repaired',
+      proof: [1],
+      bands: away,
+      messages: [copy, sent('n3', 4, { ping: true })],
+    },
+    unless: {
+      'the write is resent, but not merged': { messages: [copy, sent('n3', 4, item)] },
+      'it is resent in an unknown encoding': { messages: [encoded] },
+    },
+  },
+  {
+    cause: 'no-retransmission',
+    run: {
+      drawing: `${missed}\np2@n1${later}|- x: read -> 23 -|`,
+      model: 'eventual',
+      kind: 'diverged',
+      level: 'convergence',
+      bands: away,
+      messages: [copy],
+    },
+    unless: { 'replicas diverge although they exchange encoded states': { messages: [encoded] } },
+  },
+  {
+    cause: 'older-wins',
+    run: { ...lost, drawing: overwritten, messages: [sent('n2', 5, item)] },
+    unless: { 'overwrites are ignored': { messages: [sent('n2', 5, { key: 'x', value: 11 })] } },
+  },
+  {
+    cause: 'wall-clock',
+    run: {
+      ...lost,
+      drawing: overwritten,
+      bands: [band('clock', 'n1', 0, 2.4)],
+      messages: [sent('n2', 1, { x: [1_750_003_600, 11] })],
+    },
+    unless: {
+      'overwrites are ignored, and versions are counters': { messages: [sent('n2', 1, { x: [1, 11] })] },
+    },
+  },
+  {
+    cause: 'no-tombstone',
+    run: {
+      ...lost,
+      kind: 'resurrected',
+      proof: [0, 1, 3],
+      drawing: 'p0@n1  |- x: write 1 -|  |- x: delete -|  |- x: read -> null -|  |- x: read -> 1 -|',
+    },
+    unless: {
+      'deletes are ignored': {
+        drawing: 'p0@n1  |- x: write 1 -|  |- x: delete -|  |- x: read -> 1 -|  |- x: read -> 1 -|',
+      },
+    },
+  },
+  {
+    cause: 'lost-update',
+    run: { ...lost, model: 'crdt', drawing: counted(7) },
+    unless: {
+      'a count is not passed on': { drawing: counted(12) },
+      'the amount is ignored': { drawing: 'p0@n1  |- x: add 5 -|  |- x: add 7 -|  |- x: read -> 2 -|' },
+    },
+  },
+  {
+    cause: 'applied-twice',
+    run: { drawing: 'p0@n1  |- x: add 5 -|  |- x: add -2 -|  |- x: read -> 8 -|' },
+    unless: {
+      'the sign is ignored': { drawing: 'p0@n1  |- x: add 5 -|  |- x: add -2 -|  |- x: read -> 7 -|' },
+    },
+  },
+  {
+    cause: 'volatile-state',
+    run: { drawing: `p0@n1  |- x: add 5 -|${later}|- x: read -> 0 -|`, bands: [band('kill', 'n1', 3, 4)] },
+    unless: { 'the addition came after the restart': { bands: [band('kill', 'n1', 0.1, 0.2)] } },
+  },
+  {
+    cause: 'volatile-state',
+    run: {
+      drawing: missed.replace('n3', 'n1'),
+      model: 'raft',
+      bands: [{ ...band('kill', 'n1', 3, 4), nodes: ['n1', 'n2', 'n3'] }],
+      messages: [copy, sent('n2', 4.5, { lastLogTerm: 0 })],
+    },
+    unless: {
+      'the log is reloaded, but not applied yet': { messages: [copy, sent('n2', 4.5, { lastLogTerm: 1 })] },
+    },
+  },
+  {
+    cause: 'check-then-act',
+    run: { drawing: race, kind: 'two-holders', proof: [0, 1] },
+    unless: { 'the lock is never checked': { drawing: `${race}  |- x: acquire -> null -|` } },
+  },
+];
+
+describe('a cause that names a mechanism', () => {
+  const causeOf = (run: Run): string | undefined => explain(run.drawing, run).cause;
+
+  for (const { cause, run, unless } of twins)
+    for (const [reason, changes] of Object.entries(unless))
+      it(`is ${cause}, but none if ${reason}`, () =>
+        assert.deepEqual([causeOf(run), causeOf({ ...run, ...changes })], [cause, undefined]));
+
+  it("comes with the exception, and gives way to the program's own error", () => {
+    const whatWith = (error: string): string =>
+      explain(failed.drawing, { ...failed, error, output: traceback }).what;
+    assert.match(whatWith('500'), /n1 printed.*TypeError: no reply/);
+    assert.match(whatWith('500 quorum not reached'), /Its response was "500 quorum not reached"/);
+  });
+});
