@@ -8,6 +8,7 @@ import type { History } from '../history/columns/history.ts';
 import { renamed } from '../history/operationNames.ts';
 import { defineSpec } from '../specs/define.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
+import { inTermsOf } from '../verdict/check.ts';
 import type { CheckPlan } from '../verdict/checkPlan.ts';
 import type { InputOptions } from './options.ts';
 import type { Recording } from './recording.ts';
@@ -47,7 +48,7 @@ export function customInputOf(recording: Recording, options: InputOptions): Cust
     config,
     guarantee === 'strongest' ? undefined : guarantee,
   );
-  return { ...common, spec, plan };
+  return { ...common, spec, plan, history: config === undefined ? inTermsOf(spec, history) : history };
 }
 
 const noChecks: CheckPlan = {

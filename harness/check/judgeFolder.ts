@@ -4,7 +4,7 @@ import type { RunConfig } from '../contract/config.ts';
 import { message, phrase, phraseOf, phrasesOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
 import { judgement, type ClaimedPlan } from '../results/judge.ts';
-import { readRecorded } from '../store/recorded.ts';
+import { readRecorded, unrecordedGap } from '../store/recorded.ts';
 import { checkedFileOf, millisecondsSince, type CheckedFile } from './evaluate.ts';
 import type { CheckInput } from './input.ts';
 import type { Effort } from './options.ts';
@@ -22,11 +22,15 @@ export function judgeFolder(
   const recorded = readRecorded(dirname(file), [...recording.history.ops()]);
   // A question about one guarantee is about the history alone.
   const ignored = options.guarantee === undefined ? null : recorded.failure;
-  const { results, outcome } = judgement(
-    { ...storedPlanOf(input, config), question: { history, spec, plan } },
-    ignored === null ? recorded : { ...recorded, failure: null },
-    { budget: startBudget(operations), isBrief: true, depth },
-  );
+  const facts = ignored === null ? recorded : { ...recorded, failure: null };
+  const asked = { ...storedPlanOf(input, config), question: { history, spec, plan } };
+  const effort = { budget: startBudget(operations), isBrief: true, depth };
+  const found = judgement(asked, facts, effort);
+  // Losing its record must not turn a run into a pass.
+  const passesAsRun = found.results.valid === true && options.guarantee === undefined;
+  const abandoned = passesAsRun ? unrecordedGap(dirname(file)) : undefined;
+  const { results, outcome } =
+    abandoned === undefined ? found : judgement(asked, { ...facts, abandoned }, effort);
   const notes = [
     ...(ignored === null ? [] : [failureNote(ignored)]),
     ...phrasesOf(results, results.warnings),

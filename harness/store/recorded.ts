@@ -40,6 +40,13 @@ export function readRecorded(folder: string, history: readonly Op[]): Recorded {
   return { ...facts, history };
 }
 
+/** If the folder has no record: a gap in its results, which may rest on what only the record showed. */
+export function unrecordedGap(folder: string): Phrase | undefined {
+  if (storedPath(runPaths(folder).recorded) !== undefined) return undefined;
+  const [gap] = readResults(folder)?.gaps ?? [];
+  return gap && phraseOf(gap, gap.text);
+}
+
 function unreadable(file: string): Phrase {
   return message('check.unreadable-record', { file: basename(file) });
 }

@@ -85,10 +85,7 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   const subject = subjectOf(options);
   const levels = levelsOf(options, subject.spec);
   validateCheckers(options.checkers);
-  const recorded = normalizeNames(partitioned(historyOf(input, readingOf(options)), subject.spec), [
-    subject.spec,
-  ]);
-  const history = withElementsOfRows(normalizeOutputs(recorded, subject.spec), subject.spec);
+  const history = inTermsOf(subject.spec, partitioned(historyOf(input, readingOf(options)), subject.spec));
   validateHistory(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   rejectDuplicateNames(plan, options.checkers);
@@ -100,6 +97,11 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
     plan,
     effort: { budget: budgetOf(options), strongest },
   };
+}
+
+/** Translates another tool's names and responses to those of the spec. */
+export function inTermsOf(spec: SequentialSpec, history: History): History {
+  return withElementsOfRows(normalizeOutputs(normalizeNames(history, [spec]), spec), spec);
 }
 
 export function resultOf(

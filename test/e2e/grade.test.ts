@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Gradebook, Rubric } from '../../harness/contract/grading.ts';
 import { runCommand } from '../command.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 const right = 'eventual-node';
 const wrong = 'quorum-node-forgets';
@@ -26,7 +26,7 @@ interface Printed {
 }
 
 describe('grade', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
 
   it('scores submissions, keeps the evidence, and reuses stored results', async () => {
     const out = join(folder(), 'grades');

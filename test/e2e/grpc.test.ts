@@ -6,13 +6,13 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand, startCommand } from '../command.ts';
 import { isLong, itLong } from '../depth.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { eventually } from '../eventually.ts';
 
 type Printed = Results & { readonly folder: string };
 
 describe('over gRPC, end to end', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
 
   const jepsen = async (...args: string[]): Promise<{ code: number | null; results: Printed }> => {
     const all = ['jepsen', ...args, '--set', 'transport=grpc', '--out', folder(), '--json'];

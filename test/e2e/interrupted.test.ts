@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, startCommand } from '../command.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { eventually } from '../eventually.ts';
 import { processesWith } from './processes.ts';
 
 describe('a killed harness', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
 
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGKILL'] as const) {
     it(`leaves a checkable history and no processes after ${signal}`, async function () {

@@ -6,12 +6,12 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand } from '../command.ts';
 import { itLong } from '../depth.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 type Printed = Results & { readonly folder: string };
 
 describe('jepsen, end to end', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
 
   const jepsen = async (...args: string[]): Promise<{ code: number | null; results: Printed }> => {
     const all = ['jepsen', '--model', 'raft', ...args, '--out', folder(), '--json'];
@@ -30,6 +30,7 @@ describe('jepsen, end to end', () => {
       'config.json',
       'history.jsonl',
       'coverage.json',
+      'recorded.json',
       'results.json',
       'report.html',
       'nodes/n1',

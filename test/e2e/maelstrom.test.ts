@@ -7,7 +7,7 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
 import { runCommand, type CommandResult } from '../command.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 /** A program that acknowledges `init`, and responds to any other request with the given expression. */
 const program = (answer: string): string => `#!${process.execPath}
@@ -21,7 +21,7 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
 `;
 
 describe('a program written for Maelstrom', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const run = (text: string, args: readonly string[]): Promise<CommandResult> => {
     const file = join(folder(), 'program');
     writeFileSync(file, text);

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BenchResults } from '../../harness/contract/bench.ts';
 import { runCommand } from '../command.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 describe('the main uses', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const run = (line: string) => runCommand([...line.split(' '), '--seed', '1', '--out', folder()]);
 
   it('jepsen passes Raft when a node is cut off', async () => {

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runTest } from '../../harness/index.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 /** A replica of one constant, which it keeps in a file. Like etcd, it exits when it is removed. */
 const server = `http.createServer(({ url }, response) => {
@@ -33,7 +33,7 @@ export default {
 };`;
 
 describe('a role with join and leave hooks', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   before(function () {
     needsNamespaces(this);
   });

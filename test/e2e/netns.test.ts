@@ -9,11 +9,11 @@ import { runCommand, startCommand } from '../command.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { processesWith } from './processes.ts';
 
 describe('a run in network namespaces', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   before(function () {
     needsNamespaces(this);
   });

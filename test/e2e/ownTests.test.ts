@@ -15,7 +15,7 @@ import { commandLine, runCommand } from '../command.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { processesWith } from './processes.ts';
 
 /** A test of a server that must respond `pong`. `fields` override the defaults. */
@@ -39,7 +39,7 @@ export default {
 };`;
 
 describe('a user’s own test', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const write = (fields: string): string => {
     const file = join(folder(), 'ping.mjs');
     writeFileSync(file, pingTest(fields));

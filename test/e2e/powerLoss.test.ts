@@ -8,11 +8,11 @@ import { runCommand, startCommand, type CommandResult } from '../command.ts';
 import { eventually } from '../eventually.ts';
 import { needs } from '../programs.ts';
 import { writeStore } from './fileStore.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { processesWith } from './processes.ts';
 
 describe('power loss on real processes', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const latest = (file: string): string => readFileSync(join(folder(), 'latest', file), 'utf8');
   const argsFor = (...flags: readonly string[]): readonly string[] => [
     ...['jepsen', '--faults', 'disk', '--fault-interval', '1', '--time-limit', '2', '--rate', '50'],

@@ -7,11 +7,11 @@ import { runInWorker } from '../../harness/engine/worker.ts';
 import { HarnessError, Interrupted, runTest, UsageError, type RunProgress } from '../../harness/index.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { processesWith } from './processes.ts';
 
 describe('runTest', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const endless = { model: 'eventual', nodes: 2, timeLimit: 3600, faults: [], seed: 1 };
 
   /** Calls `act` once the run has completed some operations. */

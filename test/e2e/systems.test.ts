@@ -9,7 +9,7 @@ import { runCommand, startCommand, type CommandResult } from '../command.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
-import { temporaryFolder } from './folder.ts';
+import { folderOfCheckedRuns } from './checkedRuns.ts';
 import { processesWith, type FoundProcess } from './processes.ts';
 
 /** A stand-in for the manual's `my-server`: a single in-memory node. */
@@ -26,7 +26,7 @@ require('node:http').createServer(async (request, response) => {
 `;
 
 describe('a database under test', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   const run = (args: readonly string[]): Promise<CommandResult> =>
     runCommand(['jepsen', ...args, '--out', join(folder(), 'runs'), '--json']);
 

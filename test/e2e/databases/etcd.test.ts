@@ -6,11 +6,11 @@ import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { runCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
-import { temporaryFolder } from '../folder.ts';
+import { folderOfCheckedRuns } from '../checkedRuns.ts';
 import { processesWith } from '../processes.ts';
 
 describe('etcd under test', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   before(function () {
     needsNamespaces(this);
     const line = installProblem(etcd);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { verify } from '../../../harness/index.ts';
 import { installProblem } from '../../../harness/targets/database/installed.ts';
-import { temporaryFolder } from '../folder.ts';
+import { folderOfCheckedRuns } from '../checkedRuns.ts';
 import { processesWith } from '../processes.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
@@ -10,7 +10,7 @@ import { needs } from '../../programs.ts';
 const example = 'test/examples/nats-kv/nats-kv.ordeal.ts';
 
 describe('the NATS example', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
   beforeEach(function () {
     needsNamespaces(this);
     const line = installProblem({ programs: [{ name: 'nats-server' }] });

@@ -8,7 +8,7 @@ import { databases } from '../../../harness/targets/database/index.ts';
 import { runCommand, startCommand } from '../../command.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
-import { temporaryFolder } from '../folder.ts';
+import { folderOfCheckedRuns } from '../checkedRuns.ts';
 import { processesWith } from '../processes.ts';
 
 const flagsOf = {
@@ -29,7 +29,7 @@ const flagsOf = {
 };
 
 describe('relational databases under test', () => {
-  const folder = temporaryFolder();
+  const folder = folderOfCheckedRuns();
 
   function needsDatabase(context: Mocha.Context, system: keyof typeof flagsOf): void {
     const database = databases.find(({ name }) => name === system);

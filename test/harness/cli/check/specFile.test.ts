@@ -1,6 +1,7 @@
 /** `check --spec FILE` on histories that were recorded elsewhere. */
 import assert from 'node:assert/strict';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { parseDrawing } from '../../checkers/notation.ts';
 import { check, fileIn, lines, rowOf, stale, valid } from './inProcess.ts';
 
 const cell = `{ init: null, step: (state, { f, value }, output) =>
@@ -19,6 +20,21 @@ describe('check --spec FILE', () => {
       const { exitCode, stdout } = await check(fileIn(folder(), 'stale.jsonl', lines(stale)), '--spec', spec);
       assert.equal(exitCode, 1, stdout);
     }
+  });
+
+  it('needs one kind of write to succeed, as the library does', async () => {
+    const spec = fileIn(folder(), 'cell.mjs', `export default ${cell}`);
+    const verdictOn = async (drawing: string): Promise<unknown> =>
+      (await rowOf(fileIn(folder(), 'a.jsonl', lines(parseDrawing(drawing).history)), '--spec', spec)).valid;
+    assert.equal(await verdictOn('p0  |- write 1 -|  |- cas [2,3] -x  |- read -> 1 -|'), true);
+    assert.equal(await verdictOn('p0  |- write 1 -x  |- cas [2,3] -x  |- read -> null -|'), 'unknown');
+  });
+
+  it('counts the whole of a valid order that is too long to keep', async () => {
+    const spec = fileIn(folder(), 'cell.mjs', `export default ${cell}`);
+    const writes = Array.from({ length: 1200 }, (_, value) => `|- write ${value} -|  `).join('');
+    const history = fileIn(folder(), 'a.jsonl', lines(parseDrawing(`p0  ${writes}|- read -> 0 -|`).history));
+    assert.match((await check(history, '--spec', spec)).stdout, /longest valid order \(1,200 operations\)/);
   });
 
   it('rejects a file that exports something else', async () => {
