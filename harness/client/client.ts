@@ -49,8 +49,18 @@ export interface ClientPort {
   send(node: NodeId, request: WireRequest, timeoutMs: number): number;
   /** Receives the end of each attempt to write, including the redirects that the history omits. */
   readonly onWrite?: ((node: NodeId, isAccepted: boolean) => void) | undefined;
+  /** Receives each response, including the redirects that the history omits. */
+  readonly onResponse?: ((response: NodeResponse) => void) | undefined;
   /** Increments a coverage probe. */
   count(probe: 'retries' | 'redirects' | 'duplicates' | 'unclear-attempts'): void;
+}
+
+export interface NodeResponse {
+  readonly node: NodeId;
+  readonly action: Action;
+  readonly request: WireRequest;
+  readonly outcome: Extract<WireOutcome, { readonly kind: 'answer' }>;
+  readonly isOk: boolean;
 }
 
 export interface ClientOperation {
@@ -171,10 +181,13 @@ export class Client {
     const { action } = current.operation;
     const route = routeName(node, action.kind);
     const classified = attemptOutcome(profile, action, outcome, this.routes.has(route));
-    if (classified.kind === 'ok') this.routes.add(route);
+    const isOk = classified.kind === 'ok';
+    if (isOk) this.routes.add(route);
+    if (outcome.kind === 'answer')
+      this.options.port.onResponse?.({ node, action, request: current.request, outcome, isOk });
     // A mismatch is no refusal, and a follower may find one by itself.
     if (!current.operation.isObserver && !(classified.kind === 'noEffect' && classified.decided))
-      this.options.port.onWrite?.(node, classified.kind === 'ok');
+      this.options.port.onWrite?.(node, isOk);
     switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)

@@ -41,6 +41,7 @@ export interface ClientPoolOptions {
   /** Changes a completion before it is recorded. */
   readonly amend?: (invocation: Op, completion: Completion, nowNs: number) => Completion;
   readonly onWrite?: ClientPort['onWrite'];
+  readonly onResponse?: ClientPort['onResponse'];
   /** Sends a request. Returns the id with which its outcome will be delivered. */
   readonly send: (node: NodeId, request: WireRequest, timeoutMs: number, process?: number) => number;
   /** Schedules `onTimer` for a thread. */
@@ -265,7 +266,7 @@ export class ClientPool {
       attemptTimeoutMs,
       operationTimeoutMs,
       prng: prng.fork(`client-${thread}`),
-      port: { send, count, onWrite: this.options.onWrite },
+      port: { send, count, onWrite: this.options.onWrite, onResponse: this.options.onResponse },
       routes: this.routes,
     });
   }

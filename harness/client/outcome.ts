@@ -40,7 +40,7 @@ export type AttemptOutcome =
   | { readonly kind: 'unclear'; readonly error: string };
 
 /**
- * Classifies an attempt. `hasRoute`: the node has served this kind of request before, so a 404 refers to the key,
+ * Classifies an attempt. `hasRoute`: the node is known to serve this kind of request, so a 404 refers to the key,
  * whatever its body. Pure; tested over every (status, code, operation).
  */
 export function attemptOutcome(
@@ -86,7 +86,10 @@ function responseOutcome(
   const fields = fieldsOf(body);
   const { kind } = action;
   // A user's operations have no status; theirs is made up by the client.
-  const error = profile.name === 'operations' ? textOf(fields['error'] ?? status) : errorText(status, fields);
+  const error =
+    profile.name === 'operations'
+      ? encodeError({ code: 'rejected', why: textOf(fields['error'] ?? status) })
+      : errorText(status, fields);
   const { ok, fail, info } = profile.operations[kind]?.statuses ?? {};
   if (info?.includes(status)) return indeterminate(error);
   if (fail?.includes(status)) return noEffect(error, false, fields);

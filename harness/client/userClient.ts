@@ -10,12 +10,10 @@ import type { ClientDefinition, NodeAddress } from '../contract/clientDefinition
 import type { NotApplied, Rejected } from '../contract/definiteErrors.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import { stateCall } from '../contract/state.ts';
-import { causeOf, copyAsJson, resultOfOperation } from './userResults.ts';
+import { causeOf, copyAsJson, isConnectionRefused, resultOfOperation } from './userResults.ts';
 import { realTimers, type Timers } from './timers.ts';
 
 type Operation<Connection, Node> = (connection: Connection, action: object, node: Node) => unknown;
-
-const connectionRefused = /ECONNREFUSED|connection refused/i;
 
 /** Boxed, because a connection may be any value, including null or one that equals another. */
 interface Lease<Connection> {
@@ -106,7 +104,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     } catch (error) {
       const why = causeOf(error);
       this.errors.set(node, `connect threw: ${why}`);
-      return { kind: 'refused', ...(!connectionRefused.test(why) && { why }) };
+      return { kind: 'refused', ...(!isConnectionRefused(error) && { why }) };
     } finally {
       cancel();
     }
@@ -178,7 +176,7 @@ export class UserClient<Connection, Node extends NodeAddress = NodeAddress> {
     const why = causeOf(error);
     if (applied !== false) return { kind: 'broken', why };
     // Drivers that connect on first use report an unreachable node here, not in `connect`.
-    if (decided !== true && leader === undefined && connectionRefused.test(why)) return { kind: 'refused' };
+    if (decided !== true && leader === undefined && isConnectionRefused(error)) return { kind: 'refused' };
     const leaderName = this.nameOf(leader);
     const name = decided === true ? 'precondition-failed' : 'temporarily-unavailable';
     return { kind: 'answer', ...errorResponse(name, why, leaderName === null ? {} : { leader: leaderName }) };

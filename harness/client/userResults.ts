@@ -46,3 +46,12 @@ export function causeOf(error: unknown): string {
   const reason = (cause as Partial<Error> | null | undefined)?.message;
   return reason && !text.includes(reason) ? `${text}: ${reason}` : text;
 }
+
+/** The system's name for the error, or its whole description. */
+const refusedErrno = /\bECONNREFUSED\b|connection refused(?! \w)/i;
+
+/** Whether this is the system's ECONNREFUSED. `new NotApplied(error.message)` drops the code, so a quotation counts too. */
+export function isConnectionRefused(error: unknown): boolean {
+  const { code, cause } = (error ?? {}) as { code?: unknown; cause?: { code?: unknown } | null };
+  return [code, cause?.code].includes('ECONNREFUSED') || refusedErrno.test(causeOf(error));
+}

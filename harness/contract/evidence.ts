@@ -54,10 +54,18 @@ export interface Need {
   readonly dueMin?: number;
 }
 
+/** By node, the length that the history had at its last response. A history itself shows no redirect and no probe. */
+export interface LastResponses {
+  readonly toClient: Readonly<Record<string, number>>;
+  /** To a read or write that only asks whether the system has recovered. */
+  readonly toProbe: Readonly<Record<string, number>>;
+}
+
 /** What a run knows about itself besides its history. */
 export interface RunObservations {
   /** The effects that it asked its runtime for. */
   readonly ordered: EffectCounts;
+  readonly lastResponses?: LastResponses;
   /** Whether further updates changed a view. Absent unless all views in the history are alike (run/viewProbe.ts). */
   readonly viewChanged?: boolean;
 }

@@ -4,7 +4,7 @@
  * decision depends on it.
  */
 
-/** The errors that the client reports when it has no response to interpret. */
+/** The errors that have no status. */
 export type ClientError =
   | { readonly code: 'timeout' }
   /** The request was not sent. */
@@ -14,13 +14,11 @@ export type ClientError =
   /** The call succeeded, but its result could not be decoded or recorded. */
   | { readonly code: 'unusable'; readonly why: string }
   /** A user's operation threw. `why` is in the words of its library. */
-  | { readonly code: 'thrown'; readonly why: string };
-
-export type OperationError =
-  | ClientError
-  | { readonly code: 'status'; readonly status: number }
+  | { readonly code: 'thrown'; readonly why: string }
   /** A user's operation rejected the request in its own words, or the history is another tool's. */
-  | { readonly code: 'other' };
+  | { readonly code: 'rejected'; readonly why: string };
+
+export type OperationError = ClientError | { readonly code: 'status'; readonly status: number };
 
 const timeoutTag = 'timeout';
 const refusedTag = 'connection refused';
@@ -29,20 +27,29 @@ const prefixes = {
   broken: 'connection broken: ',
   thrown: 'client error: ',
   unusable: 'unusable response: ',
+  rejected: 'rejected: ',
 };
 
 export function encodeError(error: ClientError): string {
   if (error.code === 'timeout') return timeoutTag;
+  if (error.code === 'rejected' && !needsTag(error.why)) return error.why;
   return error.why === undefined ? refusedTag : prefixes[error.code] + error.why;
+}
+
+/** A rejection is stored in its own words, unless they would be read as another code. They may pass on an error status. */
+function needsTag(why: string): boolean {
+  const read = decodeError(why);
+  if (read.code === 'status') return read.status < 300;
+  return read.code !== 'rejected' || read.why !== why;
 }
 
 export function decodeError(stored: string = ''): OperationError {
   if (stored === timeoutTag) return { code: 'timeout' };
   if (stored.toLowerCase().startsWith(refusedTag)) return { code: 'refused' };
-  for (const code of ['refused', 'broken', 'thrown', 'unusable'] as const)
+  for (const code of ['refused', 'broken', 'thrown', 'unusable', 'rejected'] as const)
     if (stored.startsWith(prefixes[code])) return { code, why: stored.slice(prefixes[code].length) };
   if (/^\d{3}\b/.test(stored)) return { code: 'status', status: Number(stored.slice(0, 3)) };
-  return { code: 'other' };
+  return { code: 'rejected', why: stored };
 }
 
 /** The error of a user's conditional operation whose precondition failed. */
@@ -56,15 +63,20 @@ export function hasStatus(stored: string | undefined, ...statuses: readonly numb
   return error.code === 'status' && statuses.includes(error.status);
 }
 
-/** How Node and the common database drivers report a network failure. */
-const networkFailure =
-  /ECONN|EHOSTUNREACH|ETIMEDOUT|EPIPE|fetch failed|socket hang up|other side closed|timed? ?out/i;
+/** An exception may come from a driver that lost its connection, so it proves no response, whatever it says. */
+const provesResponse: Readonly<Record<OperationError['code'], boolean>> = {
+  timeout: false,
+  refused: false,
+  broken: false,
+  thrown: false,
+  unusable: true,
+  rejected: true,
+  status: true,
+};
 
-/** Whether the error shows that no response arrived. */
+/** Whether nothing shows that a response arrived. */
 export function isUnanswered(stored: string | undefined): boolean {
-  const error = decodeError(stored);
-  if (error.code === 'thrown') return networkFailure.test(error.why);
-  return error.code === 'timeout' || error.code === 'refused' || error.code === 'broken';
+  return !provesResponse[decodeError(stored).code];
 }
 
 /** Whether a client would see this error if the program's handler threw an exception. */

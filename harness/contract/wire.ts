@@ -9,7 +9,7 @@ import { errorKind, type ErrorName } from './errors.ts';
 export type WireMethod = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 export interface WireRequest {
-  readonly method: WireMethod;
+  readonly method: WireMethod | 'OPTIONS';
   /** Path with percent-encoded segments and an optional query: `/get/k%2F1`. */
   readonly path: string;
   /** `<client>/<n>`. All attempts of an operation carry the same id. */

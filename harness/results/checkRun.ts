@@ -133,7 +133,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...singleNodeWarnings(checkers.get('convergence')),
       ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
       ...discardWarnings(input.history, plan.observers),
-      ...silenceWarnings(history),
+      ...silenceWarnings(history, input.observed?.lastResponses),
       ...unclaimedFaultWarnings(input),
       ...faultWarnings(input.history, faults, input.model?.leaderless),
       ...linkWarnings(input, events, plan.ledger),

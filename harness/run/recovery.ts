@@ -28,6 +28,8 @@ export interface RecoveryOptions {
   /** The leader that a node has caught up with, if the nodes' state shows that. */
   readonly followed?: (node: NodeId) => NodeId | undefined;
   readonly requests: BackgroundRequests;
+  /** A node has responded to `probe`. */
+  readonly onResponse?: (node: NodeId) => void;
   /** The clients' timeout. Probes use it too if it was raised above the default. */
   readonly attemptTimeoutMs?: number;
   /** How many times longer than usual an election takes. */
@@ -120,6 +122,7 @@ export class Recovery {
   }
 
   private onProbeOutcome(node: NodeId, attempt: AttemptOutcome, outcome: WireOutcome, sentNs: number): void {
+    if (outcome.kind === 'answer') this.options.onResponse?.(node);
     const namesLeader =
       attempt.kind === 'noEffect' && attempt.leader !== undefined && attempt.leader !== node;
     const isNotFound = outcome.kind === 'answer' && outcome.status === 404;

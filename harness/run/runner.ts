@@ -14,11 +14,12 @@
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
-import type { RunObservations } from '../contract/evidence.ts';
+import type { LastResponses, RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
+import type { NodeResponse } from '../client/client.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
@@ -36,6 +37,7 @@ import { FollowUps, followUpsMs } from './followUps.ts';
 import { Overtime } from './overtime.ts';
 import { ProgressCheck } from './progress/progressCheck.ts';
 import { probeOf, Recovery } from './recovery.ts';
+import { RouteCheck } from './routeCheck.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { checksFinalState, sessionsFor, settlingFor } from './sessions.ts';
 import { StatePolls } from './state/statePolls.ts';
@@ -60,6 +62,11 @@ export class Runner implements Run {
   private readonly clients: ClientPool;
   private readonly faults: FaultInjection;
   private readonly recovery: Recovery;
+  private readonly routeCheck: RouteCheck;
+  private readonly lastResponses: Record<keyof LastResponses, Record<string, number>> = {
+    toClient: {},
+    toProbe: {},
+  };
   /** If set, drives the main phase instead of the generator and the schedule. */
   private readonly director: Director | undefined;
   /** Requests outside the history. */
@@ -113,6 +120,7 @@ export class Runner implements Run {
       record: (op) => this.recordOperation(op),
       amend: (call, completion, nowNs) => this.director?.amend?.(call, completion, nowNs) ?? completion,
       onWrite: (node, isAccepted) => this.faults.leaderWatch.onWrite(node, isAccepted),
+      onResponse: (response) => this.onResponse(response),
       send,
       setTimer: (thread, atNs) => port.timers.set(thread, atNs),
     });
@@ -132,6 +140,7 @@ export class Runner implements Run {
       clients: this.clients,
       onHealed: () => this.phase === 'heal' && this.recover(),
     });
+    this.routeCheck = new RouteCheck({ port, requests, clients: this.clients, timeoutMs: attemptTimeoutMs });
     this.recovery = this.createRecovery(fronts, entrances);
     this.director = this.createDirector(fronts, entrances);
     const { overtimeMs } = options;
@@ -151,6 +160,7 @@ export class Runner implements Run {
       profile,
       probe: probeOf(workload, serviceOf(profile)),
       requests: this.requests,
+      onResponse: (node) => (this.lastResponses.toProbe[node] = this.history.length),
       attemptTimeoutMs: this.timings.attemptTimeoutMs,
       stretch: stretchOf(paceOf(config)),
     });
@@ -161,6 +171,13 @@ export class Runner implements Run {
     const members = faults.nodes.filter((node) => !fronts.includes(node));
     const run = { port, clients, faults, requests, members, entrances, settling, firstWrite, progress };
     return this.options.lead?.(run);
+  }
+
+  private onResponse(response: NodeResponse): void {
+    const { toClient, toProbe } = this.lastResponses;
+    const latest = this.clients.isRecorded ? toClient : toProbe;
+    latest[response.node] = this.history.length;
+    this.routeCheck.onResponse(response);
   }
 
   private recordOperation(op: Op): void {
@@ -209,7 +226,11 @@ export class Runner implements Run {
 
   get observed(): RunObservations {
     const { port, viewChanged } = this;
-    return { ordered: port.ordered.counts, ...(viewChanged !== undefined && { viewChanged }) };
+    return {
+      ordered: port.ordered.counts,
+      lastResponses: this.lastResponses,
+      ...(viewChanged !== undefined && { viewChanged }),
+    };
   }
 
   get isProbing(): boolean {
@@ -367,6 +388,7 @@ export class Runner implements Run {
     const { port } = this;
     if (this.interrupted) return this.finish();
     this.phase = 'recovery';
+    this.routeCheck.settle();
     port.timers.set('recovery', port.nowNs);
     port.timers.set('phase', port.inMs(this.timings.recoveryTimeoutMs));
   }

@@ -76,6 +76,22 @@ describe('runTest', () => {
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
     const { valid, problem } = await runTest({ submission: folder(), out: join(folder(), 'runs') });
     assert.deepEqual({ valid, kind: problem?.kind }, { valid: 'unknown', kind: 'start' });
+    assert.deepEqual(problem?.failure, { ending: { kind: 'exit', code: 7 }, output: '' });
+  });
+
+  it('says how a node ended that could not restart, with what it printed on both streams', async () => {
+    const server =
+      "require('http').createServer((_, out) => out.end(JSON.stringify({ value: null }))).listen($2)";
+    const script = `[ -e "$1/ran" ] && { echo out; echo err >&2; kill -9 $$; }; touch "$1/ran"; exec node -e "${server}"`;
+    writeFileSync(join(folder(), 'run.sh'), script);
+    const run = ['sh', 'run.sh', '{dataDir}', '{port}'];
+    const manifest = { name: 'once', model: 'raft', nodes: 1, durable: true, run };
+    writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
+    const options = { submission: folder(), out: join(folder(), 'runs'), seed: 1, rate: 20 };
+    const { gaps } = await runTest({ ...options, faults: ['kill'], timeLimit: 2, faultInterval: 0.5 });
+    const failure = gaps?.find(({ code }) => code === 'no-restart')?.failure;
+    assert.deepEqual(failure?.ending, { kind: 'signal', signal: 'SIGKILL' });
+    assert.match(failure.output, /out\nerr$/);
   });
 
   it('can kill a worker that is stuck', async () => {

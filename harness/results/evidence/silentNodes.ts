@@ -3,9 +3,10 @@
  * unconnected counters pass if only one of them answers.
  */
 import { nsPerMs } from '../../contract/event.ts';
+import type { LastResponses } from '../../contract/evidence.ts';
 import { listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
-import { isUnanswered } from '../../contract/operationError.ts';
+import { decodeError, isUnanswered } from '../../contract/operationError.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Gap } from '../../contract/results.ts';
 import { faultNamed } from '../../faults/index.ts';
@@ -17,7 +18,7 @@ import { faultEventsOf } from './nemesisEvents.ts';
 
 /** A correct node may miss a request or two even without faults. */
 const attemptsMin = 3;
-/** An operation that ends at another node sooner than any timeout was redirected, which is a response. */
+/** Earlier releases recorded no responses. There, an operation that ends at another node this soon was redirected. */
 const redirectMaxMs = 400;
 
 interface SilentNode {
@@ -29,8 +30,12 @@ interface SilentNode {
 }
 
 /** O(operations). */
-export function silenceGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
-  const silent = silentNodes(history, events).filter(({ isCertain }) => isCertain);
+export function silenceGap(
+  history: History,
+  events: readonly FaultEvent[],
+  responses?: LastResponses,
+): Gap | undefined {
+  const silent = silentNodes(history, events, responses).filter(({ isCertain }) => isCertain);
   if (silent.length === 0) return undefined;
   const nodes = silent.map(({ node }) => node);
   const exit = events
@@ -53,31 +58,45 @@ export function silenceGap(history: History, events: readonly FaultEvent[]): Gap
 }
 
 /** Names the nodes that never responded but were asked too rarely to withhold the pass, and those that fell silent. */
-export function silenceWarnings(history: History): readonly Phrase[] {
+export function silenceWarnings(history: History, responses?: LastResponses): readonly Phrase[] {
   const events = faultEventsOf(history);
+  const silent = silentNodes(history, events, responses);
+  const fallen = fallenSilent(history, events, responses);
   return [
-    ...silentNodes(history, events)
+    ...silent
       .filter(({ isCertain, missed }) => !isCertain && missed.length > 0)
       .map(({ node }) => message('hardly-asked', { node })),
-    ...fallenSilent(history, events).map((node) => message('fell-silent', { node })),
+    ...fallen.map(({ node }) => message('fell-silent', { node })),
+    ...[...silent, ...fallen]
+      .filter(({ missed }) => allThrew(history, missed))
+      .map(({ node }) => message('exception-is-no-response', { node })),
   ];
 }
 
+function allThrew(history: History, rows: readonly number[]): boolean {
+  return rows.length > 0 && rows.every((row) => decodeError(errorOf(history, row)).code === 'thrown');
+}
+
 /** The nodes that responded once, and then missed several requests while no fault was active. Exits have their own warning. */
-function fallenSilent(history: History, events: readonly FaultEvent[]): readonly string[] {
+function fallenSilent(
+  history: History,
+  events: readonly FaultEvent[],
+  responses: LastResponses | undefined,
+): readonly SilentNode[] {
   const { start, completion, outcome, length } = history.operations;
   const { node, nodeNames } = history.events;
   const faulty = faultyPeriods(events);
   /** For each node that has responded, the requests that it has missed since. */
-  const missed = new Map<number, number>();
+  const missed = new Map<string, number[]>(Object.keys(responses?.toClient ?? {}).map((name) => [name, []]));
   for (let row = 0; row < length; row++) {
     const [from, to] = [start[row] ?? 0, completion[row] ?? noEvent];
     const id = node[to] ?? noName;
     if (to === noEvent || id === noName) continue;
-    const count = missed.get(id);
-    if (outcome[row] === okOutcome || !isUnanswered(errorOf(history, row))) missed.set(id, 0);
-    else if (count !== undefined && faulty.every(([first, last]) => to < first || from > last))
-      missed.set(id, count + 1);
+    const name = nodeNames.get(id);
+    const respondedAt = Math.max(responses?.toClient[name] ?? 0, responses?.toProbe[name] ?? 0);
+    if (outcome[row] === okOutcome || !isUnanswered(errorOf(history, row))) missed.set(name, []);
+    else if (from >= respondedAt && faulty.every(([first, last]) => to < first || from > last))
+      missed.get(name)?.push(row);
   }
   const isExplained = (name: string): boolean =>
     events.some(
@@ -87,11 +106,16 @@ function fallenSilent(history: History, events: readonly FaultEvent[]): readonly
         (event.kind === 'no-answer' && event.nodes.includes(name)),
     );
   return [...missed]
-    .flatMap(([id, count]) => (count >= attemptsMin ? [nodeNames.get(id)] : []))
-    .filter((name) => !isExplained(name));
+    .filter(([name, rows]) => rows.length >= attemptsMin && !isExplained(name))
+    .map(([name, rows]) => ({ node: name, missed: rows, isCertain: true }));
 }
 
-function silentNodes(history: History, events: readonly FaultEvent[]): readonly SilentNode[] {
+/** A response to a probe does not count here: a node that served no client was not tested. */
+function silentNodes(
+  history: History,
+  events: readonly FaultEvent[],
+  responses: LastResponses | undefined,
+): readonly SilentNode[] {
   const { start, completion, outcome, length } = history.operations;
   const { node, timeNs, nodeNames } = history.events;
   const responsive = new Set<number>();
@@ -103,8 +127,8 @@ function silentNodes(history: History, events: readonly FaultEvent[]): readonly 
     const last = node[to] ?? first;
     const isAnswer = to !== noEvent && (outcome[row] === okOutcome || !isUnanswered(errorOf(history, row)));
     if (isAnswer) responsive.add(last);
-    if (last !== first && (timeNs[to] ?? 0) - (timeNs[from] ?? 0) < redirectMaxMs * nsPerMs)
-      responsive.add(first);
+    const isQuick = (timeNs[to] ?? 0) - (timeNs[from] ?? 0) < redirectMaxMs * nsPerMs;
+    if (responses === undefined && last !== first && isQuick) responsive.add(first);
     if (first === noName || responsive.has(first)) continue;
     const rows = unanswered.get(first);
     if (rows === undefined) unanswered.set(first, [row]);
@@ -119,7 +143,10 @@ function silentNodes(history: History, events: readonly FaultEvent[]): readonly 
     const isCalm = faulty.every(([from, until]) => to < from || (start[row] ?? 0) > until);
     return isCalm && (node[to] ?? id) === id;
   };
+  // If every operation of the run threw, the mistake may be in the test. The gap in successes quotes it.
+  if (responsive.size === 0 && allThrew(history, [...unanswered.values()].flat())) return [];
   return [...unanswered]
+    .filter(([id]) => responses?.toClient[nodeNames.get(id)] === undefined)
     .filter(([id, [row = 0]]) => !responsive.has(id) && (start[row] ?? 0) < (grownAt ?? Infinity))
     .map(([id, rows]) => {
       const name = nodeNames.get(id);

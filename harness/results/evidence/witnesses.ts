@@ -29,7 +29,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   end: onceInRun(endGap),
   restart: onceInRun(({ history, events }) => restartGap(history, events)),
   'member-changed': inRun(memberSightings),
-  response: onceInRun(({ history, events }) => silenceGap(history, events)),
+  response: onceInRun(({ history, events, run }) => silenceGap(history, events, run.observed?.lastResponses)),
   success: { observe: (scene) => seenUnless(successGap(scene)) },
   'view-changed': { ...inRun(viewSightings), isPooled: true },
   'final-read': onceInRun(({ history, events, spec }) => finalGap(history, events, spec)),

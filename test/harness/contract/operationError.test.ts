@@ -25,13 +25,26 @@ describe('the error of an operation', () => {
     });
 
   it("is a response whatever the program's message says", () => {
-    for (const text of [
-      '504 timeout',
-      '502 connection refused',
-      'client error: no such table',
-      'timeout of a lock',
-    ])
+    for (const text of ['504 timeout', '502 connection refused', 'timeout of a lock'])
       assert.ok(!isUnanswered(text), text);
+  });
+
+  it('is no proof of a response if an operation threw, whatever the driver says', () => {
+    for (const why of [
+      'socket hang up',
+      'Connection terminated unexpectedly',
+      'Connection is closed.',
+      '503',
+    ])
+      assert.ok(isUnanswered(encodeError({ code: 'thrown', why })), why);
+  });
+
+  it('stays a rejection whatever its words, and is tagged only if they resemble another code', () => {
+    for (const why of [...stored.map(([text]) => text), 'rejected: no', '200 rows are locked', 'busy', '']) {
+      const error = { code: 'rejected', why } as const;
+      assert.deepEqual(decodeError(encodeError(error)), error);
+    }
+    for (const why of ['busy', '503 no leader']) assert.equal(encodeError({ code: 'rejected', why }), why);
   });
 
   it('has a status only if it starts with one', () => {

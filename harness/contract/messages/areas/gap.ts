@@ -98,6 +98,12 @@ export const gapMessages = {
     en: ({ node }) => `${node} never responded, but it got only a few requests`,
     es: ({ node }) => `${node} nunca respondió, pero recibió pocas solicitudes`,
   }),
+  'exception-is-no-response': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `operations at ${node} threw, which proves no response; if the node rejected them, throw NotApplied`,
+    es: ({ node }) =>
+      `las operaciones en ${node} lanzaron excepciones, lo que no demuestra una respuesta; si el nodo las rechazó, lanza NotApplied`,
+  }),
   'fell-silent': entry<Texts<'node'>>({
     en: ({ node }) => `${node} stopped responding, and did not recover`,
     es: ({ node }) => `${node} dejó de responder y no se recuperó`,

@@ -165,6 +165,10 @@ export const historyMessages = {
     en: ({ code }) => `exited with code ${code}`,
     es: ({ code }) => `terminó con el código ${code}`,
   }),
+  'rejected-with': entry<Texts<'error'>>({
+    en: ({ error }) => `rejected: ${error}`,
+    es: ({ error }) => `rechazada: ${error}`,
+  }),
   'killed-by': entry<Texts<'signal'>>({
     en: ({ signal }) => `was killed by ${signal}`,
     es: ({ signal }) => `terminó por la señal ${signal}`,

@@ -140,6 +140,24 @@ describe('a node that never responded', () => {
     assert.deepEqual(gapsIn(run(times(3, refused))), ['n2 never responded: fetch failed']);
   });
 
+  it('may be one at which every operation threw, and the user is told how to report a rejection', () => {
+    const steps = run(times(3, read(null, { node: 'n2', error: 'client error: Connection terminated' })));
+    assert.deepEqual(gapsIn(steps), ['n2 never responded: Connection terminated']);
+    assert.match(resultsOf(steps).warnings.join(), /at n2 threw.*NotApplied/);
+  });
+
+  it('is known by the responses that the run recorded, and not by timing', () => {
+    const seen = (toClient: Record<string, number>, toProbe = {}) => ({
+      observed: { ordered: {}, applied: {}, linkMessages: 0, lastResponses: { toClient, toProbe } },
+    });
+    const steps = run(times(3, missed), read(1, { node: 'n2', movedTo: 'n1' }));
+    assert.deepEqual(gapsIn(steps, seen({ n2: 9 })), []);
+    assert.deepEqual(gapsIn(steps, seen({}, { n2: 9 })), ['n2 never responded: timeout']);
+    assert.match(resultsOf(steps, seen({ n2: 2 })).warnings.join(), /n2 stopped responding/);
+    for (const later of [seen({ n2: 9 }), seen({ n2: 2 }, { n2: 9 })])
+      assert.doesNotMatch(resultsOf(steps, later).warnings.join(), /n2/);
+  });
+
   it('is named with the reason if it exited', () => {
     const exited = event('node-exited', { node: 'n2', why: 'exited with code 1: no such file' });
     assert.deepEqual(gapsIn(run(exited, times(3, missed))), [
@@ -157,7 +175,8 @@ describe('a node that never responded', () => {
     for (const response of [
       {},
       { error: '421 not the leader' },
-      { error: 'client error: read-only' },
+      { error: 'read-only' },
+      { error: 'rejected: timeout' },
       { movedTo: 'n1' },
     ])
       assert.deepEqual(gapsIn(run(times(3, missed), read(1, { node: 'n2', ...response }))), []);
