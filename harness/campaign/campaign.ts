@@ -49,6 +49,8 @@ export interface CampaignOptions {
   readonly test?: string;
   /** Not a flag: the program is so slow to simulate that its seeds are short and dense by default. */
   readonly isSlow?: true;
+  /** Not a flag: the user did not give `timeLimit`. */
+  readonly hasDefaultTimeLimit?: true;
 }
 
 export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
@@ -86,6 +88,7 @@ const optionNames = [
     'guarantee',
     'test',
     'isSlow',
+    'hasDefaultTimeLimit',
   ] as const),
 ] satisfies readonly (keyof CampaignOptions)[];
 
@@ -96,6 +99,7 @@ export function withDefaults(given: Partial<CampaignOptions>): CampaignOptions {
     ...(given.latency !== undefined && { latency: withoutFile(given.latency) }),
     set: given.set ?? [],
     timeLimit: given.timeLimit ?? defaultTimeLimit(given),
+    ...(given.timeLimit === undefined && { hasDefaultTimeLimit: true }),
   };
 }
 
@@ -125,14 +129,16 @@ export function campaignFor<Model extends System>(
   flags: CampaignOptions,
   isResizable = true,
 ): Campaign<Model> {
-  const { model, config, workload } = planRun(target, { ...target.settings, seed: 0 }, simRuntime);
+  const { timeLimit, hasDefaultTimeLimit } = flags;
+  const length = { timeLimit, ...(hasDefaultTimeLimit && { hasDefaultTimeLimit }) };
+  const { model, config, workload } = planRun(target, { ...target.settings, ...length, seed: 0 }, simRuntime);
   // The target's default load suits real runs, so seeds pick their own. A challenge's rate is part of the challenge.
   const { concurrency: _, faultInterval: __, rate, schedule, ...fixed } = target.settings;
   const given = flags.set.map(optionName);
   const isDeployed = model.options.some(({ name, isDeployment }) => isDeployment && given.includes(name));
   const settings = {
     ...fixed,
-    timeLimit: flags.timeLimit,
+    ...length,
     workload: config.workload,
     ...(flags.concurrency !== undefined && { concurrency: flags.concurrency }),
     ...(flags.faultInterval !== undefined && { faultInterval: flags.faultInterval }),
@@ -156,7 +162,10 @@ export function simReproLine(
 ): string {
   // A user's test may have another default.
   const isDefault = flags.system === undefined && flags.timeLimit === defaultTimeLimit(flags);
-  const timeLimit = isDefault ? undefined : flags.timeLimit;
+  // With the flag, a campaign needs no failover, and the profile `failover` gets no turn.
+  const isCampaign = (profile === undefined || seeds > 1) && flags.test === undefined;
+  const isOmitted = isCampaign ? flags.hasDefaultTimeLimit === true : isDefault;
+  const timeLimit = isOmitted ? undefined : flags.timeLimit;
   const { args = [] } = flags;
   const words = flagArgs({ ...flags, ...(flags.test === undefined && { seeds, profile }), seed, timeLimit }, [
     ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),

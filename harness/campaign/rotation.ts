@@ -1,11 +1,12 @@
 /** Shares the seeds of a campaign among the profiles. */
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
+import { ordinaryPace } from '../contract/pace.ts';
 import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
 import { suits } from './trials/ownFaults.ts';
-import { simProfiles, timedProfiles } from './trials/profiles.ts';
+import { failover, simProfiles, timedProfiles } from './trials/profiles.ts';
 import { roundsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 
@@ -40,7 +41,23 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
     return [profile];
   }
   const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
-  if (timing.length > 0 || planned.config.nodes < 2 || !suits(roundsProfile, planned)) return timed;
+  const hasRounds = timing.length === 0 && planned.config.nodes > 1 && suits(roundsProfile, planned);
+  const profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
+  return needsHeldFault(planned, hasRounds) ? [...profiles, failover] : profiles;
+}
+
+/** Whether a pass needs a failover that the other profiles may not bring about. */
+function needsHeldFault({ target, model, config }: Planned, hasRounds: boolean): boolean {
+  if (config.failover !== 'required') return false;
+  const timeoutMs = model.failoverTimeoutMs?.(config.options) ?? null;
+  if (timeoutMs === null) return true;
+  // Rounds wait for the election of a system that is known to have one.
+  if (hasRounds) return false;
+  // A program need not have its model's timeout.
+  return !target.isSimulatable || timeoutMs >= 1000 * ordinaryPace.failoverSeconds;
+}
+
+function withRounds(timed: readonly SimProfile[], planned: Planned, flags: Flags): readonly SimProfile[] {
   const count = roundsPerTimedSeed(planned);
   if (count === 0) return [...timed, roundsProfile];
   const turns = timed.flatMap((profile) => [profile, ...Array<SimProfile>(count).fill(roundsProfile)]);
@@ -64,7 +81,9 @@ function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags):
   // The `crash` profile would inject nothing into a program that does not claim to survive crashes.
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
-  const profiles = timedProfiles.filter((one) => (!one.changesMembers || model.membership) && !isIdle(one));
+  const profiles = timedProfiles.filter(
+    (one) => one !== failover && (!one.changesMembers || model.membership) && !isIdle(one),
+  );
   // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
   const isRevealing = ({ name }: SimProfile): boolean =>
     name === 'messages' && isSlow === true && target.state?.raft !== undefined;

@@ -243,6 +243,7 @@ export async function openCampaign(
     ...given,
     ...(options.latency && { latency: options.latency }),
     ...(timeLimit !== undefined && { timeLimit }),
+    ...(options.hasDefaultTimeLimit && { hasDefaultTimeLimit: true }),
     ...(isSlow(opened) && { isSlow: true }),
   });
   if (isDeepStrictEqual(own, options)) return { ...opened, options };

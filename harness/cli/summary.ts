@@ -14,6 +14,7 @@ import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { unreadNote } from '../../reports/data/unjudged.ts';
+import { failoverLines } from './failoverLines.ts';
 import { summaryWords } from './summaryWords.ts';
 import { commandLine, sharedWords } from './words.ts';
 
@@ -91,6 +92,7 @@ function violationLines(
     ...(undoneBytes === undefined ? [] : [`  ${undoneText(undoneBytes, undefined, language)}`]),
     // The steps of a directed test already name its faults.
     ...('expectations' in results.checkers ? [] : faultLines(results, language)),
+    ...failoverLines(results, language),
     ...(guarantee.strongestHeld.length > 0
       ? [`  ${sharedWords[language].strongestHeld}: ${guarantee.strongestHeld.join(', ')}`]
       : []),
@@ -118,6 +120,7 @@ function measurementLines(results: Results, language: Language): string[] {
     ...heldLines(results, language),
     ...metricLines(results, language),
     ...faultLines(results, language),
+    ...failoverLines(results, language),
     ...(untriedFaults.length > 0 ? [`  ${words.untried}: --faults ${untriedFaults.join(',')}`] : []),
   ];
 }

@@ -18,7 +18,7 @@ export interface Claim extends Coded {
    * the context that the client passes back.
    */
   readonly siblings?: true;
-  /** Decides which writes `no-lost-writes` counts as lost. If absent, `merged` is assumed, and a pass that needs it says so. */
+  /** Decides which writes `no-lost-writes` counts as lost. If absent, a named leader or a single node implies `log`. */
   readonly writeOrder?: WriteOrder;
 }
 

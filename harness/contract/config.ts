@@ -1,5 +1,6 @@
 /** Everything needed to reproduce a run, stored as config.json in its folder. */
 import type { Claim } from './claim.ts';
+import type { FailoverDemand } from './failover.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { OptionValues } from './system.ts';
 import type { ScheduleEntry } from './schedule.ts';
@@ -76,6 +77,8 @@ export interface RunConfig {
   readonly schedule: readonly ScheduleEntry[];
   /** The file that the schedule was loaded from. Absent if it was generated from the seed. */
   readonly scheduleFile?: string;
+  /** Absent for leaderless systems and directed tests, and in the runs of earlier releases. */
+  readonly failover?: FailoverDemand;
   /** The name of the directed test that was run, instead of random operations and faults. */
   readonly test?: string;
   /** The submission under test, if any. */

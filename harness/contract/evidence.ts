@@ -2,6 +2,7 @@
  * What must have been observed before a run may pass. Faults and checkers name their witnesses, a ledger counts them, and
  * results/evidence/ledger.ts compares the two.
  */
+import type { LeaderObservations } from './failover.ts';
 
 /** What an action can do to a cluster (effects.ts). */
 export type Effect =
@@ -24,6 +25,7 @@ export type Witness =
   | 'recovery-write'
   | 'situation'
   | 'fault'
+  | 'failover'
   // Of faults.
   | Effect
   | 'links-used'
@@ -68,6 +70,7 @@ export interface RunObservations {
   readonly lastResponses?: LastResponses;
   /** Whether further updates changed a view. Absent unless all views in the history are alike (run/viewProbe.ts). */
   readonly viewChanged?: boolean;
+  readonly leader?: LeaderObservations;
 }
 
 /** The observations that a history does not hold. They are no part of a trace's hash. */

@@ -21,6 +21,10 @@ const situationCauses = ['missed', 'stalled', 'unfinished', 'no-failover'] as co
 /** Why the situation of a directed test arose in no attempt. Only `no-failover` is the program's fault. */
 export type SituationCause = (typeof situationCauses)[number];
 
+const holdOutcomes = ['replaced', 'kept', 'out-of-reach'] as const;
+/** What a held fault did to the leader. `kept`: it lasted to its limit. `out-of-reach`: the test aims it at another role. */
+export type HoldOutcome = (typeof holdOutcomes)[number];
+
 type Details =
   /** `changed`: the entry's actions changed the cluster. */
   | (OfEntry & {
@@ -63,6 +67,7 @@ type Details =
   /** A directed test did not know the leader, and gave each node a turn in its place. */
   | { readonly kind: 'each-node-tried' }
   | { readonly kind: 'no-situation'; readonly cause: SituationCause }
+  | { readonly kind: 'failover'; readonly outcome: HoldOutcome | undefined }
   | { readonly kind: 'other' };
 
 export type FaultEvent = Details &
@@ -138,6 +143,8 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return node === undefined ? { kind: 'other' } : { kind, node };
     case 'no-situation':
       return { kind, cause: situationCauses.find((cause) => cause === fields['cause']) ?? 'unfinished' };
+    case 'failover':
+      return { kind, outcome: holdOutcomes.find((outcome) => outcome === fields['outcome']) };
     case 'heal':
       return { kind, started: stringsIn(fields['started']) };
     case 'no-answer':

@@ -1,5 +1,6 @@
 /** The verdict of a run: results.json. */
 import type { Need } from './evidence.ts';
+import type { FailoverReport } from './failover.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Coded } from './messages/message.ts';
@@ -110,7 +111,8 @@ export interface InternalFailure extends Coded {
  * - `no-read`: a node gave no usable answer to reads, or a replica none to the final ones.
  * - `no-write`: no write succeeded after the faults were healed.
  * - `no-response`: a node never responded.
- * - `no-situation`: the situation of a directed test did not arise, through no fault of the program.
+ * - `no-situation`: the situation of a directed test did not arise, or no fault lasted until a failover, through no
+ *   fault of the program.
  * - `no-failover`: it did not arise, because the program never replaced its leader.
  * - `no-restart`: a node could not be started again, or could not join again.
  * - `no-end`: the simulator gave the run up, or no seed of a campaign ended.
@@ -174,6 +176,8 @@ export interface Results extends Coded {
   readonly gaps?: readonly Gap[];
   /** What one seed adds to the evidence of its campaign. */
   readonly ledger?: Ledger;
+  /** Absent for leaderless systems and directed tests, and in older results. */
+  readonly failover?: FailoverReport;
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;

@@ -3,6 +3,7 @@ import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
+import { holdMaxMs } from '../run/leader/failoverHold.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { settlingFor } from '../run/sessions.ts';
@@ -17,7 +18,8 @@ export function deadlineMsOf({ target, model, config, workload }: Plan): number 
   // Both healing and recovery may wait for a node to start.
   const restartsMs = 2 * (target.startupMs ?? 0) + rejoinMsOf({ target, config });
   const endingMs = graceMs * stretchOf(paceOf(config));
-  return config.timeLimitSeconds * 1000 + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
+  const mainMs = config.timeLimitSeconds * 1000 + holdMaxMs(config.schedule);
+  return mainMs + endingMs + settleMs + restartsMs + (workload.finalMs ?? 0);
 }
 
 function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number {

@@ -26,6 +26,7 @@ import type { StallSearch } from '../run/progress/progressCheck.ts';
 import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
+import { withFailover, type FailoverTiming } from './failoverPlan.ts';
 import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
@@ -52,6 +53,8 @@ export interface PlanSettings extends RunSettings {
   /** The random stream of the schedule. Default: one that is derived from the seed. */
   readonly scheduleStream?: Prng;
   readonly directed?: Directed;
+  /** `timeLimit` is a campaign's default, not the user's choice. */
+  readonly hasDefaultTimeLimit?: true;
   /** The model is not told the regions of `latency`, as in what was stored before models were. */
   readonly ignoresRegions?: boolean;
 }
@@ -72,6 +75,8 @@ interface Directed {
 
 export interface FaultMix {
   readonly faults: readonly string[];
+  /** The run ends with a held fault, whoever chose the time limit. */
+  readonly holdsFault?: true | undefined;
   /** Rewrites the generated schedule. */
   tune?(entries: readonly ScheduleEntry[], options: ScheduleOptions): readonly ScheduleEntry[];
 }
@@ -143,9 +148,18 @@ export function planSeeded<Model extends System>(
     model: claim ? { ...model, claim: () => claim } : model,
     workload,
     profile,
-    config,
+    config: withFailover(config, model, timingOf(settings, isScripted)),
     defaultFaults,
   };
+}
+
+function timingOf(
+  { timeLimit, hasDefaultTimeLimit, mix }: PlanSettings,
+  isScripted: boolean,
+): FailoverTiming {
+  if (mix?.holdsFault === true) return { isOwnTiming: isScripted, holdsFault: true };
+  const hasOwnLimit = timeLimit !== undefined && hasDefaultTimeLimit !== true;
+  return { isOwnTiming: isScripted || hasOwnLimit, holdsFault: mix === undefined };
 }
 
 /** A slow program gets the same operations and faults in slow motion. Otherwise no fault would outlast its timeouts. */

@@ -52,7 +52,7 @@ export function parametersOf(fault: Fault, nodes: readonly NodeId[]): readonly s
 }
 
 /** The parameters that only Ordeal writes, but that a saved schedule may contain. */
-const internal = ['among', 'after', 'hits', 'outlastsWriteMs', 'erases', 'as'];
+const internal = ['among', 'after', 'hits', 'outlastsWriteMs', 'outlastsLeaderMs', 'erases', 'as'];
 
 /** Why the fault could not start in this cluster, whichever node leads it. Null if it could. */
 export function entryProblem(

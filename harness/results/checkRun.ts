@@ -24,11 +24,13 @@ import { claimPlan, type CheckedWorkload } from './claimPlan.ts';
 import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { diskAssumptions } from './evidence/disks.ts';
+import { failoverReport } from './evidence/failover.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
+import { settlingWriteOrder } from './openWriteOrder.ts';
 import { reproLine, type ModelDefaults } from './repro.ts';
 import { roamingWarnings } from '../run/sessions.ts';
 
@@ -90,13 +92,14 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     depth = isBrief ? briefDepth : fullDepth,
   } = input;
   const { history, spec, plan: asked } = input.question ?? claimQuestion(input);
-  const plan = requiringEvidence(asked, history, spec, input);
+  const plan = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
   const outcome = runChecks(history, plan, { ...depth, budget });
   const { valid, levels, deciding } = outcome;
   const checkers = withCodedAnomalies(outcome, { isBrief, hasOwnCheckers: workload.custom !== undefined });
   const { held, violated, undecided, strongestHeld, impliedBy } = levels;
   const faults = confirmedReports(input.faults, plan.ledger);
   const events = faultEventsIn(input.history);
+  const failover = failoverReport(input, events);
   const results: Results = withCoded({
     valid,
     reasons:
@@ -126,6 +129,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     operations: outcomesOf(history),
     figures: metricsOf({ history, spec, held, checkers }),
     faults,
+    ...(failover && { failover }),
     probes: input.probes ?? {},
     warnings: distinct([
       ...(input.warnings ?? []),

@@ -58,7 +58,10 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
       flagOrDefault(
         'time-limit',
         unstretched(config.timeLimitSeconds / stretch),
-        runDefaults.timeLimitSeconds,
+        // Without the flag, a held fault could prolong the run.
+        config.failover === 'own-timing' && config.scheduleFile === undefined
+          ? null
+          : runDefaults.timeLimitSeconds,
       ),
     ),
     flag('network', config.network, target.defaultNetwork),

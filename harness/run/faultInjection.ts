@@ -17,11 +17,13 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
+import { isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import { Batches, type Performed } from './batches.ts';
 import type { DirectedFaults } from './director.ts';
+import { FailoverHold } from './leader/failoverHold.ts';
 import { LeaderWatch, type LeaderWatchOptions } from './leader/leaderWatch.ts';
 import { MemberChanges } from './memberChanges.ts';
 import type { RunTimings } from './runnerOptions.ts';
@@ -61,6 +63,8 @@ export class FaultInjection implements DirectedFaults {
   private readonly members: MemberChanges | null;
   /** Null if the schedule has no traps, and once the cluster is being healed. */
   private triggered: TriggeredFaults | null;
+  /** Null if the schedule has no held fault, and once the cluster is being healed. */
+  private hold: FailoverHold | null;
   private readonly batches: Batches;
   private readonly failedStarts = new FailedStarts();
   private knownNodes: readonly NodeId[];
@@ -72,8 +76,8 @@ export class FaultInjection implements DirectedFaults {
     const membership = memberHooks ? hookRequests : options.membership;
     this.options = options;
     this.knownNodes = nodes;
-    const timed = schedule.filter((entry) => !isTriggered(entry));
-    this.triggered = timed.length < schedule.length ? new TriggeredFaults(schedule) : null;
+    const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry));
+    this.triggered = schedule.some(isTriggered) ? new TriggeredFaults(schedule) : null;
     this.leaderWatch = new LeaderWatch({
       ...leaders,
       nodes: () => (fronts.length === 0 ? this.nodes : this.nodes.filter((node) => !fronts.includes(node))),
@@ -83,7 +87,13 @@ export class FaultInjection implements DirectedFaults {
       wantedNs: () => port.atMs(this.nemesis.nextStartMs),
       // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
+      onTakeover: () =>
+        this.hold?.onLeaderChange(
+          this.active.map(({ fault }) => fault),
+          this.nowMs,
+        ),
     });
+    this.hold = schedule.some(isHeld) ? this.createHold() : null;
     const nemesis = new Nemesis({
       nodes,
       knowledge: this.leaderWatch,
@@ -105,6 +115,31 @@ export class FaultInjection implements DirectedFaults {
     this.members =
       membership &&
       new MemberChanges({ membership, nemesis, requests, follow, hookMs: memberHooks?.limitMs });
+  }
+
+  private createHold(): FailoverHold {
+    const { schedule, roles, clients, port } = this.options;
+    return new FailoverHold({
+      entries: schedule.filter(isHeld),
+      roles,
+      leaders: this.leaderWatch,
+      start: (entry, nowMs) => this.follow(this.nemesis.startSoon([entry], nowMs, this.leaderTarget)),
+      endAt: (id, endMs) => {
+        this.nemesis.endAt(id, endMs);
+        this.planNemesis();
+      },
+      record: (outcome) => clients.recordNemesis({ f: 'failover', value: { outcome } }, port.nowNs),
+    });
+  }
+
+  /** In whole milliseconds, which round-trip through the timers' nanoseconds. */
+  private get nowMs(): number {
+    return Math.round(this.options.port.elapsedMs());
+  }
+
+  /** Call it from the time limit on. Returns when to ask again, or null if no held fault prolongs the run. */
+  holdUntilMs(): number | null {
+    return this.hold?.untilMs(this.nowMs) ?? null;
   }
 
   /** The current nodes. */
@@ -232,6 +267,7 @@ export class FaultInjection implements DirectedFaults {
     if (this.triggered !== null) port.setTraps([]);
     for (const event of this.triggered?.stopAll() ?? []) clients.recordNemesis(event, port.nowNs);
     this.triggered = null;
+    this.hold = null;
     this.awaitMembers(membersTimeoutMs);
     this.follow(this.nemesis.heal());
   }
@@ -256,7 +292,10 @@ export class FaultInjection implements DirectedFaults {
   /** Executes a nemesis step: records its events and performs its actions. */
   private follow({ events, actions }: NemesisStep): void {
     const { port, clients, onHealed } = this.options;
-    for (const event of this.failedStarts.attachTo(events)) clients.recordNemesis(event, port.nowNs);
+    for (const event of this.failedStarts.attachTo(events)) {
+      clients.recordNemesis(event, port.nowNs);
+      this.hold?.onEvent(event, this.nowMs);
+    }
     if (actions.length > 0) this.batches.perform(actions);
     this.batches.setFaulty(this.nemesis.hasActive);
     this.leaderWatch.setCalm(!this.nemesis.hasActive && this.batches.isIdle);

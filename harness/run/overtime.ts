@@ -4,6 +4,7 @@
  */
 import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
+import { isHeld } from '../faults/heldFault.ts';
 
 /** The longest that a run on real processes goes on. */
 export const overtimeMaxMs = 10_000;
@@ -23,7 +24,7 @@ export class Overtime {
   constructor({ timeLimitSeconds, schedule }: RunConfig, maxMs: number, history: readonly Op[]) {
     const limitMs = timeLimitSeconds * 1000;
     // The time limit also cuts the schedule short. Overtime must not add or prolong a fault.
-    const isCalm = schedule.every(({ atMs, durationMs }) => atMs + durationMs <= limitMs);
+    const isCalm = schedule.every((entry) => isHeld(entry) || entry.atMs + entry.durationMs <= limitMs);
     this.endMs = isCalm ? limitMs + maxMs : limitMs;
     this.history = history;
   }

@@ -5,8 +5,8 @@
  *   warm-up → faults → heal → recovery → final reads → done
  *   └── the main generator ──┘    └ no new operations; the open ones end ┘
  *
- * The main generator may outlast the time limit (overtime.ts). The phase of the final reads also collects any evidence
- * that is still missing (followUps.ts).
+ * The main generator may outlast the time limit (overtime.ts, leader/failoverHold.ts). The phase of the final reads also
+ * collects any evidence that is still missing (followUps.ts).
  *
  * A missing report cannot hang it, because attempts, action batches and phases all have deadlines. It is
  * deterministic: the same reports produce the same commands.
@@ -34,6 +34,7 @@ import { faultPolicyOf } from './faultPolicy.ts';
 import type { Director, Next } from './director.ts';
 import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
+import { writeOrderOf } from './lossChecker.ts';
 import { Overtime } from './overtime.ts';
 import { ProgressCheck } from './progress/progressCheck.ts';
 import { probeOf, Recovery } from './recovery.ts';
@@ -229,6 +230,7 @@ export class Runner implements Run {
     return {
       ordered: port.ordered.counts,
       lastResponses: this.lastResponses,
+      leader: this.faults.leaderWatch.observed,
       ...(viewChanged !== undefined && { viewChanged }),
     };
   }
@@ -334,7 +336,7 @@ export class Runner implements Run {
   private onPhaseEnd(): void {
     const { port } = this;
     if (this.phase === 'faults') {
-      const untilMs = this.overtime?.untilMs(port.elapsedMs()) ?? null;
+      const untilMs = this.faults.holdUntilMs() ?? this.overtime?.untilMs(port.elapsedMs()) ?? null;
       return untilMs === null ? this.heal() : port.timers.set('phase', port.atMs(untilMs));
     }
     if (this.phase === 'recovery') this.recoveryOverdue = true;
@@ -424,7 +426,7 @@ export class Runner implements Run {
       stalls: this.options.stalls,
       levels:
         config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
-      writeOrder: model.claim?.(config.options).writeOrder,
+      writeOrder: writeOrderOf(model.claim?.(config.options), config, faults.leaderWatch.observed),
       isAllDown: faults.nodes.every((node) => faults.down.includes(node)),
       fixedLeader: leader ?? (config.submission?.manifest.leader && roster.nodes[0]),
       isPartlyReplicated: Number(config.options['n']) < config.nodes,

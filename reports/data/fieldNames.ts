@@ -88,6 +88,7 @@ const spanish = new Map(
     rate: 'ritmo',
     timeLimitSeconds: 'duración en segundos',
     faults: 'fallos',
+    failover: 'relevo del líder',
     faultIntervalSeconds: 'segundos entre fallos',
     seed: 'semilla',
     network: 'red',

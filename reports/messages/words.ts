@@ -32,6 +32,7 @@ const spanishEvents = new Map(
     'disk-intact': 'disco intacto',
     'disk-writes': 'escrituras en disco',
     'each-node-tried': 'se probó cada nodo',
+    failover: 'fin de la espera de otro líder',
     'members-changed': 'cambio de miembros',
     'members-given-up': 'cambio de miembros abandonado',
     'no-answer': 'sin respuesta',

@@ -131,6 +131,22 @@ const messages: SimProfile = {
   tune: (entries, prng, options) => withTraps(shortenKills(entries, prng), prng, options),
 };
 
+/** The faults of the other timed profiles end within seconds, before a system with long timeouts has reacted. */
+export const failover: SimProfile = {
+  name: 'failover',
+  meaning: 'a few faults, and then the leader is removed until another node takes over',
+  holdsFault: true,
+  generate: (prng) => ({
+    nodes: 3,
+    faults: ['partition', 'kill', 'pause'],
+    faultIntervalSeconds: between(prng, 2, 4),
+    // A seed may last over a minute.
+    rate: 20,
+    concurrency: defaultConcurrency,
+    personality: { ...randomDisk(prng), network: reliableNetwork(prng), client: fastClient, wallSkewMs: 0 },
+  }),
+};
+
 /** The profiles whose faults follow a schedule. */
 export const timedProfiles: readonly SimProfile[] = [
   swarm,
@@ -140,6 +156,7 @@ export const timedProfiles: readonly SimProfile[] = [
   leaders,
   members,
   messages,
+  failover,
 ];
 export const simProfiles: readonly SimProfile[] = [...timedProfiles, roundsProfile];
 

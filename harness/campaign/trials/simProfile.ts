@@ -21,6 +21,8 @@ export interface SimProfile {
   readonly meaning: string;
   /** Only for models that support membership changes. */
   readonly changesMembers?: true;
+  /** Its seeds end with a held fault (harness/faults/heldFault.ts). */
+  readonly holdsFault?: true;
   generate(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];

@@ -15,6 +15,8 @@ import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { CampaignEvidence } from '../../results/evidence/campaign.ts';
+import { combinedFailover } from '../../results/evidence/failover.ts';
+import type { FailoverReport } from '../../contract/failover.ts';
 import type { NeverRan } from '../../contract/source.ts';
 import { StatementTally } from '../../simulator/statements.ts';
 
@@ -35,6 +37,8 @@ export interface Summary extends Coded {
   readonly probes: Readonly<Record<string, number>>;
   /** The faults that were asked for and that no seed injected. */
   readonly notInjected: readonly string[];
+  /** Over all seeds. Absent for leaderless systems. */
+  readonly failover?: FailoverReport;
   /** What the verdicts of some seeds do not cover. */
   readonly caveats: readonly string[];
   /** The invariants that some seed checked on samples of a program's state. */
@@ -62,6 +66,7 @@ export class Tally {
   private readonly caveats = new Map<string, Phrase>();
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
+  private failover: FailoverReport | undefined;
   private vacuous = 0;
   private firstVacuous: Trial | undefined;
   private operations = 0;
@@ -73,6 +78,7 @@ export class Tally {
     for (const caveat of trial.caveats ?? []) this.caveats.set(caveat, phraseOf(trial, caveat));
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
+    if (trial.failover) this.failover = combinedFailover(this.failover, trial.failover);
     this.operations += trial.operations;
     this.virtualMs += trial.virtualMs ?? 0;
     if (trial.kind !== null) this.failures.push(trial);
@@ -108,6 +114,7 @@ export class Tally {
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
       notInjected: this.evidence.notInjected,
+      ...(this.failover && { failover: this.failover }),
       caveats: [
         ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
         ...(vacuous?.whyVacuous === undefined

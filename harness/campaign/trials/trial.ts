@@ -15,6 +15,7 @@ import {
 import type { Ledger, Results } from '../../contract/results.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
+import type { FailoverReport } from '../../contract/failover.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { FileStatements } from '../../contract/source.ts';
@@ -55,6 +56,7 @@ export interface Trial extends Coded {
   readonly faults?: SeedFaults;
   /** The witnesses that the campaign needs of all its seeds together. */
   readonly ledger?: Ledger;
+  readonly failover?: FailoverReport;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
   /** The invariants that were checked on samples of a program's state. */
@@ -138,6 +140,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     probes,
     faults: seedFaults(plan, history, results.ledger),
     ...(results.ledger && { ledger: pooledIn(results.ledger) }),
+    ...(results.failover && { failover: results.failover }),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),
     kind: null,

@@ -144,6 +144,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
       set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
       mix: {
         faults,
+        holdsFault: simProfile.holdsFault,
         tune: (entries, options) => simProfile.tune?.(entries, prng.fork('tune'), options) ?? entries,
       },
       scheduleStream: prng.fork('schedule'),

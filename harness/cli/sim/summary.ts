@@ -15,6 +15,7 @@ import {
 } from '../../campaign/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
+import { failoverLines } from '../failoverLines.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';
@@ -86,6 +87,7 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
     ...(notInjected.length > 0 && failures.length === 0
       ? [`  ${words.campaign.notInjected}: ${notInjected.join(', ')}`]
       : []),
+    ...(result.replay ? [] : failoverLines(result, language)),
     ...(result.invariants ? [`  ${sharedWords[language].invariants}: ${result.invariants.join(', ')}`] : []),
     ...(result.valid === true && !result.replay ? neverRanLines(result.neverRan ?? [], language) : []).map(
       (line) => `  ${line}`,

@@ -4,6 +4,7 @@ import { withCoded } from '../../contract/messages/index.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
 import { diskGap } from './disks.ts';
+import { failoverDueMin, failoverSightings } from './failover.ts';
 import { effectSightings, faultGap, idleFaults, injectedFaults } from './faults.ts';
 import { finalGap } from './finals.ts';
 import { seenUnless } from './ledger.ts';
@@ -48,6 +49,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   'links-used': inRun(linkSightings),
   fault: onceInRun((scene) => faultGap(scene.events, scene.run.config.faults, idleFaults(scene))),
   'data-reached': onceInRun(({ events }) => diskGap(events)),
+  failover: { ...inRun(failoverSightings), isPooled: true, dueMin: failoverDueMin },
 };
 
 export const witnesses = Object.keys(observers) as readonly Witness[];
@@ -60,7 +62,7 @@ export function needOf(witness: Witness): Need {
 /** What a run needs, whatever its faults and checkers are. */
 export function witnessesOfRun({ run, events }: Scene): readonly Witness[] {
   if (run === undefined) return [];
-  const needed: Witness[] = ['end', 'response', 'situation'];
+  const needed: Witness[] = ['end', 'response', 'situation', 'failover'];
   // A campaign counts each fault by itself (campaign.ts).
   if (!run.inCampaign) needed.push('fault');
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));

@@ -11,11 +11,13 @@
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf } from '../../base/json.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
+import type { LeaderObservations } from '../../contract/failover.ts';
 import type { LeaderSource } from '../../contract/faultEvent.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import type { RaftState } from '../../contract/trace.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import { nodeNamed, RouteHint } from './routeHint.ts';
+import { Succession } from './succession.ts';
 import { Writers } from './writers.ts';
 
 /**
@@ -42,6 +44,8 @@ export interface LeaderWatchOptions {
   readonly wantedNs: () => number;
   /** Called when the target changes. */
   readonly onChange?: () => void;
+  /** Called when another node is seen to have taken over. */
+  readonly onTakeover?: () => void;
 }
 
 const pollTimeoutMs = 1000;
@@ -55,9 +59,13 @@ const urgentPollMs = 60;
 const contradictionsMax = 2;
 
 export class LeaderWatch {
-  /** The number of reported leader changes, and of reported terms with a leader. */
+  /** The number of leader changes, by the source that shows the most, and of reported terms with a leader. */
   changes = 0;
   elections = 0;
+  private changesByTerm = 0;
+  private readonly byStatus = new Succession();
+  private readonly byWrites = new Succession();
+  private hadSoleWriter = false;
   private readonly options: LeaderWatchOptions;
   private readonly writers: Writers;
   private readonly route: RouteHint;
@@ -87,6 +95,12 @@ export class LeaderWatch {
   /** Null if the leader is unknown. */
   get leader(): NodeId | null {
     return this.believed ?? this.writers.sole;
+  }
+
+  get observed(): LeaderObservations {
+    const isNamed = this.stated !== null && !this.byStatus.isDisputed;
+    const isKnown = isNamed || (this.hadSoleWriter && !this.writers.isShared);
+    return { isNamed, isKnown, changes: this.changes };
   }
 
   get source(): LeaderSource {
@@ -156,12 +170,13 @@ export class LeaderWatch {
     const { leader: request } = profile;
     if (request === undefined || (this.hasRoles && this.lacksRoute)) return null;
     this.polledNs = nowNs;
-    const onOutcome = this.onPollOutcome.bind(this);
-    for (const node of nodes())
+    for (const node of nodes()) {
+      const onOutcome = (outcome: WireOutcome): void => this.onPollOutcome(node, outcome);
       requests.request(
         { purpose: `leader ${node}`, node, request, timeoutMs: pollTimeoutMs, onOutcome },
         nowNs,
       );
+    }
     return this.nextNs;
   }
 
@@ -180,7 +195,10 @@ export class LeaderWatch {
     if (options.trust === 'certain' || !options.nodes().includes(node)) return;
     if (isAccepted) writers.onAccepted(node, isCalm);
     else writers.onRefused(node, isCalm);
+    if (!isAccepted) this.byWrites.onStatement(node, null);
     if (writers.sole === node) {
+      this.hadSoleWriter = true;
+      this.byWrites.onStatement(node, node);
       this.route.compare(node, isCalm);
       if (node === this.stated) this.contradictions = 0;
       // During a fault, a deposed leader may still acknowledge writes.
@@ -191,7 +209,10 @@ export class LeaderWatch {
 
   setCalm(isCalm: boolean): void {
     this.isCalm = isCalm;
-    if (!isCalm) this.writers.onFault();
+    if (isCalm) return;
+    this.writers.onFault();
+    this.byStatus.onFault();
+    this.byWrites.onFault();
   }
 
   /** A fault has hit the leader, which may therefore be replaced. */
@@ -207,12 +228,13 @@ export class LeaderWatch {
   onSample(node: NodeId, { role, term }: RaftState): void {
     if (role === undefined) return;
     this.hasRoles = true;
+    if (term === undefined) this.byStatus.onStatement(node, role === 'leader' ? node : null);
     if (role === 'leader') this.claim(node, term);
     // A sample from the middle of an update can show the old leader in the new term.
     else if (node === this.stated && term === this.statedTerm) this.isDisowned = true;
   }
 
-  private onPollOutcome(outcome: WireOutcome): void {
+  private onPollOutcome(polled: NodeId, outcome: WireOutcome): void {
     if (outcome.kind !== 'answer') return;
     const { nodes, trust } = this.options;
     const { leader, term: given } = outcome.status === 200 ? fieldsOf(outcome.body) : {};
@@ -223,6 +245,7 @@ export class LeaderWatch {
     if (node === null)
       this.lacksRoute ||=
         noRouteStatuses.includes(outcome.status) || (outcome.status === 200 && leader !== null);
+    if (trust !== 'hint' && term === undefined) this.byStatus.onStatement(polled, node);
     if (trust === 'hint' && name !== '') this.hint(name, term);
     else if (node !== null) this.claim(node, term);
     this.announce();
@@ -237,7 +260,7 @@ export class LeaderWatch {
     if (isChange && isConfirmed === true) writers.doubt();
     if (this.stated !== null) return;
     this.elections++;
-    if (isChange && term !== undefined) this.changes++;
+    if (isChange && term !== undefined) this.changesByTerm++;
   }
 
   /** A claim without a term overrides earlier ones. */
@@ -247,7 +270,7 @@ export class LeaderWatch {
     if (term === undefined ? !isNew : term <= (this.statedTerm ?? -1) && !isCorrection) return;
     // The route may have reported the first election already.
     if (this.stated !== null || this.elections === 0) this.elections++;
-    if (this.statedTerm !== null && isNew) this.changes++;
+    if (this.statedTerm !== null && isNew) this.changesByTerm++;
     this.isDisowned = false;
     this.contradictions = 0;
     this.stated = node;
@@ -255,7 +278,15 @@ export class LeaderWatch {
     this.announce();
   }
 
+  private countChanges(): void {
+    const changes = Math.max(this.changesByTerm, this.byStatus.changes, this.byWrites.changes);
+    if (changes === this.changes) return;
+    this.changes = changes;
+    this.options.onTakeover?.();
+  }
+
   private announce(): void {
+    this.countChanges();
     const { target } = this;
     if (target === this.announced) return;
     this.announced = target;

@@ -1,4 +1,5 @@
 /** `defineTest` and the types of a user-defined test. The library exports this file, so it imports only types. */
+import type { WriteOrder } from '../../contract/claim.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Json } from '../../base/json.ts';
 import type { UserChecker } from '../../checkers/checker.ts';
@@ -304,6 +305,11 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly faults?: readonly (FaultName | BuiltInFault<NoInfer<Role>> | CustomFault<NoInfer<Role>, Node>)[];
   /** With `raft`, the results of `state` name the leader and are checked against Raft's invariants. */
   readonly protocol?: 'raft';
+  /**
+   * For `no-lost-writes`: with `log`, a write replaces all that ended before it started; with `merged`, an older one may win.
+   * Default: `log` with a named leader, Raft or a single node. Otherwise a verdict that depends on it is unknown.
+   */
+  readonly writeOrder?: WriteOrder;
   /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
   /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */

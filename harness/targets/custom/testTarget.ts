@@ -58,6 +58,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
   const assumptions = convergenceAssumptions(test);
   const model = {
     ...(test.protocol === undefined ? base.model : withLeader(base.model)),
+    ...(hasFixedLeader(test, roles) && { failoverTimeoutMs: () => null }),
     customFaults,
     ...declared,
     ...(urls === undefined && { rolesAt: (nodes: number) => rolesAt(roles, nodes) }),
@@ -126,6 +127,13 @@ function stateFunction(isRaft: boolean): StateSource {
   };
 }
 
+/** Whether only a built-in database names the leader, and it has a single server. */
+function hasFixedLeader(test: TestDefinition, roles: readonly DeclaredRole[]): boolean {
+  const serving = clientGroupOf(roles);
+  if (test.status !== undefined || test.protocol !== undefined) return false;
+  return serving?.database !== undefined && serving.count === 1;
+}
+
 function withLeader({ leaderless: _, ...model }: System): System {
   return model;
 }
@@ -187,7 +195,8 @@ function summaryOf(
 ): DatabaseSummary {
   const serving = clientGroupOf(roles);
   const nodes = serving === undefined ? Object.keys(test.nodes).length : countOf(roles);
-  const claim = claimOf(test, workload);
+  const writeOrder = test.writeOrder ?? (test.protocol === 'raft' ? 'log' : undefined);
+  const claim = { ...claimOf(test, workload), ...(writeOrder && { writeOrder }) };
   const notStarted =
     "Ordeal did not start this cluster, so it can inject only the test's own faults, unless the test has `hosts`";
   const readyMs = Math.max(readyMsOf(test), ...roles.map(({ server }) => readyMsOf(server)));

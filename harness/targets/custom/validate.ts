@@ -86,6 +86,7 @@ const test = {
   checkers: 'object',
   state: 'function',
   protocol: 'string',
+  writeOrder: 'string',
   convergeSeconds: 'number',
 } as const;
 const withOperations: Shape<CustomTest> = {
@@ -120,6 +121,7 @@ const replicas: Shape<ReplicasTest> = {
   view: 'function',
   state: 'function',
   protocol: 'string',
+  writeOrder: 'string',
   spec: 'spec',
   guarantee: 'string',
   checkers: 'object',
@@ -169,6 +171,8 @@ export function validateTest(definition: Fields): Findings {
   else if (checksNothing(definition))
     problems.push('the test checks nothing: add a spec, checkers or the guarantee convergence');
   if ((definition['protocol'] ?? 'raft') !== 'raft') problems.push("protocol must be 'raft'");
+  const { writeOrder = 'log' } = definition;
+  if (writeOrder !== 'log' && writeOrder !== 'merged') problems.push("writeOrder must be 'log' or 'merged'");
   if (definition['protocol'] !== undefined && definition['state'] === undefined)
     problems.push('protocol needs a state function');
   checkFunctions(operations as Fields, 'operations.', findings);

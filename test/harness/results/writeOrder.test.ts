@@ -18,15 +18,23 @@ const history = parseDrawing(
   ].join('\n'),
 ).history.map((op) => ({ ...op, node: nodeId(1) }));
 
-function resultsOf(name: string, claim?: Claim): Results {
+interface OwnTest {
+  readonly nodes: number;
+  readonly isNamed: boolean;
+}
+
+function resultsOf(name: string, claim?: Claim, own?: OwnTest): Results {
   const { config, model, workload } = planTrial(
     campaignOf({ model: name, set: [], workload: 'register', timeLimit: 1 }),
     1,
   );
+  const ofTest = own && claim && { nodes: own.nodes, system: { given: 'test', version: null, claim } };
+  const leader = own && { isNamed: own.isNamed, isKnown: own.isNamed, changes: 0 };
   return checkRun({
+    observed: leader && { ordered: {}, applied: {}, linkMessages: 1, leader },
     history,
     workload,
-    config: { ...config, guarantee: 'no-lost-writes' },
+    config: { ...config, ...ofTest, guarantee: 'no-lost-writes' },
     claim: claim ?? model.claim(config.options),
     budget: unlimited,
     faults: {},
@@ -48,6 +56,20 @@ describe('a write that an older one replaces', () => {
       const { valid, stats } = checkers['no-lost-writes']!;
       assert.deepEqual([valid, stats['lostConflicts']], [true, 2]);
       assert.doesNotMatch(warnings.join(), assumption);
+    });
+
+  const ownTests = [
+    [undefined, { nodes: 1, isNamed: false }, false],
+    [undefined, { nodes: 3, isNamed: true }, false],
+    [undefined, { nodes: 3, isNamed: false }, 'unknown'],
+    ['log', { nodes: 3, isNamed: false }, false],
+    ['merged', { nodes: 1, isNamed: true }, true],
+  ] as const;
+  for (const [writeOrder, own, expected] of ownTests)
+    it(`gives ${expected} in a test with the order ${writeOrder} and ${JSON.stringify(own)}`, () => {
+      const claim = { guarantees: [], because: '', ...(writeOrder && { writeOrder }) };
+      const { valid, reason = '' } = resultsOf('raft', claim, own).checkers['no-lost-writes']!;
+      assert.deepEqual([valid, reason.includes('writeOrder')], [expected, expected === 'unknown']);
     });
 
   it('passes with the assumption stated if the kind of system is not known', () => {

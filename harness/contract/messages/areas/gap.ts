@@ -120,6 +120,22 @@ export const gapMessages = {
     en: () => 'the run ended before the test did',
     es: () => 'la ejecución terminó antes que la prueba',
   }),
+  'faults-too-short': entry<{ seconds: number }>({
+    en: ({ seconds }) =>
+      `failover was not tested: every fault ended before another node took over. Run with --profile failover, which removes the leader for up to ${seconds} s`,
+    es: ({ seconds }) =>
+      `no se probó el relevo del líder: todos los fallos terminaron antes de que otro nodo lo sustituyera. Ejecuta con --profile failover, que aparta al líder hasta ${seconds} s`,
+  }),
+  'leader-not-removed': entry({
+    en: () => 'failover was not tested: the leader never changed, and no fault could be held on it',
+    es: () => 'no se probó el relevo del líder: nunca cambió, y ningún fallo pudo mantenerlo apartado',
+  }),
+  'write-order-open': entry({
+    en: () =>
+      "an acknowledged write lost to one that had ended before it started, which only a leaderless system may allow. In the test, or in the system's claim, set writeOrder to 'log' if writes pass through one leader or log, and otherwise to 'merged'",
+    es: () =>
+      "una escritura confirmada perdió frente a otra que había terminado antes de que empezara, lo que solo puede admitir un sistema sin líder. En la prueba, o en el claim del sistema, pon writeOrder a 'log' si las escrituras pasan por un único líder o log, y si no, a 'merged'",
+  }),
   'no-failover': entry({
     en: () =>
       'the test needs a new leader, but in two attempts the majority served nothing without the old one',

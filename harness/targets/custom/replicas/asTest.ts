@@ -35,6 +35,7 @@ export function replicasAsTest(replicas: ReplicasTest, file: string, platform = 
   const names = [...Object.keys(operations), ...(view ? ['view'] : [])];
   const test = {
     ...(view && shared.spec === undefined && { guarantee: 'convergence' }),
+    ...(shared.protocol === undefined && count > 1 && { writeOrder: 'merged' }),
     ...shared,
     faults: shared.faults ?? faultsDefault,
     nodes: { replica: roleOf(file, count) },

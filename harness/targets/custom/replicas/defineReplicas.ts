@@ -41,6 +41,7 @@ type SharedField =
   | 'options'
   | 'generate'
   | 'protocol'
+  | 'writeOrder'
   | 'timeoutMs'
   | 'readySeconds'
   | 'convergeSeconds';

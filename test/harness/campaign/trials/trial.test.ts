@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { simReproLine, type CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
+import { isHeld } from '../../../../harness/faults/heldFault.ts';
 import { timedProfiles } from '../../../../harness/campaign/trials/profiles.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 import { Tally } from '../../../../harness/campaign/trials/tally.ts';
@@ -104,7 +105,8 @@ describe('a plan', () => {
       assert(new Set(plans.map((plan) => JSON.stringify(plan.config.schedule))).size > 1, profile.name);
       for (const { config } of plans) {
         assert(config.schedule.length > 0, profile.name);
-        for (const { atMs, durationMs } of config.schedule) assert(atMs + durationMs <= 3000 + 150);
+        for (const { atMs, durationMs } of config.schedule.filter((entry) => !isHeld(entry)))
+          assert(atMs + durationMs <= 3000 + 150);
         assert.equal(new Set(config.schedule.map(({ id }) => id)).size, config.schedule.length);
       }
     }

@@ -17,7 +17,7 @@ describe('the summary of a campaign', () => {
     gaps: [],
     firstUnknown: null,
   };
-  const flags = { set: [], seeds: 1, timeLimit: 8 };
+  const flags = { set: [], seeds: 1, timeLimit: 8, hasDefaultTimeLimit: true };
 
   const textOf = (more: object): string =>
     stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));

@@ -1,0 +1,71 @@
+/**
+ * A held fault removes the leader until another node takes over, however long the system's timeouts are. Its entry has the
+ * parameter `outlastsLeaderMs`: it starts at the time limit, and ends that long after the change of leader. Its duration is
+ * only a limit. harness/run/leader/failoverHold.ts executes it.
+ */
+import type { RunConfig } from '../contract/config.ts';
+import { holdLimitSeconds } from '../contract/failover.ts';
+import type { DeclaredFault, ScheduleEntry } from '../contract/schedule.ts';
+import { splitFaults } from './briefFaults.ts';
+
+/** Time for clients to reach the new leader while the old one is still away. */
+const outlastsLeaderMs = 2000;
+
+/** The best comes first: only a leader that is cut off goes on serving clients. */
+const removals: readonly DeclaredFault[] = [
+  // After a long loss of packets, TCP would back off for longer than recovery waits.
+  { fault: 'partition', params: { shape: 'isolate-leader', mode: 'reset' } },
+  { fault: 'kill', params: { target: 'leader' } },
+  { fault: 'stop', params: { target: 'leader' } },
+  { fault: 'pause', params: { target: 'leader' } },
+  { fault: 'disk', params: { target: 'leader', damage: 'cut' } },
+];
+
+export function isHeld({ params }: ScheduleEntry): boolean {
+  return typeof params['outlastsLeaderMs'] === 'number';
+}
+
+/**
+ * The ways in which these faults can remove a leader, best first. One with a `role` works only if the leader has that role,
+ * so the list goes on to the first that has none.
+ */
+export function leaderRemovals(
+  faults: readonly string[],
+  declared: readonly DeclaredFault[] | undefined,
+): readonly DeclaredFault[] {
+  const { plain, aimed } = splitFaults(faults, declared);
+  const found: DeclaredFault[] = [];
+  for (const removal of removals) {
+    const { fault } = removal;
+    if (plain.includes(fault)) return [...found, removal];
+    for (const aim of aimed)
+      if (aim.fault === fault && mayBeHeld(aim)) {
+        const { target: _, shape: __, ...given } = aim.params;
+        found.push({ fault, params: { ...removal.params, ...given } });
+      }
+  }
+  return found;
+}
+
+/** Whether a test's aim leaves the duration open, and allows the leader alone as its target. */
+function mayBeHeld({ durationMs, params }: DeclaredFault): boolean {
+  const { role: _, mode: __, damage: ___, target = 'one', shape = 'one', ...others } = params;
+  if (durationMs !== undefined || Object.keys(others).length > 0) return false;
+  return (target === 'one' || target === 'leader') && (shape === 'one' || shape === 'isolate-leader');
+}
+
+/** The entries to add to a schedule. At most one of them will start. */
+export function heldEntries(
+  ways: readonly DeclaredFault[],
+  { schedule, timeLimitSeconds, tornWrites }: RunConfig,
+): readonly ScheduleEntry[] {
+  const firstId = Math.max(-1, ...schedule.map(({ id }) => id)) + 1;
+  return ways.map(({ fault, params }, at) => ({
+    id: firstId + at,
+    fault,
+    atMs: Math.floor(timeLimitSeconds * 1000),
+    durationMs: holdLimitSeconds * 1000,
+    params: { ...params, ...(tornWrites && 'damage' in params && { damage: 'tear' }), outlastsLeaderMs },
+    seed: 'held',
+  }));
+}

@@ -1,0 +1,60 @@
+/** The evidence that a leader was replaced, or was away for so long that it never would be. */
+import type { Sighting } from '../../contract/results.ts';
+import {
+  holdLimitSeconds,
+  untestedReasons,
+  type FailoverReport,
+  type UntestedReason,
+} from '../../contract/failover.ts';
+import type { FaultEvent, HoldOutcome } from '../../contract/faultEvent.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
+import type { Gap } from '../../contract/results.ts';
+import { isHeld } from '../../faults/heldFault.ts';
+import type { RunFacts, RunScene } from './scene.ts';
+
+/** The command that repeats one seed must be able to pass, whatever its profile. A held fault is due in full. */
+export const failoverDueMin = 2;
+
+export function failoverSightings({ run, events }: Pick<RunScene, 'run' | 'events'>): readonly Sighting[] {
+  const report = failoverReport(run, events);
+  if (report === undefined) return [];
+  if (report.untested === undefined || holdOutcomeIn(events) !== undefined) return [{ seen: 1, due: 1 }];
+  if (report.untested !== 'too-short') return [];
+  const holdsFault = run.config.schedule.some(isHeld);
+  const text = holdsFault
+    ? message('leader-not-removed')
+    : message('faults-too-short', { seconds: holdLimitSeconds });
+  const otherwise: Gap = withCoded({ code: 'no-situation', text });
+  return [{ seen: 0, due: holdsFault ? failoverDueMin : 1, otherwise }];
+}
+
+/** Undefined for leaderless systems and directed tests, and for the runs of earlier releases. */
+export function failoverReport(run: RunFacts, events: readonly FaultEvent[]): FailoverReport | undefined {
+  const leaderChanges = run.observed?.leader?.changes;
+  if (run.config.failover === undefined || leaderChanges === undefined) return undefined;
+  return leaderChanges > 0 ? { leaderChanges } : { leaderChanges, untested: whyUntested(run, events) };
+}
+
+function whyUntested(
+  { config, observed, interrupted }: RunFacts,
+  events: readonly FaultEvent[],
+): UntestedReason {
+  const { failover = 'required' } = config;
+  if (failover !== 'required') return failover;
+  if (observed?.leader?.isKnown !== true) return 'no-leader';
+  const outcome = holdOutcomeIn(events);
+  if (outcome === 'kept') return 'kept';
+  if (outcome === 'out-of-reach') return 'no-fault';
+  return interrupted === true ? 'own-timing' : 'too-short';
+}
+
+function holdOutcomeIn(events: readonly FaultEvent[]): HoldOutcome | undefined {
+  return events.find((event) => event.kind === 'failover')?.outcome;
+}
+
+/** The report of two seeds together. Commutative and associative. */
+export function combinedFailover(one: FailoverReport | undefined, other: FailoverReport): FailoverReport {
+  const leaderChanges = (one?.leaderChanges ?? 0) + other.leaderChanges;
+  const untested = untestedReasons.find((reason) => reason === one?.untested || reason === other.untested);
+  return leaderChanges > 0 || untested === undefined ? { leaderChanges } : { leaderChanges, untested };
+}

@@ -1,0 +1,36 @@
+/** Settles a pass of `no-lost-writes` that depends on an order of writes which the claim leaves open. */
+import type { Checker } from '../checkers/checker.ts';
+import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
+import type { Claim } from '../contract/claim.ts';
+import { message } from '../contract/messages/index.ts';
+import { unknownVerdict } from '../contract/verdict.ts';
+import { lossCheckerOf, writeOrderOf } from '../run/lossChecker.ts';
+import type { CheckPlan } from '../verdict/checkPlan.ts';
+import type { CheckedWorkload } from './claimPlan.ts';
+import type { RunFacts } from './evidence/index.ts';
+
+interface ClaimedRun extends RunFacts {
+  readonly claim: Claim;
+  readonly workload: CheckedWorkload;
+}
+
+export function settlingWriteOrder(
+  plan: CheckPlan,
+  { claim, config, observed, workload }: ClaimedRun,
+): CheckPlan {
+  // Only a test or a system definition has a field for it.
+  if (claim.writeOrder !== undefined || config.system === undefined) return plan;
+  const lenient = plan.checkerOf('no-lost-writes');
+  if (lenient === null) return plan;
+  const order = writeOrderOf(claim, config, observed?.leader);
+  const strict = order === 'log' ? lossCheckerOf(workload, order) : null;
+  const settled: Checker = {
+    ...lenient,
+    check(history, budget) {
+      const verdict = lenient.check(history, budget);
+      if (verdict.valid !== true || lostConflictsIn(verdict) === 0) return verdict;
+      return strict?.check(history, budget) ?? unknownVerdict(message('write-order-open'));
+    },
+  };
+  return { ...plan, checkerOf: (level) => (level === 'no-lost-writes' ? settled : plan.checkerOf(level)) };
+}

@@ -1,0 +1,117 @@
+/** Held faults, and the evidence of a failover, on reference models whose timeouts outlast every timed fault. */
+import assert from 'node:assert/strict';
+import {
+  campaignOf,
+  simReproLine,
+  withDefaults,
+  type CampaignOptions,
+} from '../../../harness/campaign/campaign.ts';
+import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
+import { planScenario, recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { campaignSummary } from '../../../harness/cli/sim/summary.ts';
+import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
+import type { RunSettings } from '../../../harness/contract/runOptions.ts';
+import type { DeclaredFault } from '../../../harness/contract/schedule.ts';
+import { planRun } from '../../../harness/engine/plan.ts';
+import { isHeld, leaderRemovals } from '../../../harness/faults/heldFault.ts';
+import { reproLine } from '../../../harness/results/repro.ts';
+import { referenceTarget } from '../../../harness/targets/reference/target.ts';
+
+function waiting(seconds: number, flags: Partial<CampaignOptions> = {}): CampaignOptions {
+  const set = ['failover=highest-log', `heartbeatTimeout=${1000 * seconds}`];
+  return withDefaults({ model: 'leader-follower', set, nodes: 3, rate: 10, faults: 'partition', ...flags });
+}
+
+function resultOf(options: CampaignOptions, seeds = 2): SimResult {
+  const campaign = campaignOf(options);
+  const trials = Array.from({ length: seeds }, (_, seed) => runTrial(campaign, seed));
+  return simResultOf(summaryOf(trials), 0, options);
+}
+
+describe('failover', function () {
+  this.timeout(60_000);
+
+  it('leaves a campaign unknown if every fault was too short, and says what to run', () => {
+    const { valid, gaps } = resultOf(waiting(12, { profile: 'partition' }));
+    assert.deepEqual([valid, gaps.map(({ owner }) => owner)], ['unknown', ['setup']]);
+    assert.match(gaps[0]!.text, /--profile failover/);
+  });
+
+  for (const faults of ['partition', 'kill', 'pause', 'disk'])
+    it(`is forced by a held ${faults}, which then ends, and which its scenario repeats`, () => {
+      const campaign = campaignOf(waiting(12, { profile: 'failover', faults, timeLimit: 2 }));
+      const { plan, scenarioOf } = recordSeed(campaign, 1);
+      const { history } = simulatePlan(plan);
+      const end = faultEventsIn(history).find((event) => event.kind === 'failover');
+      assert.equal(end?.outcome, 'replaced');
+      assert.ok(end.timeNs > 12e9 && end.timeNs < 40e9, `${end.timeNs}`);
+      const replayed = simulatePlan(planScenario(campaign, scenarioOf(history))).history;
+      // A script draws no random numbers, so other clients make its final reads.
+      const healed = history.findIndex(({ f }) => f === 'heal') + 1;
+      assert.deepEqual(replayed.slice(0, healed), history.slice(0, healed));
+    });
+
+  it('holds no fault that has already caused one', () => {
+    const { plan } = recordSeed(campaignOf(waiting(0.3, { profile: 'failover' })), 1);
+    assert.ok(simulatePlan(plan).history.every(({ f }) => f !== 'failover'));
+  });
+
+  it('is counted in the summary of a pass', () => {
+    const result = resultOf(waiting(12, { profile: 'failover' }));
+    assert.equal(result.valid, true);
+    assert.match(campaignSummary(result), /leader changes: 2\n/);
+  });
+
+  const untested = [
+    ['kept', waiting(300, { profile: 'failover', faults: 'pause' }), 1],
+    ['too-short', waiting(12, { profile: 'partition' }), 1],
+    ['own-timing', waiting(12, { profile: 'partition', timeLimit: 8 }), 2],
+    ['fixed-leader', waiting(12, { set: ['failover=none'] }), 2],
+    ['no-fault', waiting(12, { faults: 'slow' }), 2],
+  ] as const;
+  for (const [why, options, seeds] of untested)
+    it(`is called untested by a pass: ${why}`, () => {
+      const result = resultOf(options, seeds);
+      assert.deepEqual([result.valid, result.failover], [true, { leaderChanges: 0, untested: why }]);
+      assert.match(campaignSummary(result), /failover was not tested/);
+    });
+
+  it('gets a turn only where other profiles may be too short, also in the command that repeats the seeds', () => {
+    const all = [waiting(12), waiting(12, { timeLimit: 8 }), waiting(0.3)];
+    const turns = all.map((options) => campaignOf(options).profiles.some(({ name }) => name === 'failover'));
+    assert.deepEqual(turns, [true, false, false]);
+    const lines = all.map((options) => simReproLine(options, { seed: 1, seeds: 9, profile: undefined }));
+    assert.deepEqual(
+      lines.map((line) => line.includes('--time-limit')),
+      [false, true, false],
+    );
+  });
+
+  const realRuns: readonly (readonly [RunSettings, string | undefined, readonly string[]])[] = [
+    [{}, 'required', ['partition']],
+    [{ faults: 'pause,kill' }, 'required', ['kill']],
+    [{ faults: 'clock' }, 'no-fault', []],
+    [{ timeLimit: 30 }, 'own-timing', []],
+    [{ nodes: 1 }, 'fixed-leader', []],
+    [{ model: 'quorum' }, undefined, []],
+  ];
+  for (const [settings, demand, held] of realRuns)
+    it(`is planned for a real run with ${JSON.stringify(settings)}`, () => {
+      const { config } = planRun(referenceTarget({ model: 'raft', seed: 1, ...settings }));
+      assert.deepEqual(
+        [config.failover, config.schedule.filter(isHeld).map(({ fault }) => fault)],
+        [demand, held],
+      );
+      assert.equal(reproLine(config).includes('--time-limit'), 'timeLimit' in settings);
+    });
+
+  it('holds a fault that a test aims only within that aim', () => {
+    const heldFor = (aim: Omit<DeclaredFault, 'fault'>): unknown =>
+      leaderRemovals(['kill'], [{ fault: 'kill', ...aim }]).map(({ params }) => params);
+    assert.deepEqual(heldFor({ params: { role: 'db' } }), [{ target: 'leader', role: 'db' }]);
+    assert.deepEqual(heldFor({ params: { target: 'all' } }), []);
+    assert.deepEqual(heldFor({ params: { nodes: ['n2'] } }), []);
+    assert.deepEqual(heldFor({ params: {}, durationMs: 100 }), []);
+  });
+});
