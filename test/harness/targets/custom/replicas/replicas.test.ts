@@ -40,6 +40,10 @@ describe('defineReplicas', function () {
       '(logs) => new (class { #logs = logs })()',
       /No verdict[^]*every view returned {}/,
     ],
+    'shows only constants and its key': [
+      `(_, key) => ({ id: key, version: 1, items: [] })`,
+      /No verdict[^]*every view returned .* whatever the updates were/,
+    ],
     'is a Map': ['() => new Map()', /No verdict[^]*the test's view returns must be JSON, but contains a Map/],
     'fails at one replica': [
       `async (name) => (name === 'n2' ? Promise.reject(new Error('corrupt')) : 1)`,
@@ -51,6 +55,16 @@ describe('defineReplicas', function () {
       const file = fileWith(`start: ({ name }) => name, operations: { add() {} }, faults: [], view: ${view}`);
       const { message } = await errorOf(simulated(file, { seeds: 1, timeLimit: 1, shrink: false }));
       assert.match(message, expected);
+    });
+
+  const alike = {
+    'covers all keys at once': '(logs) => Object.values(logs).flat().length',
+    'ends the same for every key': '(logs, key) => key in logs',
+  };
+  for (const [what, view] of Object.entries(alike))
+    it(`passes a view that ${what}`, async () => {
+      const file = fileWith(`faults: [], view: ${view}`);
+      assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
     });
 
   it('runs on real processes too', async () => {
