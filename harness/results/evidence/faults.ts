@@ -75,7 +75,8 @@ export function faultGap(
   const attempts = events.flatMap((event) => attemptOf(event) ?? []);
   const faults = [...new Set([...requested, ...attempts.map(({ fault }) => fault)])];
   const hasFault = [...injectedFaults(events)].some((fault) => !idle.includes(fault));
-  if (faults.length === 0 || hasFault) return undefined;
+  if (faults.length === 0) return undefined;
+  if (hasFault) return failingFaultGap(events);
   if (attempts.length === 0) {
     const text = message('no-fault-due', { faults: listOf(faults, 'or') });
     return withCoded({ code: 'no-fault', text, faults });
@@ -93,4 +94,18 @@ export function faultGap(
     faults,
     error,
   });
+}
+
+/** Lacking a target is chance, but a fault that failed whenever it had one is broken. No other fault makes up for it. */
+function failingFaultGap(events: readonly FaultEvent[]): Gap | undefined {
+  const injected = injectedFaults(events);
+  for (const event of events) {
+    if (event.kind !== 'start' || injected.has(event.fault)) continue;
+    // The failure may be that of a restart in the same batch of actions.
+    if (event.notStarted !== undefined && event.notStarted.length > 0) continue;
+    const error = storedPhrase(oneLine(attemptOf(event)!.failure!));
+    const text = message('fault-always-failed', { fault: event.fault, error });
+    return withCoded({ code: 'no-fault', text, faults: [event.fault], error });
+  }
+  return undefined;
 }

@@ -206,6 +206,10 @@ export const gapMessages = {
     en: ({ faults }) => `some faults (${faults}) were started, but never took effect on the cluster`,
     es: ({ faults }) => `algunos fallos (${faults}) se iniciaron, pero nunca surtieron efecto en el clúster`,
   }),
+  'fault-always-failed': entry<Texts<'fault' | 'error'>>({
+    en: ({ fault, error }) => `every attempt to inject ${fault} failed: ${error}`,
+    es: ({ fault, error }) => `fallaron todos los intentos de inyectar ${fault}: ${error}`,
+  }),
   'nothing-to-act-on': entry({
     en: () => 'it had no effect on this cluster',
     es: () => 'no tuvo efecto en este clúster',

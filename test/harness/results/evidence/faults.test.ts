@@ -4,7 +4,7 @@ import type { Op } from '../../../../harness/contract/event.ts';
 import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
 import { injectedFaults } from '../../../../harness/results/evidence/faults.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
-import { fault, gapsIn, heal, read, write } from './runs.ts';
+import { event, fault, gapsIn, heal, read, write, type Step } from './runs.ts';
 
 function injectedBy(...events: readonly (readonly [f: string, value: Json])[]): string[] {
   const history = events.map(([f, value], index): Op => ({
@@ -44,6 +44,15 @@ describe('a run that was asked for faults', () => {
       'no fault was injected: the run ended before any partition or kill fault was due',
     ]);
     assert.deepEqual(gapsIn(steps, { config, inCampaign: true }), []);
+  });
+
+  it('cannot pass if one of them failed whenever it had a target', () => {
+    const gapsAfter = (...steps: Step[]): readonly string[] =>
+      gapsIn([...steps, fault('kill'), write(1), heal, read(1)], { config });
+    const failed = event('start-partition', { changed: false, problems: ['link: denied'] });
+    assert.deepEqual(gapsAfter(failed), ['every attempt to inject partition failed: link: denied']);
+    assert.deepEqual(gapsAfter(failed, fault('partition')), []);
+    assert.deepEqual(gapsAfter(event('unavailable-partition')), []);
   });
 
   it('passes with one of them', () => {

@@ -43,20 +43,25 @@ import { heal, historyOf, read, times, write, type Step } from './runs.ts';
 const harmless = (actions: readonly ClusterAction[]): readonly ClusterAction[] =>
   actions.filter((action) => effectsOf(action).length === 0);
 
-/** The cluster reports success for every action, but performs no harmful one. Requests to change its members get lost. */
+/** The cluster reports success for every action, but performs no harmful one. */
 function disarm(cluster: SimCluster): void {
-  const { perform } = cluster;
-  const ask = cluster.ask.bind(cluster);
-  const disarmed: Pick<SimCluster, 'perform' | 'ask'> = {
-    perform: (actions, ...rest) => perform(harmless(actions), ...rest),
-    ask: (node, request, ...rest) =>
-      ask(node, request.path.startsWith('/members/') ? { ...request, path: '/nowhere' } : request, ...rest),
-  };
-  Object.assign(cluster, disarmed);
+  const original = cluster.perform;
+  const perform: typeof original = (actions, ...rest) => original(harmless(actions), ...rest);
+  Object.assign(cluster, { perform });
 }
 
+/** Members are changed by requests, and not by actions. */
+function misrouteChanges(cluster: SimCluster): void {
+  const ask = cluster.ask.bind(cluster);
+  cluster.ask = (node, request, ...rest) =>
+    ask(node, request.path.startsWith('/members/') ? { ...request, path: '/nowhere' } : request, ...rest);
+}
+
+/** The faults start a second late, so that each kind of operation has succeeded before them. */
 function planWith(names: string): TrialPlan {
-  return seedPlan({ faults: names, profile: 'crash', timeLimit: 6, faultInterval: 2, rate: 40 });
+  const plan = seedPlan({ faults: names, profile: 'crash', timeLimit: 6, faultInterval: 2, rate: 40 });
+  const schedule = plan.config.schedule.map((entry) => ({ ...entry, atMs: entry.atMs + 1000 }));
+  return { ...plan, config: { ...plan.config, schedule } };
 }
 
 function simulated(plan: TrialPlan, tamper?: (cluster: SimCluster) => void): Simulated {
@@ -113,7 +118,7 @@ describe('the evidence of every fault', () => {
     it(`${name} passes, but not if its injector does nothing`, () => {
       assert.deepEqual(verdictsOf(planWith(name), simulated(planWith(name))), [true, true]);
       const plan = planWith(name);
-      const run = simulated(plan, disarm);
+      const run = simulated(plan, name === 'membership' ? misrouteChanges : disarm);
       assert.deepEqual(verdictsOf(plan, run), ['unknown', 'unknown']);
       const results = judgeTrial({ ...plan, inCampaign: undefined }, run);
       assert.deepEqual(

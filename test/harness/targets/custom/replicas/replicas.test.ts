@@ -58,12 +58,14 @@ describe('defineReplicas', function () {
     });
 
   const alike = {
-    'covers all keys at once': '(logs) => Object.values(logs).flat().length',
-    'ends the same for every key': '(logs, key) => key in logs',
+    'covers all keys at once': 'view: (logs) => Object.values(logs).flat().length',
+    'ends the same for every key': `start(node) { const keys = new Set(); node.onMessage((key) => keys.add(key)); return keys; },
+      operations: { add(keys, _, key, node) { keys.add(key); node.broadcast(key); } },
+      view: (keys, key) => keys.has(key)`,
   };
-  for (const [what, view] of Object.entries(alike))
+  for (const [what, fields] of Object.entries(alike))
     it(`passes a view that ${what}`, async () => {
-      const file = fileWith(`faults: [], view: ${view}`);
+      const file = fileWith(`faults: [], ${fields}`);
       assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
     });
 
