@@ -13,10 +13,11 @@ const server = `http.createServer(({ url }, response) => {
   response.end(fs.existsSync(process.env.FILE) ? 'data' : 'nothing');
 }).listen(8080, process.env.HOST)`;
 
-/** `hooks` override the correct ones, which they can call. */
+/** `hooks` override the correct ones, which they can call. Only a touched key shows the constant, since a pass needs a view that changes. */
 const testWith = (hooks: string): string => `
 import { writeFileSync } from 'node:fs';
 const calls = { leave: 0, join: 0 };
+const touched = new Set();
 const leave = (node) => node.erase();
 const join = (node) => writeFileSync(node.folder + '/file', 'data');
 export default {
@@ -24,7 +25,10 @@ export default {
     env: (node) => ({ HOST: node.address, FILE: node.folder + '/file' }), leave, join, ${hooks} } },
   connect: (node) => node.url,
   setup: (_, node) => Promise.all(node.nodesOf('app').map(({ url }) => fetch(url + '/fill'))),
-  operations: { touch: async (url) => (await fetch(url)).ok, show: async (url) => (await fetch(url)).text() },
+  operations: {
+    touch: async (url, _, key) => touched.add(key) && (await fetch(url)).ok,
+    show: async (url, _, key) => (touched.has(key) ? (await fetch(url)).text() : null),
+  },
   generate: () => ({ f: 'touch' }),
   final: { f: 'show' },
   guarantee: 'convergence',

@@ -57,10 +57,11 @@ function misrouteChanges(cluster: SimCluster): void {
     ask(node, request.path.startsWith('/members/') ? { ...request, path: '/nowhere' } : request, ...rest);
 }
 
-/** The faults start a second late, so that each kind of operation has succeeded before them. */
 function planWith(names: string): TrialPlan {
   const plan = seedPlan({ faults: names, profile: 'crash', timeLimit: 6, faultInterval: 2, rate: 40 });
-  const schedule = plan.config.schedule.map((entry) => ({ ...entry, atMs: entry.atMs + 1000 }));
+  if (names !== 'rejoin-empty') return plan;
+  // Clients forget an erased node. If it were the leader and lived on, they could reach no other.
+  const schedule = [{ ...plan.config.schedule[0]!, params: { nodes: ['n2'] } }];
   return { ...plan, config: { ...plan.config, schedule } };
 }
 
