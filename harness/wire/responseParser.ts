@@ -28,7 +28,7 @@ const needMore = null;
 const carriageReturn = 0x0d;
 
 export class ResponseParser {
-  /** The status line and headers of the last response; empty for a 200, whose headers are never needed. */
+  /** The status line and headers of the last response; empty for a 200 with a body, whose headers are never needed. */
   head = '';
   private bytes: Buffer | null = null;
   private open: ResponseHead | null = null;
@@ -45,7 +45,8 @@ export class ResponseParser {
       if (isInterim(head.status)) bytes = bytes.subarray(head.headBytes);
       else {
         this.open = head;
-        this.head = head.status === 200 ? '' : bytes.toString('latin1', 0, head.headBytes);
+        const isOrdinary = head.status === 200 && head.body !== 0;
+        this.head = isOrdinary ? '' : bytes.toString('latin1', 0, head.headBytes);
       }
     }
     return this.parseBody(this.open, bytes) ?? this.keep(bytes, chunk);

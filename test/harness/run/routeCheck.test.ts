@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import { unknownPath } from '../../../harness/run/preflight/unknownPath.ts';
+import { outcomeOf } from '../../../harness/runtime/process/httpClient.ts';
+import { ResponseParser } from '../../../harness/wire/responseParser.ts';
 import { modelNamed } from '../../../nodes/index.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { register } from '../../../workloads/register.ts';
@@ -14,8 +16,12 @@ interface Replica {
   readonly allows?: RegExp;
 }
 
+/** Goes through the real parser, which does not keep every header. */
 function plain(text: string, status = 404, allow = ''): WireOutcome {
-  return { kind: 'answer', status, body: undefined, raw: { text, allow } };
+  const parser = new ResponseParser();
+  const head = `HTTP/1.1 ${status} X\r\nAllow: ${allow}\r\nContent-Length: ${text.length}`;
+  parser.push(Buffer.from(`${head}\r\n\r\n${text}`));
+  return outcomeOf({ status, body: text }, parser.head);
 }
 
 const noKey = plain('key not found');
