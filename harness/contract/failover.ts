@@ -12,7 +12,7 @@ export const holdLimitSeconds = 60;
 export interface LeaderObservations {
   /** The nodes' state or status named one leader. */
   readonly isNamed: boolean;
-  /** It was named, or was the only node to accept writes. */
+  /** It was named, was the only node to accept writes, or a program's route gave it and no write disagreed. */
   readonly isKnown: boolean;
   readonly changes: number;
 }

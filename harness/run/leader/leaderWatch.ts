@@ -99,7 +99,9 @@ export class LeaderWatch {
 
   get observed(): LeaderObservations {
     const isNamed = this.stated !== null && !this.byStatus.isDisputed;
-    const isKnown = isNamed || (this.hadSoleWriter && !this.writers.isShared);
+    // Without terms, a route's changes are not counted.
+    const isHinted = this.route.node !== null && this.route.term !== null;
+    const isKnown = isNamed || ((this.hadSoleWriter || isHinted) && !this.writers.isShared);
     return { isNamed, isKnown, changes: this.changes };
   }
 
