@@ -98,7 +98,7 @@ export class LeaderWatch {
   }
 
   get observed(): LeaderObservations {
-    const isNamed = this.stated !== null && !this.byStatus.isDisputed;
+    const isNamed = this.stated !== null && (this.statedTerm !== null || !this.byStatus.isDisputed);
     // Without terms, a route's changes are not counted.
     const isHinted = this.route.node !== null && this.route.term !== null;
     const isKnown = isNamed || ((this.hadSoleWriter || isHinted) && !this.writers.isShared);
@@ -247,7 +247,9 @@ export class LeaderWatch {
     if (node === null)
       this.lacksRoute ||=
         noRouteStatuses.includes(outcome.status) || (outcome.status === 200 && leader !== null);
-    if (trust !== 'hint' && term === undefined) this.byStatus.onStatement(polled, node);
+    // Terms alone miss a change: a Redis Sentinel gives the new term before it names the new leader.
+    const isCurrent = term === undefined || term >= (this.statedTerm ?? -1);
+    if (trust !== 'hint') this.byStatus.onStatement(polled, isCurrent ? node : null);
     if (trust === 'hint' && name !== '') this.hint(name, term);
     else if (node !== null) this.claim(node, term);
     this.announce();

@@ -1,5 +1,5 @@
 /**
- * Counts changes of leader from statements that have no term. A deposed leader may go on naming itself while the others
+ * Counts changes of leader without relying on terms. A deposed leader may go on naming itself while the others
  * name its successor, so a statement is news only if its node has changed its mind.
  */
 import type { NodeId } from '../../base/ids.ts';

@@ -176,6 +176,21 @@ describe('the leader watch', () => {
     assert.deepEqual(cluster.asked, []);
   });
 
+  it('counts a change whose term was first given with the old leader, and none for an old term', () => {
+    const { leaders, cluster } = watch();
+    for (const [leader, term] of [
+      ['n1', 0],
+      ['n1', 1],
+      ['n2', 1],
+      ['n1', 0],
+    ] as const) {
+      leaders.poll(0);
+      cluster.requests.onOutcome(cluster.asked.length - 1, response({ leader, term }));
+      leaders.setCalm(false);
+    }
+    assert.equal(leaders.changes, 1);
+  });
+
   it('polls periodically, shortly before the leader is needed, and faster while a fault waits', () => {
     const nextMs = (wantedMs: number): number =>
       (watch(keyValueProfile, undefined, wantedMs * 1e6).leaders.poll(1000e6) ?? 0) / 1e6;
