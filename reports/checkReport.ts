@@ -2,6 +2,7 @@
 import { guarantees } from '../harness/contract/guarantee.ts';
 import type { Budget } from '../harness/checkers/checker.ts';
 import { outcomesOf } from '../harness/checkers/stats.ts';
+import type { FailoverReport } from '../harness/contract/failover.ts';
 import type { ByLanguage, Language } from '../harness/contract/language.ts';
 import { localized, message, phraseOf, withCoded } from '../harness/contract/messages/index.ts';
 import type { InternalFailure, Problem } from '../harness/contract/results.ts';
@@ -36,6 +37,7 @@ export interface CheckReportInput {
   readonly problem?: Problem | undefined;
   /** What went wrong inside the run's cluster. */
   readonly failure?: InternalFailure | undefined;
+  readonly failover?: FailoverReport | undefined;
   readonly warnings?: readonly string[];
   readonly repro?: string | undefined;
   readonly language?: Language | undefined;
@@ -83,6 +85,7 @@ function resultsOf({
   model,
   problem,
   failure,
+  failover,
   warnings = [],
   repro,
 }: CheckReportInput): HistoryResults {
@@ -100,6 +103,7 @@ function resultsOf({
     checkers: Object.fromEntries(withCodedAnomalies(outcome)),
     operations: outcomesOf(history),
     warnings,
+    ...(failover && { failover }),
     ...(repro !== undefined && { repro }),
     ...(failure && { valid: false, internalFailure: failure }),
     ...(problem && {

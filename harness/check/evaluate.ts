@@ -1,4 +1,5 @@
 /** Runs the checkers on a history that no run folder describes, and describes the result. */
+import type { FailoverReport } from '../contract/failover.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { atMost, shareOf } from '../checkers/budget.ts';
 import { singleNodeWarnings } from '../checkers/objects/convergence.ts';
@@ -36,6 +37,8 @@ export interface CheckRow extends Coded {
   readonly problem?: Problem;
   /** Set for a run that failed inside the cluster, unless a guarantee was requested. Its history need not show that. */
   readonly internalFailure?: InternalFailure;
+  /** Set for a run of a system that may have a leader. */
+  readonly failover?: FailoverReport;
   readonly format: string;
   readonly spec: string;
   readonly guarantee: {

@@ -37,11 +37,12 @@ export function judgeFolder(
   ];
   const warnings = [...input.warnings, ...notes.map((note) => phrase`${path}: ${note}`)];
   const checked = checkedFileOf({ ...input, warnings }, outcome, millisecondsSince(startedMs));
-  const { valid, problem, internalFailure } = results;
-  if (problem === undefined && internalFailure === undefined) return checked;
+  const { valid, problem, internalFailure, failover } = results;
+  const ofHistory = { ...checked.row, ...(failover && { failover }) };
+  if (problem === undefined && internalFailure === undefined) return { ...checked, row: ofHistory };
   // The checkers' outcome shows neither of these.
   const row = withCoded({
-    ...checked.row,
+    ...ofHistory,
     valid,
     reasons: phrasesOf(results, results.reasons.slice(0, 1)),
     ...(problem && { problem }),

@@ -38,6 +38,7 @@ export function reportWriter(
       model: recording.source.run?.model,
       ...(recording.source.config && recordsIn(dirname(recording.source.file))),
       problem: row.problem,
+      failover: row.failover,
       // A violation in the history stays the subject of the report.
       failure: outcome.valid === false ? undefined : row.internalFailure,
       warnings: [

@@ -14,7 +14,7 @@ import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { unreadNote } from '../../reports/data/unjudged.ts';
-import { failoverLines } from './failoverLines.ts';
+import { failoverLines } from '../../reports/data/failover.ts';
 import { summaryWords } from './summaryWords.ts';
 import { commandLine, sharedWords } from './words.ts';
 

@@ -3,6 +3,7 @@ import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
 import { applicableClaim } from '../data/claim.ts';
+import { failoverFacts } from '../data/failover.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { count, listed } from '../data/format.ts';
 import type { HistoryView, ReportView } from '../data/view.ts';
@@ -83,6 +84,7 @@ export function verdictFacts(view: HistoryView, isRun: boolean): readonly FactPr
     ...(isRun && isChecked ? [claim] : []),
     ...(strongestHeld.length === 0 || strongest.value === checked.value ? [] : [strongest]),
     ...metricsOf(view),
+    ...failoverFacts(view.results, language),
     ...trafficFacts(view.results, language),
     ...(isChecked ? [] : [claim]),
   ];

@@ -26,7 +26,9 @@ function assertCheckAgrees(folder: string): void {
   const results = readResults(folder);
   // A run that was killed has no verdict, and `check` runs a user's own checkers only on request.
   if (results === undefined || readConfig(folder)?.system?.hasOwnChecks === true) return;
-  assert.deepEqual(verdictOf(checkFile(folder, { brief: true }).row), verdictOf(results));
+  const { row } = checkFile(folder, { brief: true });
+  assert.deepEqual(verdictOf(row), verdictOf(results));
+  assert.deepEqual(row.failover, results.failover);
 }
 
 export function verdictOf(judged: Pick<Results, 'valid' | 'gaps' | 'problem' | 'internalFailure'>): object {

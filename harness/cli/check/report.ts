@@ -1,6 +1,7 @@
 /** The text that `check` prints for one file. */
 import { dirname } from 'node:path';
 import type { Guarantee } from '../../contract/guarantee.ts';
+import { failoverLines } from '../../../reports/data/failover.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import { isKeyless, reference } from '../../checkers/describe.ts';
@@ -143,6 +144,7 @@ function reasonsOf(
     lines.push(
       `  ${summarizeStaleness(input.recording.hasUnknownUnit === true ? withoutTimes(staleness) : staleness, language)}`,
     );
+  lines.push(...failoverLines(row, language));
   return row.table ? [...lines, ...describeTable(row.table, language)] : lines;
 }
 

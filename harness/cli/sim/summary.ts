@@ -15,7 +15,7 @@ import {
 } from '../../campaign/result.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { commandIn } from '../../text/commandIn.ts';
-import { failoverLines } from '../failoverLines.ts';
+import { failoverLines } from '../../../reports/data/failover.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, marked } from '../summary.ts';

@@ -1,7 +1,11 @@
-/** The line of a summary that counts the changes of leader. */
-import { holdLimitSeconds, type FailoverReport, type UntestedReason } from '../contract/failover.ts';
-import type { Language } from '../contract/language.ts';
-import type { Validity } from '../contract/verdict.ts';
+/** The changes of leader, as summaries and reports state them. */
+import {
+  holdLimitSeconds,
+  type FailoverReport,
+  type UntestedReason,
+} from '../../harness/contract/failover.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import type { Validity } from '../../harness/contract/verdict.ts';
 
 const failoverWords: Readonly<Record<Language, Record<UntestedReason | 'changes' | 'untested', string>>> = {
   en: {
@@ -26,14 +30,26 @@ const failoverWords: Readonly<Record<Language, Record<UntestedReason | 'changes'
   },
 };
 
-export function failoverLines(
-  { failover, valid }: { readonly failover?: FailoverReport; readonly valid: Validity },
-  language: Language,
-): readonly string[] {
+interface Judged {
+  readonly failover?: FailoverReport;
+  readonly valid: Validity;
+}
+
+interface FailoverFact {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** At most one. Only a pass needs to say that failover was not tested. */
+export function failoverFacts({ failover, valid }: Judged, language: Language): readonly FailoverFact[] {
   if (failover === undefined) return [];
   const words = failoverWords[language];
   const { leaderChanges, untested } = failover;
-  const count = `  ${words.changes}: ${leaderChanges}`;
-  if (untested === undefined) return [count];
-  return valid === true ? [`${count}; ${words.untested}: ${words[untested]}`] : [];
+  if (untested !== undefined && valid !== true) return [];
+  const note = untested === undefined ? '' : `; ${words.untested}: ${words[untested]}`;
+  return [{ name: words.changes, value: `${leaderChanges}${note}` }];
+}
+
+export function failoverLines(judged: Judged, language: Language): readonly string[] {
+  return failoverFacts(judged, language).map(({ name, value }) => `  ${name}: ${value}`);
 }
