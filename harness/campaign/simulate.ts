@@ -6,6 +6,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
+import { profileOf } from './trials/trialPlan.ts';
 import { selectsProgram, simDefaults, type CampaignOptions } from './campaign.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
@@ -108,23 +109,39 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     if (tally.failureCount === failuresMax && tally.seeds < range.count) enough.abort();
   };
   const onTrial = failuresMax < Infinity || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
-  const stops: Phrase[] = [];
+  const notes: Phrase[] = [];
   try {
     await workers.runSeeds(range, jobs, onTrial, enough.signal);
+    if (shard === undefined) notes.push(...(await addFailoverSeed(workers, range, tally)));
   } catch (error) {
     // The native guest might miss a failure that has already been found.
     if (!hasFallback(error) || tally.failureCount === 0) throw error;
-    stops.push(
+    notes.push(
       message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
     );
   }
   if (enough.signal.aborted && !options.stopsAtFailure)
-    stops.push(message('enough-failures', { failures: enoughFailures, seeds: all.count }));
+    notes.push(message('enough-failures', { failures: enoughFailures, seeds: all.count }));
   const summary = tally.summary();
-  const caveats = [...summary.caveats, ...stops];
+  const caveats = [...summary.caveats, ...notes];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
   if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
   return storeFirstFinding(result, workers, options);
+}
+
+/** A few seeds may end before the turn of the profile that holds a fault. Runs it if the verdict needs it, and says so. */
+async function addFailoverSeed(workers: Workers, range: SeedRange, tally: Tally): Promise<readonly Phrase[]> {
+  const { campaign } = workers;
+  const { seeds, failures, gaps, failover } = tally.summary();
+  const isWithheld = seeds === range.count && failures.length === 0 && gaps.length > 0;
+  if (!isWithheld || failover?.untested !== 'too-short') return [];
+  const rotation = campaign.profiles.map((_, turn) => range.first + turn);
+  const seed = rotation.slice(range.count).find((one) => profileOf(campaign, one).holdsFault);
+  if (seed === undefined) return [];
+  const [trial] = await workers.runSeed(seed);
+  if (trial === undefined) return [];
+  tally.add(trial);
+  return [message('failover-seed-added', { seed })];
 }
 
 function failuresMaxOf({ stopsAtFailure, seeds, shard }: SimOptions, { isSlow }: CampaignOptions): number {

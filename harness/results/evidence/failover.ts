@@ -1,5 +1,4 @@
 /** The evidence that a leader was replaced, or was away for so long that it never would be. */
-import type { Sighting } from '../../contract/results.ts';
 import {
   holdLimitSeconds,
   untestedReasons,
@@ -7,25 +6,35 @@ import {
   type UntestedReason,
 } from '../../contract/failover.ts';
 import type { FaultEvent, HoldOutcome } from '../../contract/faultEvent.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
-import type { Gap } from '../../contract/results.ts';
+import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import type { Gap, Sighting } from '../../contract/results.ts';
 import { isHeld } from '../../faults/heldFault.ts';
 import type { RunFacts, RunScene } from './scene.ts';
 
 /** The command that repeats one seed must be able to pass, whatever its profile. A held fault is due in full. */
 export const failoverDueMin = 2;
 
-export function failoverSightings({ run, events }: Pick<RunScene, 'run' | 'events'>): readonly Sighting[] {
+export function failoverSightings({ run, events }: RunScene): readonly Sighting[] {
   const report = failoverReport(run, events);
   if (report === undefined) return [];
+  if (report.untested === 'kept' && heldBypassedLinks(run, events))
+    return missed(failoverDueMin, message('leader-not-cut-off'));
   if (report.untested === undefined || holdOutcomeIn(events) !== undefined) return [{ seen: 1, due: 1 }];
   if (report.untested !== 'too-short') return [];
-  const holdsFault = run.config.schedule.some(isHeld);
-  const text = holdsFault
-    ? message('leader-not-removed')
-    : message('faults-too-short', { seconds: holdLimitSeconds });
+  return run.config.schedule.some(isHeld)
+    ? missed(failoverDueMin, message('leader-not-removed'))
+    : missed(1, message('faults-too-short', { seconds: holdLimitSeconds }));
+}
+
+function missed(due: number, text: Phrase): readonly Sighting[] {
   const otherwise: Gap = withCoded({ code: 'no-situation', text });
-  return [{ seen: 0, due: holdsFault ? failoverDueMin : 1, otherwise }];
+  return [{ seen: 0, due, otherwise }];
+}
+
+/** Whether the held fault, which is the last to start, cut links that the nodes do not use. The leader was then never away. */
+function heldBypassedLinks({ observed }: RunFacts, events: readonly FaultEvent[]): boolean {
+  const held = events.findLast((event) => event.kind === 'start');
+  return held?.fault === 'partition' && observed?.linkMessages === 0;
 }
 
 /** Undefined for leaderless systems and directed tests, and for the runs of earlier releases. */

@@ -7,10 +7,12 @@ import {
   type CampaignOptions,
 } from '../../../harness/campaign/campaign.ts';
 import { simResultOf, summaryOf, type SimResult } from '../../../harness/campaign/result.ts';
+import { simulate } from '../../../harness/campaign/simulate.ts';
 import { planScenario, recordSeed } from '../../../harness/campaign/trials/scenario.ts';
-import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { judgeTrial, runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
 import { campaignSummary } from '../../../harness/cli/sim/summary.ts';
 import { faultEventsIn } from '../../../harness/contract/faultEvent.ts';
+import type { Sighting } from '../../../harness/contract/results.ts';
 import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import type { DeclaredFault } from '../../../harness/contract/schedule.ts';
 import { planRun } from '../../../harness/engine/plan.ts';
@@ -51,6 +53,27 @@ describe('failover', function () {
       const healed = history.findIndex(({ f }) => f === 'heal') + 1;
       assert.deepEqual(replayed.slice(0, healed), history.slice(0, healed));
     });
+
+  it('gets a seed of its own if the others end before its turn', async () => {
+    const { valid, seeds, failover, caveats } = await simulate({
+      ...waiting(12),
+      seed: 0,
+      seeds: 2,
+      jobs: 1,
+    });
+    assert.deepEqual([valid, seeds, failover], [true, 3, { leaderChanges: 1 }]);
+    assert.match(caveats.join(), /seed \d was added/);
+  });
+
+  it('is not tested by a held partition of links that the nodes bypass', () => {
+    const { plan } = recordSeed(campaignOf(waiting(300, { profile: 'failover' })), 1);
+    const recorded = simulatePlan(plan);
+    const sightingWith = (linkMessages: number): Sighting | undefined =>
+      judgeTrial(plan, { ...recorded, observed: { ...recorded.observed!, linkMessages } }).ledger
+        ?.failover?.[0];
+    assert.equal(sightingWith(1)?.seen, 1);
+    assert.match(sightingWith(0)!.otherwise!.text, /cut nothing.*--faults kill/);
+  });
 
   it('holds no fault that has already caused one', () => {
     const { plan } = recordSeed(campaignOf(waiting(0.3, { profile: 'failover' })), 1);

@@ -126,6 +126,17 @@ export const gapMessages = {
     es: ({ seconds }) =>
       `no se probó el relevo del líder: todos los fallos terminaron antes de que otro nodo lo sustituyera. Ejecuta con --profile failover, que aparta al líder hasta ${seconds} s`,
   }),
+  'failover-seed-added': entry<{ seed: number }>({
+    en: ({ seed }) => `seed ${seed} was added, because no fault of the others lasted until a failover`,
+    es: ({ seed }) =>
+      `se añadió la semilla ${seed}, porque ningún fallo de las demás duró hasta un relevo del líder`,
+  }),
+  'leader-not-cut-off': entry({
+    en: () =>
+      'failover was not tested: the partition of the leader cut nothing. Run with --faults kill or --faults pause',
+    es: () =>
+      'no se probó el relevo del líder: la partición del líder no cortó nada. Ejecuta con --faults kill o --faults pause',
+  }),
   'leader-not-removed': entry({
     en: () => 'failover was not tested: the leader never changed, and no fault could be held on it',
     es: () => 'no se probó el relevo del líder: nunca cambió, y ningún fallo pudo mantenerlo apartado',
