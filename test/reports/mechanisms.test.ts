@@ -141,6 +141,13 @@ const twins: readonly Twins[] = [
     },
   },
   {
+    cause: 'failed-write-applied',
+    run: { drawing: 'p0@n1  |- x: write 2 -x  |- x: read -> 2 -|', kind: 'garbage-read' },
+    unless: {
+      'a cas fails because it is applied twice': { drawing: 'p0@n1  |- x: cas [1,2] -x  |- x: read -> 2 -|' },
+    },
+  },
+  {
     cause: 'check-then-act',
     run: { drawing: race, kind: 'two-holders', proof: [0, 1] },
     unless: { 'the lock is never checked': { drawing: `${race}  |- x: acquire -> null -|` } },
