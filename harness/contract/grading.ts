@@ -8,6 +8,7 @@ import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';
 import type { Manifest } from './submission.ts';
+import type { Symptom } from './symptom.ts';
 
 /** Text in a single language, or by language code (`en`, `es`). */
 export type Text = string | Readonly<Record<string, string>>;
@@ -102,6 +103,10 @@ export interface GradedTrial extends Coded {
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */
   readonly brokenInvariant?: string;
+  /** What was wrong in the history of a directed test. If the outcome is `held`, another item is charged for that. */
+  readonly symptoms?: readonly Symptom[];
+  /** It ran for another item, but its violation contradicts this one. */
+  readonly isCharged?: true;
   /** The violation is only a missed deadline, so a rerun might pass. Beside other submissions, it leaves the trial `disturbed`. */
   readonly isLate?: true;
   /** It is undecided only because the situation of its test did not arise. The item's other trials decide without it. */
@@ -177,7 +182,7 @@ export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolea
 /**
  * - `passed`: all points; `failed`: some or all are lost;
  * - `vacuous`, `broken`: a trial had this outcome; no points;
- * - `blocked`: an item that it requires earned none, or the program was too unavailable to be tested;
+ * - `blocked`: an item that it requires earned none, or another item's mistake keeps it from being tested;
  * - `withheld`: needs a rerun or manual review; no points until then.
  */
 export type ItemStatus = 'passed' | 'failed' | 'vacuous' | 'broken' | 'blocked' | 'withheld';
@@ -197,6 +202,8 @@ export interface ItemGrade extends Coded {
   readonly visibility: Visibility;
   readonly hints?: readonly Text[];
   readonly trials: readonly GradedTrial[];
+  /** Violations that were seen during this item, and for which no item takes points. */
+  readonly uncharged?: readonly GradedTrial[];
 }
 
 export interface SubmissionGrade {

@@ -12,7 +12,7 @@ import { stretchOf, type Pace } from '../contract/pace.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Director, Next } from '../run/director.ts';
-import { faultsIn, type DirectedTest } from './directedTest.ts';
+import { looksAgain, faultsIn, type DirectedTest } from './directedTest.ts';
 import { LateReads } from './lateReads.ts';
 import { surveyLeader, type Probe } from './leaderSurvey.ts';
 import { Patience } from './patience.ts';
@@ -173,6 +173,7 @@ export class Attempts implements Director {
     const script = new Script(test.steps, run, {
       ...this.options,
       patience: this.newPatience(),
+      looksAgain: looksAgain(this.test),
       endsWhenUnmet: test.level === 'none',
       candidate,
       keySuffix: ends.length === 0 ? '' : `-try${ends.length + 1}`,

@@ -9,6 +9,7 @@
 import type { Guarantee } from '../contract/guarantee.ts';
 import type { Message } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
+import type { Symptom } from '../contract/symptom.ts';
 import type { Json } from '../base/json.ts';
 import type { Boundary } from '../contract/breakpoint.ts';
 import type { InvariantName } from '../checkers/raft/finding.ts';
@@ -17,6 +18,10 @@ export interface DirectedTest {
   readonly name: string;
   /** The bug, as a sentence without its subject: `answers reads from its own memory`. */
   readonly mistake: Message;
+  /** The symptoms that show the bug. Any other belongs to a different one. Default: all of them. */
+  readonly shownBy?: readonly Symptom[];
+  /** The symptom that is the bug itself. A rubric's item with this test pays for it, in whichever test it is seen. */
+  readonly owns?: Symptom;
   /** The models that the test applies to. */
   readonly models: readonly string[];
   /** The minimum number of nodes. Default: `nodesMinDefault`. */
@@ -96,6 +101,8 @@ export interface Turns {
   readonly withoutEachNode: Start;
   /** Spares any leader, so that the test needs no failover. */
   readonly sparesLeader?: true;
+  /** Only the first turn is played, so that the test does not depend on how its node recovers. */
+  readonly isOnce?: true;
   readonly steps: readonly OperationStep[];
 }
 
@@ -187,6 +194,11 @@ export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[]
 /** Whether a request that is not served is the mistake that a test looks for. Other tests only need it to be served. */
 export function testsAvailability(test: Pick<DirectedTest, 'steps' | 'level'>): boolean {
   return test.level === 'none' && stepsIn(test).some((step) => 'ask' in step && step.expect === 'answer');
+}
+
+/** Whether a test has to tell a lost write from a stale read, and so looks for a write that a read has missed. */
+export function looksAgain({ shownBy = [] }: Pick<DirectedTest, 'shownBy'>): boolean {
+  return shownBy.includes('lost-write') && !shownBy.includes('stale-read');
 }
 
 /** Whether a test sends duplicate requests. */

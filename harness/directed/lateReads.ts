@@ -52,19 +52,26 @@ export class LateReads {
   }
 
   /** What to record for a read that came too early; undefined for any other operation. */
-  excuse({ f, key, index }: Op, completion: Completion, nowNs: number): Completion | undefined {
-    if (f !== 'read' || completion.type !== 'ok') return undefined;
-    const newest = this.acknowledged.get(key)?.findLast(({ end }) => end < index);
+  excuse(invocation: Op, completion: Completion, nowNs: number): Completion | undefined {
+    const newest = this.missedBy(invocation, completion);
     if (newest === undefined || newest.shownBy.has(completion.node)) return undefined;
     const seen = lastOf(completion.value);
-    const isOlder =
-      seen === null || (this.known.get(`${key} ${nameOfValue(seen)}`) ?? Infinity) < newest.start;
-    if (!isOlder) return undefined;
     newest.missedNs ??= nowNs;
     if (nowNs >= newest.missedNs + appearsWithinNs * this.stretch) return undefined;
     if (newest.node === completion.node) this.lateWriters.add(newest.node);
     const error = message('read-again', { seen: nameOfValue(seen), newest: newest.name }).text;
     return { ...completion, type: 'fail', value: null, error };
+  }
+
+  /** The last acknowledged update of its key, if this is a read that returned something older. */
+  missedBy({ f, key, index }: Op, { type, value }: Pick<Op, 'type' | 'value'>): Acknowledged | undefined {
+    if (f !== 'read' || type !== 'ok') return undefined;
+    const newest = this.acknowledged.get(key)?.findLast(({ end }) => end < index);
+    if (newest === undefined) return undefined;
+    const seen = lastOf(value);
+    const isOlder =
+      seen === null || (this.known.get(`${key} ${nameOfValue(seen)}`) ?? Infinity) < newest.start;
+    return isOlder ? newest : undefined;
   }
 }
 

@@ -71,6 +71,10 @@ export class RetryingOperation {
     return this.options.step;
   }
 
+  get nodes(): readonly NodeId[] {
+    return this.options.nodes;
+  }
+
   get isWrite(): boolean {
     return this.options.step.ask === 'write';
   }

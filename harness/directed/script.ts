@@ -18,6 +18,7 @@ import { Heartbeats } from './heartbeats.ts';
 import { Interruption } from './interruption.ts';
 import type { LateReads } from './lateReads.ts';
 import { DuplicateRequest } from './duplicateRequest.ts';
+import { secondLook } from './secondLook.ts';
 import type { Situation } from './situation.ts';
 import { SweepRounds } from './sweepRounds.ts';
 import { stepsOfTurns } from './turns.ts';
@@ -35,6 +36,8 @@ export interface ScriptOptions {
   readonly keySuffix: string;
   /** Null if reads do not wait for the last write to appear. */
   readonly lateReads: LateReads | null;
+  /** A read that misses a write is followed by a `secondLook`. */
+  readonly looksAgain: boolean;
   readonly situation: Situation;
   readonly patience: Patience;
   /** The system has a leader that it does not claim to replace. */
@@ -240,12 +243,7 @@ export class Script {
     const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
     if (step.needsSuccess === true && !this.hasSucceeded) return;
     if (step.isFiller === true && !patience.mayFill) return warn(fillerWarning);
-    if (at === 'each') {
-      (this.sweepRounds === null ? this.steps : this.round).unshift(
-        ...entrances.map((_, index): OperationStep => ({ ...step, at: index + 1 })),
-      );
-      return;
-    }
+    if (at === 'each') return this.playNext(entrances.map((_, index) => ({ ...step, at: index + 1 })));
     const nodes = this.nodesAt(at);
     // Behind a proxy, a different node may serve the request, so a rejection cannot be required.
     const isBehindProxy = step.expect === 'refusal' && nodes.some((node) => !this.run.members.includes(node));
@@ -337,6 +335,13 @@ export class Script {
     if (this.isRenumbering || this.isTentative) this.renumber(this.lastServedBy);
     this.isTentative = false;
     this.isRenumbering = false;
+    if (!this.options.looksAgain) return;
+    const targets = this.numbered.map((_, index) => this.entranceOf(index + 1));
+    this.playNext(secondLook(retrying, this.options.lateReads, targets));
+  }
+
+  private playNext(steps: readonly Step[]): void {
+    (this.sweepRounds === null ? this.steps : this.round).unshift(...steps);
   }
 
   private withLeaderFirst(leader: NodeId): readonly NodeId[] {

@@ -9,7 +9,7 @@ const rejoining: Step = { wait: 300, isPaced: true };
 
 /** A leader that is spared is node 1. */
 export function stepsOfTurns(
-  { withoutEachNode: fault, steps, sparesLeader }: Turns,
+  { withoutEachNode: fault, steps, sparesLeader, isOnce }: Turns,
   nodes: number,
   hasLeader: boolean,
   hasFixedLeader: boolean,
@@ -22,7 +22,9 @@ export function stepsOfTurns(
     return hasLeader ? others : others[position % others.length]!;
   };
   const isSpared = hasFixedLeader || (hasLeader && sparesLeader === true);
-  return numbers.slice(isSpared ? 1 : 0).flatMap((away): readonly Step[] => [
+  const candidates = numbers.slice(isSpared ? 1 : 0);
+  const turns = isOnce === true ? candidates.slice(0, 1) : candidates;
+  return turns.flatMap((away): readonly Step[] => [
     { ...fault, nodes: [away] },
     ...steps.map((step, position) => ({
       ...step,

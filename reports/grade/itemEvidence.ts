@@ -1,5 +1,5 @@
 /** Says where an item's trials ran, and what was checked in them. */
-import type { GradedTrial, ItemGrade, Runtime } from '../../harness/contract/grading.ts';
+import { textIn, type GradedTrial, type ItemGrade, type Runtime } from '../../harness/contract/grading.ts';
 import type { GradeWords } from './words.ts';
 
 const runtimes: readonly Runtime[] = ['sim', 'process'];
@@ -17,6 +17,17 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
   if (setAside.length > 0) places.push(`${evidence.setAside}: ${setAside.join(', ')}.`);
   const hasInvariants = trials.some(({ invariants = [] }) => invariants.length > 0);
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
+}
+
+/** One for each violation that was seen, but for which no item takes points. */
+export function unchargedLines(
+  items: readonly ItemGrade[],
+  { evidence }: GradeWords,
+  language: string,
+): readonly string[] {
+  return items
+    .flatMap(({ uncharged = [] }) => uncharged)
+    .map(({ name, why = '' }) => `${evidence.uncharged} (${name}): ${textIn(why, language)}`);
 }
 
 export function runtimeOf({ runtime = 'process' }: GradedTrial): Runtime {

@@ -91,6 +91,7 @@ export function renderSubmission(page: SubmissionPage): string {
             />
           </>
         )}
+        <Uncharged items={visibleItems} {...part} />
         <Earned earned={earned} hidden={hidden} {...part} />
         <Omitted
           omitted={(grade.omitted ?? []).filter(({ id }) => !hidden.some((item) => item.id === id))}
@@ -157,6 +158,21 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
         </ul>
       </details>
     </header>
+  );
+}
+
+function Uncharged({ items, words, language }: Part & { readonly items: readonly ItemGrade[] }): JSX.Element {
+  const trials = items.flatMap(({ uncharged = [] }) => uncharged);
+  return (
+    <>
+      {trials.map((trial) => (
+        <section key={trial.repeat}>
+          <h2>{words.evidence.uncharged}</h2>
+          <p class="explanation">{visible(textIn(trial.why ?? '', language), 1000)}</p>
+          <Repeat trial={trial} words={words} language={language} />
+        </section>
+      ))}
+    </>
   );
 }
 

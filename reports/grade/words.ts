@@ -40,6 +40,7 @@ export interface GradeWords {
       | 'native'
       | 'notSimulated'
       | 'setAside'
+      | 'uncharged'
       | 'where'
       | 'rules',
       string
@@ -116,6 +117,7 @@ const english: GradeWords = {
     historyAndState: "Evidence: the responses to clients, and the nodes' state.",
     repeats:
       'Simulated tests run in virtual time, so they give the same result every time, however busy the machine is.',
+    uncharged: 'A violation that costs no points',
     setAside: 'Not counted, because the situation did not arise',
     native: 'needed --native',
     notSimulated: 'not simulated',
@@ -196,6 +198,7 @@ const spanish: GradeWords = {
     historyAndState: 'Evidencia: las respuestas a los clientes y el estado de los nodos.',
     repeats:
       'Las pruebas simuladas corren en tiempo virtual, así que siempre dan el mismo resultado, sea cual sea la carga de la máquina.',
+    uncharged: 'Una violación que no resta puntos',
     setAside: 'No se cuenta, porque la situación no llegó a darse',
     native: 'necesitó --native',
     notSimulated: 'sin simular',

@@ -1,7 +1,12 @@
 /** Prints grades for the terminal, as JSON, or for a reporter. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runtimeOf, whyNative, whyNotSimulated } from '../../../reports/grade/itemEvidence.ts';
+import {
+  runtimeOf,
+  unchargedLines,
+  whyNative,
+  whyNotSimulated,
+} from '../../../reports/grade/itemEvidence.ts';
 import { headline, legible, truncated } from '../../../reports/data/text.ts';
 import { accountOf, type AccountList } from '../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
@@ -93,6 +98,7 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
       ...(problem === undefined
         ? items.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
         : [`  ${headline(problem.explanation)}`]),
+      ...unchargedLines(items, words, language).map((line) => `  ${headline(line)}`),
       ...whyNative(items)
         .slice(0, 1)
         .map((why) => `  ${words.evidence.native}: ${headline(why)}`),

@@ -23,6 +23,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   {
     name: 'forgets-after-kill',
     mistake: message('mistake-forgets-after-kill'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: stores,
     nodesMin: 1,
     workload: 'register',

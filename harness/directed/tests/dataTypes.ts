@@ -87,6 +87,7 @@ export const dataTypeTests: readonly DirectedTest[] = [
   {
     name: 'missed-additions',
     mistake: message('mistake-missed-additions'),
+    owns: 'diverged',
     models: ['crdt'],
     workload: 'counter',
     level: 'no-lost-writes',

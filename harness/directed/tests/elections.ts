@@ -58,6 +58,7 @@ export const electionTests: readonly DirectedTest[] = [
   {
     name: 'confirmed-unsent',
     mistake: message('mistake-confirmed-unsent'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -61,6 +61,7 @@ export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'late-node-leads',
     mistake: message('mistake-late-node-leads'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -77,6 +78,7 @@ export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'longer-log-leads',
     mistake: message('mistake-longer-log-leads'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -138,6 +140,7 @@ export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'missed-then-leads',
     mistake: message('mistake-missed-then-leads'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -157,6 +160,7 @@ export const leaderTests: readonly DirectedTest[] = [
   {
     name: 'leader-lost',
     mistake: message('mistake-leader-lost'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -82,6 +82,7 @@ export const longLifeTests: readonly DirectedTest[] = [
   {
     name: 'restart-after-many',
     mistake: message('mistake-restart-after-many'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: [...singleCopy, 'eventual', 'causal'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -93,11 +94,14 @@ export const longLifeTests: readonly DirectedTest[] = [
       { start: 'kill', nodes: 'all' },
       { stop: 'kill' },
       { ask: 'read', at: 'any', expect: 'answer', since: message('all-up-again') },
+      // The kill may have kept the last write from one node, and a final read would not look for it at the others.
+      { ask: 'read', key: `entry-${entries}`, at: 'any', isFiller: true },
     ],
   },
   {
     name: 'far-behind-then-leads',
     mistake: message('mistake-far-behind-then-leads'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['raft', 'leader-follower'],
     options: failover,
     workload: 'register',

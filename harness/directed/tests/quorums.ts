@@ -34,6 +34,7 @@ export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'read-goes-back',
     mistake: message('mistake-read-goes-back'),
+    owns: 'unstable-read',
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -79,6 +80,7 @@ export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'replicas-differ',
     mistake: message('mistake-replicas-differ'),
+    owns: 'stale-read',
     models: ['quorum'],
     options: majority,
     workload: 'register',
@@ -103,6 +105,7 @@ export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'read-one-write-all',
     mistake: message('mistake-read-one-write-all'),
+    owns: 'unstable-read',
     models: ['quorum'],
     options: { r: 1, w: 3 },
     workload: 'register',
@@ -159,6 +162,7 @@ export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'missed-write',
     mistake: message('mistake-missed-write'),
+    owns: 'diverged',
     models: ['quorum'],
     options: { level: 'ONE', readRepair: 'off' },
     workload: 'register',
@@ -175,6 +179,7 @@ export const quorumTests: readonly DirectedTest[] = [
   {
     name: 'never-repaired',
     mistake: message('mistake-never-repaired'),
+    owns: 'diverged',
     models: ['quorum'],
     options: { ...majority, n: 0 },
     workload: 'register',

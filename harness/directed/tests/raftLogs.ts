@@ -10,6 +10,61 @@ const delayMs = 3000;
 const windowMs = 110;
 const delayEntries: Step = { start: 'slow', from: [1], to: [2], delayMs };
 
+/** With either of nodes 1 and 2, they are a majority of three or five nodes. */
+const voters = [3, 4] as const;
+
+/**
+ * The paused and isolated node campaigns alone, since the voters have only just restarted. It is cut off again when it has
+ * received `count` messages.
+ */
+const leadBriefly = (node: number, count: number): readonly Step[] => [
+  { wait: 'timeout' },
+  { stop: 'kill' },
+  rejoin(`${node}`),
+  { hold: { node, after: { direction: 'received', count } } },
+  { stop: 'pause', as: `${node}` },
+  { wait: 120 * count },
+  isolate([node], `${node}`),
+  { hold: null },
+];
+
+const suspend = (node: number): readonly Step[] => [
+  isolate([node], `${node}`),
+  { start: 'kill', nodes: voters },
+  // A heartbeat that is handled after the pause would restart its timer.
+  { wait: 30 },
+  { start: 'pause', nodes: [node], as: `${node}` },
+];
+
+/**
+ * Figure 8 for a leader that begins its term with an entry of its own. That entry waits behind a backlog of three entries for
+ * each wave, so any batch up to that size arrives without it. `refusals` is how many messages the leader needs to find the
+ * end of a voter's log.
+ */
+const commitFirstBatch = (key: string, waves: number, refusals: number): readonly Step[] => [
+  ...settle(key),
+  isolate([1], 'backlog'),
+  isolate([5], 'away'),
+  ...suspend(2),
+  ...Array.from({ length: waves }, (_, wave): readonly Step[] => [
+    ...stranded(1, `${key}${wave}`, 3),
+    { wait: 'answers' },
+  ]).flat(),
+  // Node 2 wins a term, and its first entry reaches nobody.
+  ...leadBriefly(2, 1),
+  // Node 1 learns of that term, and steps down.
+  rejoin('backlog'),
+  { wait: 150, isPaced: true },
+  ...suspend(1),
+  // It receives a vote, the refusals, and the acknowledgement of one batch.
+  ...leadBriefly(1, refusals + 2),
+  // Node 2's log ends in a later term than that batch, so it can still be elected.
+  rejoin('2'),
+  write(key, 2, [2, ...voters]),
+  heal,
+  read(`${key}0-1`),
+];
+
 export const raftLogTests: readonly DirectedTest[] = [
   {
     ...raftTest,
@@ -36,6 +91,7 @@ export const raftLogTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'overtaken-entries',
     mistake: message('mistake-overtaken-entries'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['durable-log', 'monotonic-commit', 'leader-completeness'],
     steps: [
       // The leader needs node 2 for a majority.
@@ -59,6 +115,7 @@ export const raftLogTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'old-term-committed',
     mistake: message('mistake-old-term-committed'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -82,6 +139,16 @@ export const raftLogTests: readonly DirectedTest[] = [
       heal,
       read('x'),
     ],
+  },
+  {
+    ...raftTest,
+    name: 'old-batch-committed',
+    mistake: message('mistake-old-batch-committed'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
+    invariants: ['leader-completeness', 'state-machine-safety'],
+    readsAll: true,
+    // A leader goes back either to the end of a follower's log at once, or by one entry at a time.
+    steps: [...depose(), ...commitFirstBatch('a', 6, 1), ...commitFirstBatch('b', 1, 3), read('x')],
   },
   {
     ...raftTest,
@@ -109,6 +176,7 @@ export const raftLogTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'replaced-entries-return',
     mistake: message('mistake-replaced-entries-return'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['durable-log', 'log-matching', 'state-machine-safety', 'leader-completeness'],
     steps: [
       ...depose(stranded(1, 'lost', 3)),

@@ -258,6 +258,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'shorter-log-campaigns',
     mistake: message('mistake-shorter-log-campaigns'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -271,6 +272,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'older-log-campaigns',
     mistake: message('mistake-older-log-campaigns'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [...depose(stranded(1, 'lost', 3)), ...campaignBehindLeader(2, 'deposed')],
   },

@@ -18,6 +18,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'missed-while-away',
     mistake: message('mistake-missed-while-away'),
+    owns: 'diverged',
     models: ['eventual', 'causal', 'crdt', 'leader-follower'],
     options: { reads: 'any' },
     workload: 'register',
@@ -92,6 +93,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'older-arrives',
     mistake: message('mistake-older-arrives'),
+    shownBy: ['wrong-result'],
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -109,6 +111,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'copy-wins',
     mistake: message('mistake-copy-wins'),
+    shownBy: ['wrong-result'],
     models: ['eventual', 'causal', 'crdt'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -125,6 +128,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'seen-elsewhere',
     mistake: message('mistake-seen-elsewhere'),
+    shownBy: ['wrong-result'],
     models: ['causal'],
     options: { sessions: 'roaming' },
     workload: 'session',
@@ -153,6 +157,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'deleted-comes-back',
     mistake: message('mistake-deleted-comes-back'),
+    shownBy: ['wrong-result'],
     models: ['eventual'],
     workload: 'deletion',
     level: 'no-lost-writes',
@@ -169,6 +174,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'effect-before-cause',
     mistake: message('mistake-effect-before-cause'),
+    shownBy: ['wrong-result'],
     models: ['causal'],
     workload: 'session',
     level: 'cc',
@@ -203,6 +209,7 @@ export const replicaTests: readonly DirectedTest[] = [
   {
     name: 'state-replaced',
     mistake: message('mistake-state-replaced'),
+    shownBy: ['wrong-result'],
     models: ['causal'],
     workload: 'session',
     level: 'read-your-writes',

@@ -30,6 +30,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'stale-read',
     mistake: message('mistake-stale-read'),
+    owns: 'stale-read',
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',
@@ -46,6 +47,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'old-leader-reads',
     mistake: message('mistake-old-leader-reads'),
+    owns: 'stale-read',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -62,6 +64,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'no-majority',
     mistake: message('mistake-no-majority'),
+    shownBy: ['not-refused', 'lost-write'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -80,6 +83,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'confirmed-too-early',
     mistake: message('mistake-confirmed-too-early'),
+    shownBy: ['lost-write'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -97,6 +101,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'minority-of-two',
     mistake: message('mistake-minority-of-two'),
+    shownBy: ['not-refused', 'lost-write'],
     models: ['quorum', 'raft', 'leader-follower'],
     nodesMin: 5,
     options: failover,
@@ -116,6 +121,8 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'failed-but-stored',
     mistake: message('mistake-failed-but-stored'),
+    shownBy: ['aborted-read', 'wrong-result'],
+    owns: 'aborted-read',
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -132,6 +139,7 @@ export const singleCopyTests: readonly DirectedTest[] = [
   {
     name: 'followers-forget',
     mistake: message('mistake-followers-forget'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',

@@ -62,6 +62,7 @@ export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'partition-during-write',
     mistake: message('mistake-partition-during-write'),
+    shownBy: ['lost-write'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: failover,
     workload: 'register',
@@ -81,6 +82,7 @@ export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'partition-during-read',
     mistake: message('mistake-partition-during-read'),
+    owns: 'unstable-read',
     models: ['quorum'],
     workload: 'register',
     level: 'linearizable',
@@ -89,6 +91,7 @@ export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'crash-during-write',
     mistake: message('mistake-crash-during-write'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',

@@ -6,6 +6,7 @@ import {
   type ItemGrade,
   type SubmissionGrade,
 } from '../../contract/grading.ts';
+import { unchargedLines } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { localized } from '../../contract/messages/index.ts';
 
@@ -20,6 +21,7 @@ export function feedbackOf({ items, problem }: SubmissionGrade, language: string
   return [
     ...(problem === undefined ? [] : [localized(problem, language).explanation]),
     ...(problem === undefined ? lines : []),
+    ...unchargedLines(localized(shown, language), words, language),
     ...(hidden.length === 0
       ? []
       : [`${words.hidden}: ${words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}`]),

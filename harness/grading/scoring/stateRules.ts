@@ -1,9 +1,10 @@
-/** Which items a program's sampled state can cost: by breaking an invariant, or by being absent where the rubric requires it. */
+/** Which items a program loses if its state is absent where the rubric requires it. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import { faultsIn } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
+import { catchAllAfter } from './attribution.ts';
 
 /** The fields of a Raft's state, with an invariant that is checked whenever they are all usable. */
 const neededFields: readonly (readonly [fields: readonly string[], InvariantName])[] = [
@@ -11,24 +12,6 @@ const neededFields: readonly (readonly [fields: readonly string[], InvariantName
   [['"votedFor"'], 'one-vote-per-term'],
   [['"log"', '"commit"'], 'log-matching'],
 ];
-
-/**
- * One mistake breaks its invariant in many directed tests, and should not cost all their items. So if a test is not about
- * the invariant and its history is valid, the next item with random runs pays instead. Undefined if `item` itself does.
- */
-export function chargedItem(rubric: Rubric, item: RubricItem, trial: GradedTrial): RubricItem | undefined {
-  const test = directedTestNamed(trial.name);
-  const { brokenInvariant } = trial;
-  if (test === undefined || brokenInvariant === undefined) return undefined;
-  return test.invariants?.some((name) => name === brokenInvariant) === true
-    ? undefined
-    : catchAllAfter(rubric, item);
-}
-
-/** The trial, judged by its history alone. */
-export function excused({ why: _, advice: __, evidence: ___, ...trial }: GradedTrial): GradedTrial {
-  return { ...trial, outcome: 'held' };
-}
 
 /** If the rubric sets `state`, hiding it loses every item that a broken invariant could cost. */
 export function requireState(rubric: Rubric, item: RubricItem, grade: ItemGrade): ItemGrade {
@@ -57,16 +40,6 @@ function mayBeTooShort({ name, runtime, invariants }: GradedTrial): boolean {
   return (
     runtime === 'process' && invariants?.length === 0 && test !== undefined && faultsIn(test).length === 0
   );
-}
-
-function catchAllAfter({ items }: Rubric, item: RubricItem): RubricItem | undefined {
-  if (item.random !== undefined) return undefined;
-  return items
-    .slice(items.findIndex(({ id }) => id === item.id) + 1)
-    .find(
-      ({ random, program, policy = 'all' }) =>
-        random !== undefined && program === item.program && policy === 'all',
-    );
 }
 
 function missingState(

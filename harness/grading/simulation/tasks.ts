@@ -6,6 +6,7 @@ import { judgeTrial, trialOf, type Trial } from '../../campaign/trials/trial.ts'
 import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
 import type { WorkerPool } from '../../engine/workerPool.ts';
 import type { CallLimit, Simulated } from '../../simulator/simulation.ts';
+import { symptomEvidence } from '../scoring/symptoms.ts';
 import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
@@ -25,7 +26,8 @@ export interface SimTask extends SimRun {
   readonly reportLanguage?: Language;
 }
 
-export interface SimFinding extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace'> {
+export interface SimFinding
+  extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
   readonly systemCalls: number;
@@ -43,6 +45,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
   return {
     ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
     ...stateEvidence(results),
+    ...symptomEvidence(plan.config.test, results, simulated.history),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),
     systemCalls: simulated.systemCalls ?? 0,

@@ -1,15 +1,12 @@
-/** Runs the items of a rubric for one submission, in order, but those about availability early. Skips trials that can no longer change the score. */
+/** Runs the items of a rubric for one submission, in order, but those about availability and repair early. Skips trials that can no longer change the score. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
 import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
-import { chargedItem, excused, requireState } from '../scoring/stateRules.ts';
-import {
-  asPrevented,
-  isAboutAvailability,
-  provesUnavailable,
-  reportedOnce,
-} from '../scoring/unavailability.ts';
+import { chargedItems, excused, reportedOnce, runsEarly } from '../scoring/attribution.ts';
+import { Charges, withCharges } from '../scoring/charges.ts';
+import { requireState } from '../scoring/stateRules.ts';
+import { asPrevented, provesUnavailable } from '../scoring/unavailability.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
 import { secondsOf, type SimulationSpeed } from './estimate.ts';
 import { atPace, needsPace, paceFrom, paceTrialOf } from './pacing.ts';
@@ -64,8 +61,7 @@ class ItemsRun {
   /** By program. */
   private readonly simulators = new Map<string | undefined, Simulator>();
   private readonly realRuns = new RealRuns();
-  /** By the id of the item that is charged for them: the earlier trials that broke an unrelated invariant. */
-  private readonly charges = new Map<string, readonly GradedTrial[]>();
+  private readonly charges = new Charges();
 
   /** By program, once it has been measured. */
   private readonly paces = new Map<string | undefined, Pace | undefined>();
@@ -91,7 +87,7 @@ class ItemsRun {
       graded.push(grade);
     }
     const programs = [...new Set(items.map(({ program }) => program))];
-    const reported = programs.flatMap((program) => reportedOnce(this.gradesOf(program)));
+    const reported = programs.flatMap((program) => this.finalGradesOf(program));
     return items.map((item) => reported.find(({ id }) => id === item.id)!);
   }
 
@@ -110,12 +106,28 @@ class ItemsRun {
       .flatMap((item) => this.graded.filter(({ id }) => id === item.id));
   }
 
+  /** An item may be charged after its turn, so charges are entered last. */
+  private finalGradesOf(program: string | undefined): readonly ItemGrade[] {
+    const grades = this.gradesOf(program).map((grade) => {
+      const item = this.rubric.items.find(({ id }) => id === grade.id)!;
+      const entered = grade.trials.filter(({ isCharged }) => isCharged === true).length;
+      return withCharges(item, grade, this.chargesAgainst(item).slice(entered));
+    });
+    return this.charges.withUncharged(reportedOnce(grades), this.rubric.items);
+  }
+
+  /** In the order in which they were found. A lack of durability is paid for once. */
+  private chargesAgainst(item: RubricItem): readonly GradedTrial[] {
+    const crashes = mayCrash(item, this.graded);
+    return this.charges.against(item).filter((trial) => crashes || !killsNodes(trial));
+  }
+
   private nextItem(): RubricItem {
     const { ungraded } = this;
     const next = ungraded[0]!;
     const isReady = ({ program, requires = [] }: RubricItem): boolean =>
       program === next.program && ungraded.every(({ id }) => !requires.includes(id));
-    return ungraded.find((item) => isAboutAvailability(item) && isReady(item)) ?? next;
+    return ungraded.find((item) => runsEarly(item) && isReady(item)) ?? next;
   }
 
   /** The real run that starts a program mostly waits, so a simulated measurement of its pace can share that time. */
@@ -145,6 +157,7 @@ class ItemsRun {
     const { trial, context } = measurement;
     const runs = trial && (await runPlanned(trial, context));
     const measured = runs?.at(-1);
+    if (measured?.outcome === 'violated') this.charges.add(measured, item, []);
     this.paces.set(program, measured && paceFrom(measured, context.program));
     for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
   }
@@ -176,8 +189,8 @@ class ItemsRun {
     if ('status' in plan)
       return prerequisite === undefined || plan.status === 'broken' ? plan : blockedItem(item, prerequisite);
     const context = this.contextOf(item, plan);
-    const charge = this.charges.get(item.id)?.find((trial) => crashes || !killsNodes(trial));
-    const [listed, counted]: [GradedTrial[], GradedTrial[]] = charge ? [[charge], [charge]] : [[], []];
+    const listed = [...this.chargesAgainst(item)];
+    const counted = [...listed];
     const planned = plan.trials.length + counted.length;
     for (const trial of plan.trials) {
       if (prerequisite === undefined && !isDecided(item, counted, planned)) {
@@ -194,11 +207,11 @@ class ItemsRun {
     return requireState(rubric, item, { ...gradeOfItem(item, counted, planned), trials: listed });
   }
 
-  /** Passes a broken invariant on to a later item, unless the trial's test is about that invariant. */
+  /** Passes a violation on to the items that own it, unless it shows the mistake of the trial's own test. */
   private attribute(trial: GradedTrial, item: RubricItem): GradedTrial {
-    const charged = chargedItem(this.rubric, item, trial);
-    if (charged === undefined) return trial;
-    this.charges.set(charged.id, [...(this.charges.get(charged.id) ?? []), trial]);
+    const owners = chargedItems(this.rubric, item, trial, this.graded);
+    if (owners.length === 0) return trial;
+    this.charges.add(trial, item, owners);
     return excused(trial);
   }
 

@@ -33,6 +33,7 @@ import { waitForSpace, watchSpace } from '../../runtime/process/diskSpace.ts';
 import { failedProgramOf } from '../blame/failedProgram.ts';
 import { failureOf } from '../blame/failure.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
+import { symptomEvidence } from '../scoring/symptoms.ts';
 import { explanations } from './explanations.ts';
 import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -119,6 +120,7 @@ export async function runTrial(
     outcome,
     ...details,
     ...stateEvidence(results),
+    ...symptomEvidence(options.test, results, history),
     ...paceEvidence(options.test, history),
     ...(why !== undefined && { why: typeof why === 'string' ? relativePaths(results, why) : why }),
     ...(outcome === 'violated' && explanations(folder, history, results)),

@@ -8,6 +8,7 @@ import { runCommand } from '../../command.ts';
 import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { missingProgram, needs } from '../../programs.ts';
+import { gradeVariant, rubricOf } from '../grading/catalogue/rule.ts';
 import { playVariant, variantOf } from './variants.ts';
 
 async function fails(variant: Variant, test: string): Promise<boolean> {
@@ -72,6 +73,24 @@ describe("a program's mistake", () => {
     assert.equal(await fails(eager, 'no-majority'), true);
     assert.equal(await fails(eager, 'failed-but-stored'), false);
   });
+
+  itLong(
+    'of reading before a new leader has applied its log costs fresh reads, and loses no write',
+    async () => {
+      const readsAtOnce = above(
+        'store_entry(last_index() + 1, {"term": node.term, "command": command})',
+        'if command["op"] == "get":',
+        '    return execute(values, command)',
+      );
+      const hasty = variantOf('raft', 'no-no-op', readsAtOnce);
+      const tests = ['stale-read', 'confirmed-too-early', 'leader-lost', 'forgets-after-kill'];
+      const { items } = await gradeVariant(hasty, rubricOf(hasty.family, 'sim', tests));
+      assert.deepEqual(
+        items.map(({ status }) => status),
+        ['failed', 'passed', 'passed', 'passed'],
+      );
+    },
+  );
 
   it('of showing writes late fails the tests about fresh reads, and no others', async () => {
     const late = variantOf(

@@ -1,7 +1,8 @@
 /** The tests of Raft's rules find one-line mistakes in a Python Raft, whose messages and timeouts they do not know. */
 import assert from 'node:assert/strict';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
-import { isLong } from '../../depth.ts';
+import { remove, replace } from '../../../harness/grading/catalogue/edits.ts';
+import { isLong, itLong } from '../../depth.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { playVariant, variantOf } from './variants.ts';
 
@@ -27,6 +28,17 @@ describe("the tests of Raft's rules", () => {
       const [failure] = (await playVariant(test, { ...variantOf('raft', mistake), hasState: true })).failures;
       const named: readonly string[] = directedTestNamed(test)?.invariants ?? [];
       assert(named.includes(failure?.kind ?? ''), failure?.explanation);
+    });
+
+  for (const [test, size, styles] of [
+    [it, 16, []],
+    [itLong, 2, ['backs-off-by-one']],
+  ] as const)
+    test(`old-batch-committed finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
+      const batches = replace('"entries": entries,', `"entries": entries[:${size}],`);
+      const variant = variantOf('raft', ...styles, batches, remove(' and log[index]["term"] == node.term'));
+      const { failures } = await playVariant('old-batch-committed', { ...variant, hasState: true });
+      assert.equal(failures[0]?.kind, 'leader-completeness');
     });
 
   // directedTests.test.ts plays all of them on the reference Raft, in which pre-vote keeps these situations from arising.

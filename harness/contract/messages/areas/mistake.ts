@@ -34,6 +34,14 @@ export const mistakeMessages = {
     en: () => 'stops serving when one node is killed',
     es: () => 'deja de atender cuando cae un nodo',
   }),
+  'mistake-follower-down': entry({
+    en: () => 'stops serving when a follower is killed',
+    es: () => 'deja de atender cuando cae un seguidor',
+  }),
+  'mistake-leader-down': entry({
+    en: () => 'never replaces a leader that is killed',
+    es: () => 'nunca reemplaza a un líder caído',
+  }),
   'mistake-missed-twice': entry({
     en: () => 'does not repair a replica each time that it reconnects',
     es: () => 'no repara una réplica cada vez que se reconecta',
@@ -242,6 +250,12 @@ export const mistakeMessages = {
     en: () => 'commits an entry of an earlier term by counting its replicas (Figure 8 of the Raft paper)',
     es: () =>
       'confirma una entrada de un término anterior contando sus réplicas (figura 8 del artículo de Raft)',
+  }),
+  'mistake-old-batch-committed': entry({
+    en: () =>
+      "commits a batch of earlier terms' entries before an entry of its own term has reached a majority",
+    es: () =>
+      'confirma un lote de entradas de términos anteriores antes de que una de su propio término llegue a una mayoría',
   }),
   'mistake-replaced-but-acknowledged': entry({
     en: () => 'acknowledges a write although an entry of the next leader has taken its place',

@@ -72,7 +72,10 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   runtime: 'auto',
   items: [
     starts('write-and-read'),
-    ...singleCopyItems(...overlappingWrites, 'many-updates'),
+    ...singleCopyItems(
+      [...overlappingWrites, 'many-updates'],
+      ['leader-away', 'follower-down', 'leader-down'],
+    ),
     ...leaderItems,
     durable(
       10,
@@ -90,8 +93,13 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
 
 /** The tests that Raft adds, most of them of its own rules, by the item that they join. */
 const raftTests: Readonly<Record<string, readonly string[]>> = {
-  available: ['leader-away'],
-  'leader-lost': ['shorter-log-campaigns', 'older-log-campaigns', 'old-term-committed', 'overtaken-entries'],
+  'leader-lost': [
+    'shorter-log-campaigns',
+    'older-log-campaigns',
+    'old-term-committed',
+    'old-batch-committed',
+    'overtaken-entries',
+  ],
   replaced: [
     'old-leader-meets-follower',
     'replaced-but-acknowledged',
@@ -112,11 +120,8 @@ const withTests = (rubric: Rubric, more: typeof raftTests): Rubric => ({
 });
 
 export const raft = withTests(rubricOf('raft', 'Raft', underFaults(15, 20)), raftTests);
-export const leaderFollower = withTests(
-  rubricOf(
-    'leader-follower',
-    { en: 'Leader-follower replication', es: 'Líder y seguidores' },
-    { ...underFaults(15), tests: ['missed-while-away'] },
-  ),
-  { available: ['leader-away'] },
+export const leaderFollower = rubricOf(
+  'leader-follower',
+  { en: 'Leader-follower replication', es: 'Líder y seguidores' },
+  { ...underFaults(15), tests: ['missed-while-away'] },
 );

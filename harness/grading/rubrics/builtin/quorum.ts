@@ -16,7 +16,7 @@ export const quorum: Rubric = {
   runtime: 'auto',
   items: [
     starts('write-and-read'),
-    ...singleCopyItems('replicas-differ'),
+    ...singleCopyItems(['replicas-differ'], ['one-node-down']),
     {
       id: 'versions',
       title: {

@@ -48,8 +48,11 @@ export const underFaults = (points: number, simulatedSeeds = 12): RubricItem => 
 
 export const overlappingWrites = ['writes-at-one-node', 'writes-at-two-nodes'] as const;
 
-/** For systems that behave like a single copy of the data. `readTests` are further tests for `fresh-reads`. */
-export const singleCopyItems = (...readTests: readonly string[]): readonly RubricItem[] => [
+/** For systems that behave like a single copy of the data. Takes further tests for `fresh-reads` and `available`. */
+export const singleCopyItems = (
+  readTests: readonly string[],
+  absenceTests: readonly string[],
+): readonly RubricItem[] => [
   {
     id: 'fresh-reads',
     title: {
@@ -77,7 +80,7 @@ export const singleCopyItems = (...readTests: readonly string[]): readonly Rubri
       es: 'Sigue disponible con uno de los tres nodos caído',
     },
     points: 10,
-    tests: ['one-node-away', 'one-node-silent'],
+    tests: ['one-node-away', 'one-node-silent', ...absenceTests],
     policy: 'proportional',
     requires: ['starts'],
   },

@@ -31,7 +31,7 @@ export function harmfulIn({ mistakes }: Family, style: Style | undefined): reado
   return mistakes.filter(({ harmlessIn = {} }) => style === undefined || !(style.name in harmlessIn));
 }
 
-function gradeVariant(variant: Variant, rubric: Rubric): Promise<SubmissionGrade> {
+export function gradeVariant(variant: Variant, rubric: Rubric): Promise<SubmissionGrade> {
   return withTemporaryFolder('ordeal-catalogue-', async (out) => {
     const folder = writeVariant(variant, join(out, 'programs'));
     const [graded] = await gradeFolders([folder], rubric, out, { jobs: 1 });

@@ -7,7 +7,8 @@ import {
 } from '../../../../harness/contract/grading.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
 import { gradeOfItem } from '../../../../harness/grading/scoring/itemGrade.ts';
-import { chargedItem, excused, requireState } from '../../../../harness/grading/scoring/stateRules.ts';
+import { chargedItems, excused } from '../../../../harness/grading/scoring/attribution.ts';
+import { requireState } from '../../../../harness/grading/scoring/stateRules.ts';
 import { simulatedOutcomeOf, stateEvidence } from '../../../../harness/grading/trials/outcome.ts';
 import { judged, runs, sampled, twoLeaders } from '../../results/recordedRuns.ts';
 
@@ -37,6 +38,8 @@ function trialOf(run: Recorded, name = plain): GradedTrial {
 }
 
 describe('an invariant that breaks in a directed test', () => {
+  const chargedItem = (rubric: Rubric, source: RubricItem, trial: GradedTrial): RubricItem | undefined =>
+    chargedItems(rubric, source, trial)[0];
   const lostLog = { ...runs.invariant, failure: { ...twoLeaders, kind: 'durable-log' } };
 
   it('is charged to another item only if the test is not about it and its history is valid', () => {

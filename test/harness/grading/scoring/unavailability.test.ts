@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { GradedTrial, ItemGrade, Visibility } from '../../../../harness/contract/grading.ts';
-import { reportedOnce } from '../../../../harness/grading/scoring/unavailability.ts';
+import { reportedOnce } from '../../../../harness/grading/scoring/attribution.ts';
 import { itemGrade } from '../exports/grades.ts';
 
 describe('the item that reports unavailability', () => {

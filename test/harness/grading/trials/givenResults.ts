@@ -27,7 +27,7 @@ export function recorded(name: RunName, changes: Partial<SimFinding> = {}): Simu
   });
 }
 
-function runnersOf(simulate: Simulate, real: RealResult, retry: RealResult): Runners {
+export function runnersOf(simulate: Simulate, real: RealResult, retry: RealResult): Runners {
   return {
     openWorkers: () => ({
       add: (task) => ({ result: () => Promise.resolve(task).then(simulate), cancel: () => undefined }),

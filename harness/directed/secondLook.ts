@@ -1,0 +1,25 @@
+/**
+ * Looks for a write that a read has missed, to tell a lost write from a stale read. The miss stays in the history, and a
+ * correct program never gets these steps.
+ */
+import type { NodeId } from '../base/ids.ts';
+import type { OperationStep } from './directedTest.ts';
+import type { LateReads } from './lateReads.ts';
+import type { RetryingOperation } from './retryingOperation.ts';
+
+/** The steps to follow an operation. They ask only the nodes that it could have gone to. `numbered` holds the target of each number. */
+export function secondLook(
+  { step, success, nodes }: RetryingOperation,
+  lateReads: LateReads | null,
+  numbered: readonly NodeId[],
+): readonly OperationStep[] {
+  if (success === undefined || step.expect === 'anything') return [];
+  const { invocation, completion } = success;
+  if (lateReads?.missedBy(invocation, completion) === undefined) return [];
+  const onceAt = (node: NodeId) => ({ at: numbered.indexOf(node) + 1, expect: 'anything' }) as const;
+  return [
+    // A new leader may apply its log only once it has committed an entry of its own.
+    { ask: 'write', key: `after-${invocation.index}`, value: 1, ...onceAt(invocation.node!) },
+    ...nodes.map((node) => ({ ask: 'read', key: step.key ?? 'x', ...onceAt(node) })),
+  ];
+}

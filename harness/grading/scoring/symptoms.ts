@@ -1,0 +1,182 @@
+/** Reads the symptoms of a directed test's violation from its history. Whatever is not recognized is a `wrong-result`. */
+import { workloadNamed } from '../../../workloads/index.ts';
+import { nodeBudget } from '../../checkers/budget.ts';
+import { expectations } from '../../checkers/expectations.ts';
+import { operationsOf, type Op, type Operation } from '../../contract/event.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
+import type { GradedTrial } from '../../contract/grading.ts';
+import type { Results } from '../../contract/results.ts';
+import type { Symptom } from '../../contract/symptom.ts';
+import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { History } from '../../history/columns/history.ts';
+import { decidingVerdicts } from '../../results/standing.ts';
+
+type Success = Required<Operation>;
+
+const symptomOfExpectation: Readonly<Record<string, Symptom>> = {
+  'not-refused': 'not-refused',
+  'not-repaired': 'diverged',
+  unanswered: 'incomplete',
+};
+/** What the checkers report of a replica that an update never reached. */
+const anomaliesOfLag: readonly string[] = ['diverged', 'lost-write', 'lost', 'missing-write', 'resurrected'];
+/** Far more than the few overlapping operations of a directed test need. */
+const searchNodesMax = 100_000;
+
+/** Empty unless the history of the directed test `name` has a violation, and nothing failed inside the cluster. */
+export function symptomEvidence(
+  name: string | undefined,
+  results: Results,
+  history: readonly Op[],
+): Pick<GradedTrial, 'symptoms'> {
+  const test = directedTestNamed(name ?? '');
+  if (test === undefined || results.valid !== false || results.internalFailure !== undefined) return {};
+  const { anomalies = [], stats } = results.checkers[expectations.name] ?? {};
+  const symptoms = new Set(anomalies.map(({ kind }) => symptomOfExpectation[kind] ?? 'wrong-result'));
+  for (const symptom of symptomsOfResponses(test, results, history)) symptoms.add(symptom);
+  const isUndecided = decidingVerdicts(results).some(([, { valid }]) => valid === 'unknown');
+  if (isUndecided || results.gaps?.length || stats?.['unserved'] !== undefined) symptoms.add('incomplete');
+  return { symptoms: [...symptoms].sort() };
+}
+
+function symptomsOfResponses(
+  test: DirectedTest,
+  results: Results,
+  history: readonly Op[],
+): readonly Symptom[] {
+  const violated = new Map(decidingVerdicts(results).filter(([, { valid }]) => valid === false));
+  violated.delete(expectations.name);
+  if (violated.size === 0) return [];
+  if (violated.has('linearizable') || violated.has('regular'))
+    return singleCopySymptoms(history, {
+      looksAgain: looksAgain(test),
+      isAtomic: violated.has('linearizable'),
+    });
+  const kinds = [...violated.values()].flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
+  const mayBeLag = kinds.includes('diverged') && kinds.every((kind) => anomaliesOfLag.includes(kind));
+  return mayBeLag ? divergenceSymptoms(history) : ['wrong-result'];
+}
+
+interface Reading {
+  /** The test asked every node within reach after a miss, so a write that returns after the next fault was still lost. */
+  readonly looksAgain: boolean;
+  /** Reads have to be linearizable, and not only regular. */
+  readonly isAtomic: boolean;
+}
+
+/** For a violation by registers that must behave as one copy. O(operations²). */
+export function singleCopySymptoms(history: readonly Op[], reading: Reading): readonly Symptom[] {
+  const operations = operationsOf(history);
+  if (operations.some(({ invocation: { f } }) => f !== 'read' && f !== 'write')) return ['wrong-result'];
+  const reads = operations.filter(isSuccess).filter(isRead);
+  const attempts = operations.filter((each) => !isRead(each));
+  const possible = attempts.filter(({ completion }) => completion?.type !== 'fail');
+  const symptoms = new Set<Symptom>();
+  const explained = new Set<Op>();
+  for (const read of reads) {
+    if (read.completion.value !== null && sourceOf(read, possible) === undefined) {
+      symptoms.add(sourceOf(read, attempts) === undefined ? 'wrong-result' : 'aborted-read');
+      explained.add(read.completion);
+    } else if (isStale(read, possible)) {
+      const isFound = witnessesOf(read, history, reading).some(
+        (other) => !isStale(other, possible, read.invocation.index),
+      );
+      symptoms.add(isFound ? 'stale-read' : 'lost-write');
+      explained.add(read.completion);
+    }
+  }
+  if (reading.isAtomic && !isLinearizableWithout(explained, history)) symptoms.add('unstable-read');
+  return symptoms.size === 0 ? ['wrong-result'] : [...symptoms];
+}
+
+/** The reads that tell whether a missed write still exists: the last of each node, among those under the same faults. */
+function witnessesOf(miss: Success, history: readonly Op[], reading: Reading): readonly Success[] {
+  const { key, index } = miss.invocation;
+  const ofKey = operationsOf(history).filter(({ invocation }) => invocation.key === key);
+  // A later write would hide the loss.
+  const overwrite = ofKey.findIndex((each) => !isRead(each) && each.invocation.index > index);
+  const reads = (overwrite < 0 ? ofKey : ofKey.slice(0, overwrite)).filter(isSuccess).filter(isRead);
+  const changes = faultEventsIn(history).filter(({ kind }) => ['start', 'stop', 'heal'].includes(kind));
+  const phaseOf = ({ invocation }: Success): number =>
+    changes.findLastIndex((change) => change.index < invocation.index);
+  const phase = phaseOf(reading.looksAgain ? miss : reads.at(-1)!);
+  // The final reads of a key may all go to one node, so they are joined by the steps' last reads after a fault.
+  const isFinal = changes[phase]?.kind === 'heal';
+  const joined = isFinal ? reads.map(phaseOf).findLast((each) => each >= 0 && each < phase) : undefined;
+  const inPhase = reads.filter((read) => [phase, joined].includes(phaseOf(read)));
+  return [...new Map(inPhase.map((read) => [read.completion.node, read])).values()];
+}
+
+/** Whether an acknowledged write had replaced the read's value by the event `atIndex`. */
+function isStale(read: Success, writes: readonly Operation[], atIndex = read.invocation.index): boolean {
+  const source = sourceOf(read, writes);
+  // A write with an unknown outcome may take effect at any later time.
+  if (source !== undefined && !isSuccess(source)) return false;
+  const writtenAt = source?.completion.index ?? -1;
+  return writes
+    .filter(isSuccess)
+    .some(
+      ({ invocation, completion }) =>
+        invocation.key === read.invocation.key && invocation.index > writtenAt && completion.index < atIndex,
+    );
+}
+
+function sourceOf(
+  { invocation: { key }, completion }: Success,
+  writes: readonly Operation[],
+): Operation | undefined {
+  return writes.findLast(
+    ({ invocation }) =>
+      invocation.key === key && invocation.value === completion.value && invocation.index < completion.index,
+  );
+}
+
+function isLinearizableWithout(completions: ReadonlySet<Op>, history: readonly Op[]): boolean {
+  const rest = history.map((op): Op => (completions.has(op) ? { ...op, type: 'fail', value: null } : op));
+  const checker = workloadNamed('register')!.checker('linearizable')!;
+  return checker.check(History.of(rest), nodeBudget(searchNodesMax)).valid === true;
+}
+
+/** For replicas that end in different states. O(operations²). */
+export function divergenceSymptoms(history: readonly Op[]): readonly Symptom[] {
+  const successes = operationsOf(history).filter(isSuccess);
+  const reads = successes.filter(isRead);
+  if (reads.some((read) => hasGoneBack(read, successes))) return ['wrong-result'];
+  const updates = successes.filter((each) => !isRead(each));
+  const hasReplicated = reads.some((read) => {
+    const source = sourceOf(read, updates);
+    return (
+      read.completion.value !== null &&
+      source !== undefined &&
+      source.completion?.node !== read.completion.node
+    );
+  });
+  // Nodes that share nothing cannot get an order wrong, and must earn nothing by that.
+  return hasReplicated ? ['diverged'] : ['diverged', 'incomplete'];
+}
+
+/** Whether the read returned what its node had held before its own last update. */
+function hasGoneBack(
+  { invocation: { key, index }, completion: { node, value } }: Success,
+  successes: readonly Success[],
+): boolean {
+  const own = successes.filter(
+    ({ invocation, completion }) =>
+      invocation.key === key && completion.node === node && completion.index < index,
+  );
+  const update = own.findLast((each) => !isRead(each));
+  if (update === undefined || update.invocation.value === value) return false;
+  return (
+    value === null ||
+    own.some(({ completion }) => completion.index < update.invocation.index && completion.value === value)
+  );
+}
+
+function isRead({ invocation: { f } }: Operation): boolean {
+  return f === 'read' || f === 'get';
+}
+
+function isSuccess(operation: Operation): operation is Success {
+  return operation.completion?.type === 'ok';
+}

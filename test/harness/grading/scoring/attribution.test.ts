@@ -1,0 +1,125 @@
+import assert from 'node:assert/strict';
+import type { ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
+import type { Symptom } from '../../../../harness/contract/symptom.ts';
+import { unchargedLines } from '../../../../reports/grade/itemEvidence.ts';
+import { gradeWords } from '../../../../reports/grade/words.ts';
+import { item } from '../items.ts';
+import { gradeWith, recorded } from '../trials/givenResults.ts';
+
+/** By test. All others pass. */
+type Violations = Readonly<Record<string, readonly Symptom[]>>;
+
+function graded(
+  items: readonly RubricItem[],
+  violations: Violations,
+  model = 'quorum',
+): Promise<readonly ItemGrade[]> {
+  return gradeWith({ model, runtime: 'sim', items }, (task) => {
+    const symptoms = violations[task.options.test ?? ''];
+    return symptoms === undefined ? recorded('correct')(task) : recorded('stale', { symptoms })(task);
+  });
+}
+
+function statusesOf(grades: readonly ItemGrade[]): string {
+  return grades.map(({ status, blockedBy }) => (blockedBy ? `blocked by ${blockedBy}` : status)).join(', ');
+}
+
+const reads = item('reads', { tests: ['stale-read'] });
+const majority = item('majority', { tests: ['no-majority'] });
+const versions = item('versions', { tests: ['late-writer'] });
+const faults = item('faults', { random: { simulatedSeeds: 3, faults: ['pause'] } });
+const stale: Violations = { 'no-majority': ['stale-read'] };
+const localReads: Violations = { ...stale, 'stale-read': ['stale-read'], 'late-writer': ['unstable-read'] };
+
+describe('a violation in a directed test', () => {
+  const rows: readonly (readonly [string, readonly RubricItem[], Violations, string])[] = [
+    ['goes to an owner that has already passed', [reads, majority], stale, 'failed, passed'],
+    ['goes to a later owner', [majority, reads, faults], stale, 'passed, failed, passed'],
+    ['goes to random runs if no test owns it', [majority, faults], stale, 'passed, failed'],
+    ['stays without an owner', [majority, versions], stale, 'failed, passed'],
+    ['stays if the owner is worth nothing', [{ ...reads, points: 0 }, majority], stale, 'passed, failed'],
+    [
+      'stays if the owner might not lose by it',
+      [{ ...reads, policy: { atLeast: 1 } }, majority],
+      stale,
+      'passed, failed',
+    ],
+    [
+      'stays if the owner has other options',
+      [{ ...reads, options: { handoff: 'off' } }, majority],
+      stale,
+      'passed, failed',
+    ],
+    ['stays hidden', [reads, { ...majority, visibility: 'hidden' }], stale, 'passed, failed'],
+    [
+      "stays beside the test's own symptom",
+      [reads, majority],
+      { ...localReads, 'no-majority': ['not-refused', 'stale-read'] },
+      'failed, failed',
+    ],
+    [
+      'earns nothing in an incomplete run',
+      [reads, majority],
+      { ...localReads, 'no-majority': ['incomplete', 'stale-read'] },
+      'failed, blocked by reads',
+    ],
+    [
+      'blocks only an item whose answer it hides',
+      [versions, reads, majority],
+      localReads,
+      'blocked by reads, failed, passed',
+    ],
+    [
+      'does not hide a second mistake',
+      [reads, versions],
+      { ...localReads, 'late-writer': ['lost-write'] },
+      'failed, failed',
+    ],
+    [
+      'is not blocked by a hidden item',
+      [{ ...reads, visibility: 'hidden' }, versions],
+      localReads,
+      'failed, failed',
+    ],
+  ];
+  for (const [title, items, violations, expected] of rows)
+    it(title, async () => assert.equal(statusesOf(await graded(items, violations)), expected));
+
+  it('is listed once by its owner, whichever of them ran first', async () => {
+    for (const items of [
+      [reads, majority],
+      [majority, reads],
+    ]) {
+      const { trials } = (await graded(items, stale)).find(({ id }) => id === 'reads')!;
+      assert.deepEqual(
+        trials.filter(({ isCharged }) => isCharged).map(({ name }) => name),
+        ['no-majority'],
+      );
+    }
+  });
+
+  it('is put down to missing repair only if the tests of repair fail', async () => {
+    const items = [
+      item('causes', { tests: ['effect-before-cause'] }),
+      item('repair', { tests: ['missed-while-away'] }),
+    ];
+    const diverged: Violations = { 'effect-before-cause': ['diverged'] };
+    assert.equal(statusesOf(await graded(items, diverged, 'causal')), 'failed, passed');
+    const unrepaired: Violations = { ...diverged, 'missed-while-away': ['diverged'] };
+    assert.equal(statusesOf(await graded(items, unrepaired, 'causal')), 'passed, failed');
+  });
+
+  it('is shown at no cost if it was seen only while the pace was measured', async () => {
+    const down: Violations = { 'one-node-down': ['incomplete'] };
+    const grades = await graded([reads], down);
+    assert.equal(statusesOf(grades), 'passed');
+    assert.match(
+      unchargedLines(grades, gradeWords('en'), 'en').join(),
+      /costs no points \(one-node-down\): \w/,
+    );
+    const available = item('available', { tests: ['one-node-away', 'one-node-down'] });
+    const owned = await graded([reads, available], { ...down, 'one-node-away': ['incomplete'] });
+    assert.equal(statusesOf(owned), 'passed, failed');
+    assert.deepEqual(unchargedLines(owned, gradeWords('en'), 'en'), []);
+  });
+});
