@@ -4,9 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Runtime } from '../../harness/contract/grading.ts';
 import { whyNotGradable } from '../../harness/grading/calibration/gradeStyles.ts';
+import { misattributionsOf } from '../../harness/grading/calibration/misattributions.ts';
 import { families } from '../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../harness/grading/catalogue/variant.ts';
-import { deductions, harmfulIn, isCaught, isHidden, rubricOf } from '../harness/grading/catalogue/rule.ts';
+import {
+  deductions,
+  gradeVariant,
+  harmfulIn,
+  isCaught,
+  isHidden,
+  rubricOf,
+} from '../harness/grading/catalogue/rule.ts';
 import type { Unit } from './unit.ts';
 
 const runtimes: readonly Runtime[] = ['sim', 'process'];
@@ -78,6 +86,21 @@ const baseUnits = families.map((family) =>
   ),
 );
 
+const lossUnits = families.flatMap((family) =>
+  family.mistakes.map((mistake): Unit => ({
+    name: `losses: ${family.model} ${mistake.name}`,
+    seconds: gradingSeconds.sim,
+    lacking: () => lackingFor({ family }),
+    run: async () => {
+      const { items } = await gradeVariant({ family, mistake, hasState: true }, rubricOf(family, 'sim'));
+      const wrong = misattributionsOf(family.model, mistake.name, items).map(
+        ({ kind, item }) => `${kind} ${item}`,
+      );
+      return { passed: wrong.length === 0, figure: wrong.join(', ') || 'as expected' };
+    },
+  })),
+);
+
 function ruleUnits(variant: Variant, runtime: Runtime): readonly Unit[] {
   const marks = keepsMarks(variant, runtime);
   if (variant.style === undefined) return [marks];
@@ -98,5 +121,6 @@ const variants: readonly Variant[] = families.flatMap((family) => {
 
 export const styleUnits: readonly Unit[] = [
   ...baseUnits,
+  ...lossUnits,
   ...runtimes.flatMap((runtime) => variants.flatMap((variant) => ruleUnits(variant, runtime))),
 ];

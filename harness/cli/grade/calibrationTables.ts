@@ -11,17 +11,18 @@ const flawLabels: Readonly<Record<Flaw, string>> = {
   'catches nothing': 'catches no bugs',
 };
 
-export function calibrationJson({ items, missed, styles }: Calibration): string {
+export function calibrationJson({ items, missed, misattributions, styles }: Calibration): string {
   const { falseFailures, runs } = styleRate(styles);
   return `${JSON.stringify({
     items: items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) })),
     missed: missed.map(({ name, revealedBy }) => ({ name, revealedBy })),
+    misattributions,
     styles: { runs, falseFailures, interval: wilson(falseFailures, runs), ...styles },
   })}\n`;
 }
 
 export function calibrationTables(
-  { rubric, model, items, bugs, missed, styles }: Calibration,
+  { rubric, model, items, bugs, missed, misattributions, styles }: Calibration,
   columns = Infinity,
 ): string {
   const isRandom = ({ id }: ItemStats): boolean =>
@@ -55,9 +56,19 @@ export function calibrationTables(
       ({ name, revealedBy }, at) =>
         `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
     ),
+    ...misattributionLines(misattributions),
     ...styleLines(styles, columns),
     '',
   ].join('\n');
+}
+
+function misattributionLines(misattributions: Calibration['misattributions']): readonly string[] {
+  const lines = misattributions.map(({ mistake, item, kind }) =>
+    kind === 'kept'
+      ? `The bug ${mistake} contradicts the item ${item}, but keeps its points.`
+      : `The bug ${mistake} costs the unrelated item ${item}.`,
+  );
+  return lines.length === 0 ? [] : ['', ...lines];
 }
 
 /** A style with withheld items and no lost points counts neither way. */

@@ -5,7 +5,7 @@ import type { BugSpec } from '../../contract/system.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
-import type { ItemGrade, Rubric } from '../../contract/grading.ts';
+import { textIn, type ItemGrade, type Rubric } from '../../contract/grading.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { capacityFor, lanesOf } from '../capacity.ts';
 import type { JobOptions } from '../jobs.ts';
@@ -23,6 +23,7 @@ import { flagsOf } from '../trials/trialOptions.ts';
 import { gradeStyles, selectStyles, type StyleChoice, type StyleResults } from './gradeStyles.ts';
 import { itemStats, type ItemStats } from './itemStats.ts';
 import { knownPrograms } from './knownPrograms.ts';
+import { misattributionsOf, type Misattribution } from './misattributions.ts';
 
 /** The flags of `grade calibrate`. At least one of `rubric` and `model` is required. */
 export interface CalibrateOptions extends JobOptions {
@@ -44,6 +45,8 @@ export interface Calibration {
   readonly bugs: readonly BugSpec[];
   /** The bugs that no item caught. */
   readonly missed: readonly BugSpec[];
+  /** Only the items of the model's built-in rubric have expected losses. */
+  readonly misattributions: readonly Misattribution[];
   readonly styles: StyleResults;
 }
 
@@ -66,7 +69,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   onProgress?.({ kind: 'calibrating', runs, bugs: bugs.length, seconds: estimatedWallSeconds(work, lanes) });
 
   const journal = new Journal(join(out, 'journal.jsonl'));
-  const graded: { readonly bug: BugSpec | null; readonly grade: ItemGrade }[] = [];
+  const graded: KnownGrade[] = [];
   const grading = scheduler.runAll(programs, signal, async (known) => {
     const { bug, name, hidesState } = known;
     onProgress?.({ kind: 'step', label: bug === null ? `correct program, ${name}` : name });
@@ -100,7 +103,30 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   // Without --rubric, the styles are graded as `grade --rubric MODEL` grades a class.
   const assignment = options.rubric === undefined ? standardAssignment(rubric) : rubric;
   const styles = await gradeStyles(selected, assignment, join(out, 'styles'), options);
-  return { rubric, model: model.name, items, bugs, missed, styles };
+  const misattributions = misattributionsIn(graded, model.name, bugs);
+  return { rubric, model: model.name, items, bugs, missed, misattributions, styles };
+}
+
+interface KnownGrade {
+  readonly bug: BugSpec | null;
+  readonly grade: ItemGrade;
+}
+
+/** An item counts as built in if it has the id and the title of one, as in a copy of the rubric with other points. */
+function misattributionsIn(
+  graded: readonly KnownGrade[],
+  model: string,
+  bugs: readonly BugSpec[],
+): readonly Misattribution[] {
+  const rubric = rubrics[model];
+  const builtIn = rubric === undefined ? [] : [...rubric.items, ...standardAssignment(rubric).items];
+  const comparable = graded.filter(({ grade }) =>
+    builtIn.some(({ id, title }) => id === grade.id && textIn(title, 'en') === textIn(grade.title, 'en')),
+  );
+  return bugs.flatMap(({ name }) => {
+    const grades = comparable.filter(({ bug }) => bug?.name === name).map(({ grade }) => grade);
+    return misattributionsOf(model, name, grades);
+  });
 }
 
 /** If the rubric covers several programs, keeps only the items for the chosen model. */

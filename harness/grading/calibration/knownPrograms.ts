@@ -108,7 +108,7 @@ function withDefaultFaults(item: RubricItem): RubricItem {
 }
 
 /** Many bugs stay hidden unless a follower can replace the leader. */
-function failoverOptions({ options }: NodeModel): OptionValues {
+export function failoverOptions({ options }: NodeModel): OptionValues {
   return options.some(({ name }) => name === 'failover') ? { failover: 'highest-log' } : {};
 }
 

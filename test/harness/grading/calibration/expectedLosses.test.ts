@@ -1,0 +1,83 @@
+/** CI grades a sample of the reference models' bugs, and the long run all of them. test/long/styles.ts grades the catalogue's. */
+import assert from 'node:assert/strict';
+import { expectedLosses } from '../../../../harness/grading/calibration/expectedLosses.ts';
+import { misattributionsOf } from '../../../../harness/grading/calibration/misattributions.ts';
+import { families } from '../../../../harness/grading/catalogue/index.ts';
+import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { models } from '../../../../nodes/index.ts';
+import { plantableBugs } from '../../../../nodes/kernel/processConfig.ts';
+import { itLong } from '../../../depth.ts';
+import { itemGrade } from '../exports/grades.ts';
+import { gradeBug } from './gradeBug.ts';
+
+const sample: readonly string[] = [
+  'causal dependencies-ignored',
+  'crdt delta-dropped-on-loss',
+  'eventual unreachable-peer-given-up',
+  'leader-follower stale-leader-read',
+  'quorum quorum-of-live-nodes',
+  'raft definite-error-after-append',
+];
+
+/** Where the directed tests fall short of the table. `grade calibrate` reports these too. */
+const shortfalls: Readonly<Record<string, readonly string[]>> = {
+  // Without an entry of its own term, a new leader serves no read, and the tests of availability write first.
+  'raft old-term-committed-by-count': ['lost majority', 'lost refusals'],
+  // The candidates meet only among three nodes, and calibration uses five.
+  'raft votes-twice': ['kept replaced'],
+  // A write that a broken log loses looks like one that never reached a majority, or like a stale read.
+  'leader-follower no-fencing': ['lost majority'],
+  'leader-follower gap-skipped': ['lost fresh-reads'],
+  // These items are blocked: one of their tests cannot tell the bug from its own.
+  'raft follower-read-without-index': ['lost durable'],
+  'leader-follower definite-error-after-send': ['lost fresh-reads'],
+  // No item of these rubrics has a test that owns the anomaly.
+  'quorum definite-error-after-write': ['lost versions'],
+  'causal context-ignored': ['lost conflicts'],
+};
+
+/** It fails an assertion of the model, after which a grading turns to real processes. */
+const needsProcesses = 'leader-follower ack-received-not-persisted';
+
+describe('the expected losses', () => {
+  it('report a contradicted item that is kept, and an unrelated one that is lost or blocked', () => {
+    const grades = [
+      itemGrade('fresh-reads', 1, { max: 1, status: 'passed' }),
+      itemGrade('majority', 0, { status: 'blocked' }),
+      itemGrade('versions', 0),
+      itemGrade('durable', 0, { status: 'withheld' }),
+    ];
+    const found = misattributionsOf('quorum', 'reads-locally', grades);
+    assert.deepEqual(
+      found.map(({ kind, item }) => `${kind} ${item}`),
+      ['kept fresh-reads', 'lost majority'],
+    );
+  });
+
+  for (const family of families) {
+    const model = models.find(({ name }) => name === family.model)!;
+    const bugs = plantableBugs(model);
+
+    it(`${model.name}: have a row for each planted mistake, which names items of the rubric`, () => {
+      const rows = expectedLosses[model.name]!;
+      const planted = [...family.mistakes, ...bugs].map(({ name }) => name);
+      assert.deepEqual(new Set(Object.keys(rows)), new Set(planted));
+      const ids = rubrics[model.name]!.items.map(({ id }) => id);
+      for (const { must, may } of Object.values(rows))
+        for (const id of [...must, ...may]) assert(ids.includes(id), id);
+    });
+
+    for (const bug of bugs) {
+      const name = `${model.name} ${bug.name}`;
+      if (name === needsProcesses) continue;
+      const test = sample.includes(name) ? it : itLong;
+      test(`${name}: are what the bug costs`, async () => {
+        const found = misattributionsOf(model.name, bug.name, await gradeBug(model, bug.name));
+        assert.deepEqual(
+          found.map(({ kind, item }) => `${kind} ${item}`),
+          shortfalls[name] ?? [],
+        );
+      });
+    }
+  }
+});
