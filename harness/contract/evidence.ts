@@ -79,6 +79,6 @@ export interface Observed extends RunObservations {
   readonly applied: EffectCounts;
   /** The messages and connections that reached a link, whatever it did to them. */
   readonly linkMessages: number;
-  /** Set if a link sees traffic only while it is cut, as a firewall's rule does. */
-  readonly seesOnlyCuts?: true;
+  /** Set if the links are the addresses that a user listed, which need not be those that the nodes use. */
+  readonly hasListedLinks?: true;
 }

@@ -34,7 +34,7 @@ export async function recordedOf(
   const linkCounts = linkProbes(await system.cluster.traffic());
   const sampled = run.states?.findings();
   const service = serviceOf(profile);
-  const { applied, seesOnlyCuts } = system.cluster;
+  const { applied, hasListedLinks } = system.cluster;
   const linkMessages = Object.values(linkCounts).reduce((sum, count) => sum + count, 0);
   return {
     history,
@@ -47,7 +47,7 @@ export async function recordedOf(
       ...run.observed,
       applied: applied.counts,
       linkMessages,
-      ...(seesOnlyCuts && { seesOnlyCuts }),
+      ...(hasListedLinks && { hasListedLinks }),
     },
     ...(defaultFaults && { defaultFaults }),
     warnings: [

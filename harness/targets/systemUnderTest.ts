@@ -122,7 +122,7 @@ export interface StartContext {
 /** Usually a `ProcessCluster`. Differs if the target extends the cluster's actions or did not start the nodes. */
 export type RunningCluster = DrivenCluster &
   Pick<ProcessCluster, 'nodes' | 'url' | 'traffic' | 'applied'> &
-  Pick<Observed, 'seesOnlyCuts'>;
+  Pick<Observed, 'hasListedLinks'>;
 
 export interface RunningSystem {
   readonly cluster: RunningCluster;

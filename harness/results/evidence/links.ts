@@ -24,10 +24,10 @@ export function linkSightings(scene: RunScene): readonly Sighting[] {
   const { observed, config, defaultFaults = [] } = scene.run;
   // A Maelstrom program may share everything through the services, which no fault cuts off.
   if (observed === undefined || config.maelstrom !== undefined) return [];
-  const { linkMessages, seesOnlyCuts = false } = observed;
-  if (linkMessages > 0 || !sharesData(scene, seesOnlyCuts)) return seenUnless(undefined);
+  const { linkMessages, hasListedLinks = false } = observed;
+  if (linkMessages > 0 || !sharesData(scene, hasListedLinks)) return seenUnless(undefined);
   const faults = faultsNeeding('links-used', scene.events);
-  const text = seesOnlyCuts
+  const text = hasListedLinks
     ? message('no-packet-dropped')
     : message('links-bypassed', { faults: faults.join(', ') });
   const otherwise: Gap = withCoded({ code: 'no-fault', text, faults });
@@ -54,7 +54,11 @@ export function linkWarnings(
   ledger: Ledger,
 ): readonly Phrase[] {
   const leftOut = leftOutFaults(run, ledger);
-  if (leftOut.length > 0) return [message('faults-left-out', { faults: leftOut.join(', ') })];
+  if (leftOut.length > 0) {
+    const warning = message('faults-left-out', { faults: leftOut.join(', ') });
+    const mayBeMislisted = run.observed?.hasListedLinks === true && !tookEffect('partition', ledger);
+    return mayBeMislisted ? [warning, message('no-packet-dropped')] : [warning];
+  }
   if (run.linkCounts === undefined) return [];
   const faults = faultsNeeding('links-used', events).filter((fault) => tookEffect(fault, ledger));
   const isAffected = Object.entries(run.linkCounts).some(
@@ -65,11 +69,11 @@ export function linkWarnings(
     : [message('links-unaffected', { faults: faults.join(', ') })];
 }
 
-/** If only cuts are watched, a leader that serves every client may still replicate unseen. */
-function sharesData({ plan, history, spec }: RunScene, seesOnlyCuts: boolean): boolean {
+/** If the listed addresses are wrong, a leader that serves every client may still replicate unseen. */
+function sharesData({ plan, history, spec }: RunScene, hasListedLinks: boolean): boolean {
   if (spec !== undefined && unsharedSpecs.includes(spec.name)) return false;
   const isClaimed = plan.levels.some((level) => sharingLevels.some((weaker) => implies(level, weaker)));
-  if (isClaimed && (seesOnlyCuts || hasSharedKey(history, plan.observers))) return true;
+  if (isClaimed && (hasListedLinks || hasSharedKey(history, plan.observers))) return true;
   return hasCrossedValue(history);
 }
 

@@ -19,10 +19,13 @@ export interface Peer {
  */
 export function createTable(peers: readonly Peer[], sshPorts: readonly number[]): string {
   const ports = [...new Set(sshPorts)].join(', ');
-  const drops = peers.flatMap(({ node, addresses }) =>
-    addresses.map((address) => {
+  const rules = peers.flatMap(({ node, addresses }) =>
+    addresses.flatMap((address) => {
       const family = familyOf(address);
-      return `${family} saddr ${address} ${family} saddr @cut_${family} counter drop comment "${node}"`;
+      return [
+        `${family} saddr ${address} ${family} saddr @cut_${family} counter drop comment "${node}"`,
+        `${family} saddr ${address} counter comment "${node}"`,
+      ];
     }),
   );
   return [
@@ -34,7 +37,7 @@ export function createTable(peers: readonly Peer[], sshPorts: readonly number[])
     `tcp dport { ${ports} } accept`,
     `tcp sport { ${ports} } accept`,
     'icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept',
-    ...drops,
+    ...rules,
     '}',
     '}',
   ].join('\n');
@@ -50,14 +53,23 @@ export function cutOnly(peers: readonly Peer[], seconds: number): string {
   return [`flush set inet ${table} cut_ip`, `flush set inet ${table} cut_ip6`, ...additions].join('\n');
 }
 
-/** The packets that were dropped from each peer, read from `nft list table`. */
-export function droppedIn(listing: string): ReadonlyMap<NodeId, number> {
-  const dropped = new Map<NodeId, number>();
-  for (const [, packets, name] of listing.matchAll(/counter packets (\d+) .* comment "(n\d+)"/g)) {
+export interface Packets {
+  readonly passed: number;
+  readonly dropped: number;
+}
+
+/** The packets from each peer, read from `nft list table`. */
+export function packetsIn(listing: string): ReadonlyMap<NodeId, Packets> {
+  const packets = new Map<NodeId, Packets>();
+  for (const [, count, drop, name] of listing.matchAll(
+    /counter packets (\d+) bytes \d+ (drop )?comment "(n\d+)"/g,
+  )) {
     const node = name as NodeId;
-    dropped.set(node, (dropped.get(node) ?? 0) + Number(packets));
+    const sums = { passed: 0, dropped: 0, ...packets.get(node) };
+    sums[drop === undefined ? 'passed' : 'dropped'] += Number(count);
+    packets.set(node, sums);
   }
-  return dropped;
+  return packets;
 }
 
 function familyOf(address: string): 'ip' | 'ip6' {

@@ -9,7 +9,7 @@ import { message } from '../../contract/messages/index.ts';
 import { stateOf } from '../platform.ts';
 import type { ReadyClock } from '../process/readyClock.ts';
 import { OutputFile } from '../process/supervisor/outputFile.ts';
-import { createTable, cutOnly, droppedIn, table, type Peer } from './firewall.ts';
+import { createTable, cutOnly, packetsIn, table, type Packets, type Peer } from './firewall.ts';
 import { leaseSeconds, linesOf, openSession, poll, type HostAccess } from './session.ts';
 import { Shell, type Reply } from './shell.ts';
 
@@ -34,8 +34,8 @@ export class Host {
   isDown = false;
   /** Something else, such as a service manager, restarted the server while it was meant to be down. */
   wasRestartedEarly = false;
-  /** The packets that were dropped from each peer, as of the last change to the cuts. */
-  dropped: ReadonlyMap<NodeId, number> = new Map();
+  /** The packets from each peer, as of the last change to the cuts. */
+  packets: ReadonlyMap<NodeId, Packets> = new Map();
   private readonly shell: Shell;
   private readonly folder: string;
   private logShell: Shell | undefined;
@@ -99,12 +99,12 @@ export class Host {
     this.cuts = this.peers.filter((peer) => changes.get(peer.node) ?? before.includes(peer));
     if (before.length === 0 && this.cuts.length === 0) return;
     await this.call('nft', cutOnly(this.cuts, cutSeconds));
-    const dropped = droppedIn(await this.call('nft', 'list', 'table', 'inet', table));
+    const packets = packetsIn(await this.call('nft', 'list', 'table', 'inet', table));
     for (const { node } of before) {
-      const packets = (dropped.get(node) ?? 0) - (this.dropped.get(node) ?? 0);
-      this.note(`partition: dropped ${packets} packets from ${node}`);
+      const dropped = (packets.get(node)?.dropped ?? 0) - (this.packets.get(node)?.dropped ?? 0);
+      this.note(`partition: dropped ${dropped} packets from ${node}`);
     }
-    this.dropped = dropped;
+    this.packets = packets;
     if (this.cuts.length > 0)
       this.note(`partition: cut off from ${this.cuts.map(({ node }) => node).join(', ')}`);
   }

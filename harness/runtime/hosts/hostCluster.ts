@@ -71,9 +71,15 @@ export class HostCluster {
 
   /** Counts packets, since a filter sees no messages. TCP sends them again later, so they are held and not lost. */
   traffic(): readonly LinkTraffic[] {
-    const others = { passed: 0, dropped: 0, delayed: 0, duplicated: 0, reset: 0 };
-    return this.hosts.flatMap(({ access, dropped }) =>
-      [...dropped].map(([from, held]) => ({ ...others, from, to: access.node, held })),
+    const others = { dropped: 0, delayed: 0, duplicated: 0, reset: 0 };
+    return this.hosts.flatMap(({ access, packets }) =>
+      [...packets].map(([from, { passed, dropped }]) => ({
+        ...others,
+        from,
+        to: access.node,
+        passed,
+        held: dropped,
+      })),
     );
   }
 

@@ -155,7 +155,7 @@ function performedBy(hosts: HostCluster, running: RunningRoles): RunningRoles {
       isDown: (node) => hosts.isDown(node),
       watch: (watcher) => hosts.watch(watcher),
       applied: hosts.applied,
-      seesOnlyCuts: true,
+      hasListedLinks: true,
       traffic: () => Promise.resolve(hosts.traffic()),
     },
   };

@@ -171,7 +171,7 @@ export function withPerform(
     isDown: (node) => cluster.isDown(node),
     watch: (watcher) => cluster.watch(watcher),
     applied: cluster.applied,
-    ...(cluster.seesOnlyCuts && { seesOnlyCuts: true }),
+    ...(cluster.hasListedLinks && { hasListedLinks: true }),
     traffic: () => cluster.traffic(),
     close: () => cluster.close(),
   };

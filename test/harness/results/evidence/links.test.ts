@@ -20,7 +20,7 @@ const unshared = [
 
 describe('a partition that met no message', () => {
   const weak = { claim: { guarantees: ['monotonic-reads'], because: '' } } as const;
-  const onHosts = { observed: { ...silent, seesOnlyCuts: true } } as const;
+  const onHosts = { observed: { ...silent, hasListedLinks: true } } as const;
   const byDefault = { defaultFaults: config.faults };
   const bypassed = /^the network faults \(partition\) tested nothing[^|]*$/;
   const rows: readonly (readonly [string, readonly Step[], Partial<CheckRunInput>, RegExp])[] = [
@@ -51,6 +51,7 @@ describe('a partition that met no message', () => {
       resultsOf([fault('pause'), ...steps], { config, observed: silent, ...more }).warnings.join();
     const linkCounts = { 'messages-passed': 10, 'messages-held': 0 };
     assert.match(warningsOf([cut, ...shared], byDefault), /\(partition\) were left out/);
+    assert.match(warningsOf([cut, ...shared], { ...byDefault, ...onHosts }), /left out.*hosts\.addresses/);
     assert.match(warningsOf([cut, ...unshared], { linkCounts }), /\(partition\) never affected/);
     assert.equal(warningsOf([cut, ...unshared], { linkCounts: { ...linkCounts, 'messages-held': 1 } }), '');
     assert.equal(warningsOf(unshared, { linkCounts }), '');
