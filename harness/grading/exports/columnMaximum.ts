@@ -21,7 +21,8 @@ const statedAsPercentage = /[([]\s*%\s*[)\]]|^\D*%$/;
 /** No scale in use ends below 4, so a smaller number is an assignment's. So is one that follows the assignment's one-word name. */
 const assignmentNumber =
   /^[^\d([/]*0?[0-3](?!\d)|^(?!grade|score|mark|not[ae]|calific|pun[tk]|point)\p{L}+[\s#_-]*\d{1,2}(?!\d)/iu;
-const scaleHint = /[\d%]|\b(?:out of|sobre|scale|escala|percent(?:age)?|porcentaje)\b/i;
+const scaleHint =
+  /%|\d\s*(?:pts?|points|puntos|marks)\b|\b(?:out of|sobre|scale|escala|percent(?:age)?|porcentaje)\b/i;
 
 export function maximumInHeading(name: string): number | undefined {
   if (statedAsPercentage.test(name)) return 100;
@@ -31,9 +32,7 @@ export function maximumInHeading(name: string): number | undefined {
 
 /** Whether the heading has more than a name and an assignment's number, so that it may state a scale in some other way. */
 export function mayStateScale(name: string): boolean {
-  return (
-    /\d\s*(?:pts?|points|puntos|marks)\b/i.test(name) || scaleHint.test(name.replace(assignmentNumber, ''))
-  );
+  return scaleHint.test(name) || /\d/.test(name.replace(assignmentNumber, ''));
 }
 
 /** Whether the heading is that of some column's maximum: `Max`, `Points possible`, `Lab 2 - Max Points`. */

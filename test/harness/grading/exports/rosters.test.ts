@@ -45,7 +45,10 @@ describe('the scale of a column', () => {
       'unknown',
       ['Lab 2 [20]', 'Lab 1/2', 'Nota (1-7)', 'Lab 2 (20%)', 'Note sur 20', 'Nota 10', 'Lab 50 pts'],
     ],
-    ['unknown', ['Nota sobre diez', 'Labs 0-3', 'Lab (3)', 'Exam 100']],
+    [
+      'unknown',
+      ['Nota sobre diez', 'Labs 0-3', 'Lab (3)', 'Exam 100', '% Lab 2', 'Porcentaje P1', 'Escala 10'],
+    ],
     ['rubric', ['Lab 2', 'Lab 10', 'HW07', 'Trabajo práctico 3', 'Nota 1', 'Lab 4 (Raft)']],
   ] as const;
   for (const [expected, columns] of headings)
