@@ -4,6 +4,7 @@ import { UsageError } from '../contract/exit.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 import { networkNamed, regionsOf } from '../latency/networks.ts';
+import { joined, message } from '../contract/messages/index.ts';
 
 /** The flags of `bench`. Plain JSON, because the journal stores it. */
 export interface BenchConfig {
@@ -106,12 +107,17 @@ export function resumeCommand(folder: string): string {
  */
 export function resumedConfig(stored: BenchConfig, given: Partial<BenchConfig>, folder: string): BenchConfig {
   const differences = flags.flatMap((flag) => {
-    const [now, before] = [given, stored].map((config) => shellCommand(flagArgs(config, [flag])));
-    return now === '' || now === before ? [] : [`${now} instead of ${before || `no --${flag}`}`];
+    const [now = '', before] = [given, stored].map((config) => shellCommand(flagArgs(config, [flag])));
+    return now === '' || now === before
+      ? []
+      : [message('bench-instead-of', { now, before: before || message('bench-no-flag', { flag }) })];
   });
   if (differences.length === 0) return stored;
   throw new UsageError(
-    `${folder} was started with different options: ${differences.join('; ')}. Its command was\n  ${reproCommand(stored)}\n` +
-      `Use --resume alone to continue it, or omit --resume to start a new benchmark.`,
+    message('bench-resume-differs', {
+      folder,
+      differences: joined(differences, '; '),
+      command: reproCommand(stored),
+    }),
   );
 }

@@ -15,6 +15,7 @@ import { appendFileSync, existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { newFolder, writeAtomically, recoverLines } from '../store/runFolder.ts';
+import { message } from '../contract/messages/index.ts';
 import { withoutSearch, type BenchConfig } from './config.ts';
 
 const journalName = 'journal.jsonl';
@@ -58,7 +59,7 @@ export class BenchFolder {
     const [candidate] = candidates;
     if (candidate === undefined)
       throw new UsageError(
-        `there is nothing to resume in ${resolve(out)}: neither ${journalName} nor ${latestName}/${journalName} exists. Omit --resume to start a new benchmark`,
+        message('bench-nothing-to-resume', { out: resolve(out), journalName, latestName }),
       );
     const path = realpathSync(candidate);
     const { head, entries } = readJournal(join(path, journalName));
@@ -94,7 +95,7 @@ export class BenchFolder {
     try {
       appendFileSync(file, `${JSON.stringify(value)}\n`);
     } catch (error) {
-      throw new HarnessError(`cannot write ${file}: ${messageOf(error)}. Earlier measurements are saved`);
+      throw new HarnessError(message('bench-cannot-write', { file, why: messageOf(error) }));
     }
   }
 }
@@ -108,12 +109,10 @@ function readJournal(file: string): {
     try {
       return JSON.parse(line) as unknown;
     } catch {
-      throw new UsageError(
-        `${file}:${at + 1} is corrupt, so the benchmark cannot be resumed. Start a new one`,
-      );
+      throw new UsageError(message('bench-journal-corrupt', { file, line: at + 1 }));
     }
   });
   if (![1, 2, 3].includes((head as Partial<JournalHeader> | undefined)?.version ?? 0))
-    throw new UsageError(`${file} is not a benchmark journal that this version of Ordeal can resume`);
+    throw new UsageError(message('bench-journal-unknown', { file }));
   return { head: head as JournalHeader, entries: entries as JournalEntry[] };
 }

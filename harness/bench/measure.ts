@@ -4,6 +4,7 @@ import { benchJobProgram } from '../build/processes.ts';
 import type { Measured } from '../contract/bench.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { runInPool } from '../engine/workerPool.ts';
+import { message } from '../contract/messages/index.ts';
 import type { BenchFolder } from './folder.ts';
 import { realSeconds, secondsOf, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
@@ -62,7 +63,8 @@ async function simulate(
   }
   const pending = subjects.filter(({ name }) => !measured.has(name));
   if (pending.length === 0) return { measured, error: null };
-  const report = (): void => steps.start(`in virtual time: ${measured.size} of ${subjects.length} measured`);
+  const report = (): void =>
+    steps.start(message('bench-simulating', { measured: measured.size, subjects: subjects.length }));
   report();
   try {
     await runInPool<SimTask, Measured>({
@@ -82,7 +84,10 @@ async function simulate(
   const all = [...measured.values()];
   if (all.length < subjects.length || all.some(({ loads }) => loads.length > 0))
     return { measured, error: null };
-  return { measured: new Map(), error: new HarnessError(all[0]?.verdict.why ?? 'no system responded') };
+  return {
+    measured: new Map(),
+    error: new HarnessError(all[0]?.verdict.why ?? message('bench-no-system-responded')),
+  };
 }
 
 async function runShortlist(

@@ -21,7 +21,7 @@ function recommendationFor(question: Recommendation['question'], view: BenchView
   const data = decisionOf(view);
   const staleness = question === 'fresh' ? recommendedFreshAfterMs : data.initial.staleness;
   const requirements = { ...data.initial, staleness } as const;
-  const answer = answerOf(data, requirements);
+  const answer = answerOf(data, 'en', requirements);
   const { best, runnerUp, ties } = answer;
   const idOf = (profile: Profile): string =>
     view.subjects.find(({ name }) => name === profile.name)!.results.subject.name;

@@ -22,6 +22,7 @@ import { estimateOf } from './deployment/formula.ts';
 import { protocols } from './deployment/protocols.ts';
 import { smallestClusterFor } from './deployment/smallestCluster.ts';
 import { viewOf } from '../../reports/bench/view.ts';
+import type { PageOptions } from '../../reports/bench/report.tsx';
 
 type BySubjectName = ReadonlyMap<string, Measured>;
 
@@ -106,7 +107,7 @@ function subjectResults(
 export async function writeResults(
   folder: BenchFolder,
   results: BenchResults,
-  state: { readonly isRunning?: boolean } = {},
+  page: PageOptions = {},
 ): Promise<void> {
   const metadata = { ...environment(), ...commitOfCheckout(), folder: folder.path };
   folder.write('bench.json', benchJson(results));
@@ -115,7 +116,7 @@ export async function writeResults(
   folder.write('environment.json', `${JSON.stringify(metadata, null, 2)}\n`);
   // Imported late, because loading the renderer takes as long as rendering.
   const { renderBench } = await import('../../reports/bench/report.tsx');
-  folder.write('bench.html', renderBench(results, metadata, state));
+  folder.write('bench.html', renderBench(results, metadata, page));
 }
 
 export function benchJson(results: BenchResults): string {

@@ -5,6 +5,8 @@ import type { BenchResults } from '../contract/bench.ts';
 import { UsageError } from '../contract/exit.ts';
 import { spellFor } from '../engine/spelling.ts';
 import { withoutFile } from '../latency/file.ts';
+import type { Language } from '../contract/language.ts';
+import { message, withCoded } from '../contract/messages/index.ts';
 import { assess, type Assessment } from './assessment.ts';
 import { resumedConfig, withoutSearch, type BenchConfig } from './config.ts';
 import { BenchFolder } from './folder.ts';
@@ -30,6 +32,8 @@ export interface BenchOptions extends Partial<Omit<BenchConfig, 'isLegacy'>> {
   readonly jobs?: number;
   /** Where the result folder is created; `runs` by default. */
   readonly out?: string;
+  /** Of bench.html. The other files are the same in every language. */
+  readonly language?: Language;
   /** Stops early. The outcome then has partial results. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: BenchProgress) => void;
@@ -81,6 +85,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
     signal = new AbortController().signal,
     onProgress = () => undefined,
     launcher = '',
+    language = 'en',
     ...flags
   } = options;
   const given = { ...flags, ...(flags.latency !== undefined && { latency: withoutFile(flags.latency) }) };
@@ -100,7 +105,7 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const folder = resumed ?? BenchFolder.create(folderLabel(plan), config, out);
 
   const onSimulated = async (simulated: Measurements): Promise<void> => {
-    await writeResults(folder, resultsOf(plan, simulated, launcher), { isRunning: true });
+    await writeResults(folder, resultsOf(plan, simulated, launcher), { isRunning: true, language });
     onProgress({ type: 'simulated', folder: folder.path });
   };
   const steps = new BenchSteps(folder, onProgress, plan.effort);
@@ -111,10 +116,10 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
     skipped: plan.skipped,
     estimatedSeconds: secondsToMeasure(plan, context),
   });
-  if (loaded) await warnOfLoad(loaded, (text) => onProgress({ type: 'warning', text }), signal);
+  if (loaded) await warnOfLoad(loaded, (text) => onProgress(withCoded({ type: 'warning', text })), signal);
   const measured = await measure(plan, context);
   const results = resultsOf(plan, measured, launcher);
-  await writeResults(folder, results);
+  await writeResults(folder, results, { language });
   const assessment = assess(results, thresholds, baseline);
   return { results, folder: folder.path, assessment, error: measured.error };
 }
@@ -124,7 +129,7 @@ function checkLimits(options: BenchOptions): void {
     const [min, max] = benchLimits[name];
     const value = options[name] ?? min;
     if (!Number.isInteger(value) || value < min || value > max)
-      throw new UsageError(`${name} must be a whole number from ${min} to ${max}, not ${value}`);
+      throw new UsageError(message('bench-out-of-range', { name, min, max, value }));
   }
   const { failureProbability = 0 } = options;
   if (!(failureProbability >= 0 && failureProbability < 1))

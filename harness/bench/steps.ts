@@ -1,4 +1,5 @@
 /** The steps of a benchmark. Each is reported when it starts and journaled when it ends; a journaled step is not repeated. */
+import { withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { BenchFolder } from './folder.ts';
 import { secondsOf, type Step } from './plan/duration.ts';
 import { longEffort, type Effort } from './plan/effort.ts';
@@ -30,8 +31,8 @@ export class BenchSteps {
     return (performance.now() - this.startedMs) / 1000 > lateFactor * (this.finishedSeconds + graceSeconds);
   }
 
-  start(description: string): void {
-    this.onProgress({ type: 'step-started', description });
+  start(description: Phrase): void {
+    this.onProgress(withCoded({ type: 'step-started', description }));
   }
 
   /** `parallel` is the number of such steps that run at the same time. */
@@ -47,7 +48,7 @@ export class BenchSteps {
   }
 
   /** Returns the journaled result of a step, or measures it. */
-  async run<T>(step: Step, description: string, measure: () => Promise<T>): Promise<T> {
+  async run<T>(step: Step, description: Phrase, measure: () => Promise<T>): Promise<T> {
     const stored = this.stored<T>(step);
     if (stored !== undefined) return stored;
     this.start(description);

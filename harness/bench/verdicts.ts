@@ -7,6 +7,7 @@ import type { OptionValues } from '../contract/system.ts';
 import type { BenchVerdict, Measured } from '../contract/bench.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { implies } from '../verdict/levels.ts';
+import { message, withCoded } from '../contract/messages/index.ts';
 
 export interface ClaimingSystem {
   readonly model: Pick<System, 'claim'>;
@@ -50,14 +51,12 @@ export function checkProbes(measured: Measured, claimed: readonly Guarantee[]): 
   const stale = measured.staleness?.fresh.find(({ fresh }) => fresh < 1);
   if (stale === undefined) return measured;
   const { afterMs, reads, fresh } = stale;
-  const why = `${Math.round(reads * (1 - fresh))} of ${reads} reads were stale ${afterMs} ms after a write was acknowledged`;
+  const why = message('bench-stale-probes', { stale: Math.round(reads * (1 - fresh)), reads, afterMs });
   const { valid, linearizable, runs } = measured.verdict;
   if (claimed.some((level) => implies(level, 'regular')))
-    return { ...measured, verdict: { valid: false, linearizable: false, runs, why } };
+    return { ...measured, verdict: withCoded({ valid: false, linearizable: false, runs, why }) };
   if (linearizable === false) return measured;
   // The reason why a claim is broken or in doubt matters more.
-  return {
-    ...measured,
-    verdict: { ...measured.verdict, linearizable: false, ...(valid === true && { why }) },
-  };
+  const verdict = { ...measured.verdict, linearizable: false };
+  return { ...measured, verdict: valid === true ? withCoded({ ...verdict, why }) : verdict };
 }

@@ -8,6 +8,7 @@ import type { OptionValues } from './system.ts';
 import type { NetworkLatency } from './latency.ts';
 import type { Problem } from './results.ts';
 import type { Validity } from './verdict.ts';
+import type { Coded } from './messages/message.ts';
 
 export interface BenchResults {
   /** Version of this format. */
@@ -296,7 +297,7 @@ export interface SteadyState {
   readonly cutOff?: { readonly read: number; readonly write: number };
 }
 
-export interface BenchVerdict {
+export interface BenchVerdict extends Coded {
   /** Whether the claimed guarantee held. */
   readonly valid: Validity;
   /** Whether reads and writes were linearizable, claimed or not. */
@@ -311,7 +312,7 @@ export interface BenchVerdict {
 }
 
 /** A short simulated run that is not linearizable. */
-export interface Counterexample {
+export interface Counterexample extends Coded {
   /** Its faults and operations, a sentence each. */
   readonly steps: readonly string[];
   /** The checker's explanation. */

@@ -3,10 +3,12 @@ import { scaleLinear, scaleLog } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Capacity as CapacityResults } from '../../harness/contract/bench.ts';
 import { count } from '../data/format.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { lineGroupOf, Lines, linesWidth, type Line } from './lines.tsx';
 import { modeNames, type BenchView, type SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { chartWords } from './words/chart.ts';
 
 type Step = CapacityResults['steps'][number];
 type Mode = BenchView['mode'];
@@ -16,6 +18,8 @@ const ticksMax = 8;
 
 /** Shows the first mode that has curves: virtual time may have only one client count. */
 export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(chartWords);
   const modes: readonly Mode[] = [view.mode, 'real', 'sim'];
   const mode = modes.find((one) => view.subjects.some((subject) => stepsOf(subject, one).length > 1));
   if (mode === undefined) return null;
@@ -28,22 +32,22 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
   const maxPerSecond = Math.max(...steps.map(({ perSecond }) => perSecond));
   const times = steps.flatMap(({ p50 }) => (p50 !== null && p50 > 0 ? [p50] : []));
   const x = scaleLog([clients[0] ?? 1, Math.max(2, clients.at(-1) ?? 2)], [0, linesWidth(subjects)]);
-  const xName = 'concurrent clients';
+  const xName = words.concurrentClients;
   const tickValues = clients.filter((_, at) => clients.length <= ticksMax || at % 2 === 0);
   const xTicks = tickValues.map((number) => ({ at: x(number), text: String(number) }));
   const yRate = scaleLinear([0, maxPerSecond * 1.05], [plotHeight, 0]);
   const yTime = scaleLog([Math.min(...times) / 1.2, Math.max(...times) * 1.2], [plotHeight, 0]);
   return (
-    <Panel id="capacity" title={`Throughput ${modeNames[mode]}`}>
+    <Panel id="capacity" title={words.throughput(modeNames[language][mode])}>
       <div class="columns">
         <Lines
           id="capacity-clients"
           group={group}
-          title="Operations per second"
-          description="Throughput by number of concurrent clients, one line per configuration."
+          title={words.operationsPerSecond}
+          description={words.aboutThroughput}
           xName={xName}
           xTicks={xTicks}
-          yTicks={yRate.ticks(5).map((rate) => ({ at: yRate(rate), text: count(rate) }))}
+          yTicks={yRate.ticks(5).map((rate) => ({ at: yRate(rate), text: count(rate, language) }))}
           lines={linesOf(({ clients: number, perSecond }) => [[number, perSecond]])}
           x={x}
           y={yRate}
@@ -52,11 +56,11 @@ export function Capacity({ view }: { readonly view: BenchView }): JSX.Element | 
           <Lines
             id="capacity-latency"
             group={group}
-            title="Median latency"
-            description="Median latency by number of concurrent clients, one line per configuration."
+            title={words.medianLatency}
+            description={words.aboutMedianLatency}
             xName={xName}
             xTicks={xTicks}
-            yTicks={latencyTicks(yTime)}
+            yTicks={latencyTicks(yTime, language)}
             lines={linesOf(({ clients: number, p50 }) => (p50 ? [[number, p50]] : []))}
             x={x}
             y={yTime}

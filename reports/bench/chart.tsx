@@ -2,6 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
+import type { Language } from '../../harness/contract/language.ts';
 
 /** In SVG units; the page scales the chart to the width of a column. */
 const chartWidth = 560;
@@ -16,14 +17,17 @@ export interface Tick {
 }
 
 /** Ticks at the powers of ten of a millisecond scale, plus their multiples by 2 and 5 if there are few. */
-export function latencyTicks(scale: { (ms: number): number; domain(): readonly number[] }): Tick[] {
+export function latencyTicks(
+  scale: { (ms: number): number; domain(): readonly number[] },
+  language: Language,
+): Tick[] {
   const [from = 1, to = 1] = scale.domain();
   const powers: number[] = [];
   for (let power = Math.floor(Math.log10(from)); 10 ** power <= to; power++) powers.push(10 ** power);
   const values = powers.length > 3 ? powers : powers.flatMap((power) => [power, 2 * power, 5 * power]);
   return values
     .filter((ms) => ms >= from && ms <= to)
-    .map((ms) => ({ at: scale(ms), text: milliseconds(ms) }));
+    .map((ms) => ({ at: scale(ms), text: milliseconds(ms, language) }));
 }
 
 export interface ChartProps {

@@ -1,9 +1,12 @@
 /** The steps that show why a configuration is not linearizable, and the link to them. */
 import type { JSX } from 'preact';
+import { commandIn } from '../../harness/text/commandIn.ts';
 import { shellQuote } from '../../harness/text/shellQuote.ts';
 import { visible } from '../data/text.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { describeLinearizability } from './metrics.ts';
 import type { BenchView, SubjectView } from './view.ts';
+import { gridWords } from './words/grid.ts';
 
 /** On screen, only the counterexample whose link was followed is shown. This needs no JavaScript. */
 export const counterexampleStyle = `
@@ -12,8 +15,9 @@ export const counterexampleStyle = `
 `;
 
 export function LinearizabilityLink({ subject }: { readonly subject: SubjectView }): JSX.Element {
+  const language = useLanguage();
   const found = subject.results.sim?.verdict.counterexample;
-  const text = describeLinearizability(subject);
+  const text = describeLinearizability(subject, language);
   return found === undefined ? <>{text}</> : <a href={`#${idOf(found.file)}`}>{text}</a>;
 }
 
@@ -24,6 +28,7 @@ export function Counterexamples({
   readonly view: BenchView;
   readonly subjects: readonly SubjectView[];
 }): JSX.Element {
+  const words = useWords(gridWords);
   return (
     <>
       {subjects.map(({ name, results }) => {
@@ -31,16 +36,15 @@ export function Counterexamples({
         if (found === undefined) return null;
         return (
           <div key={name} id={idOf(found.file)} class="counterexample">
-            <h3>Why {name} is not linearizable</h3>
+            <h3>{words.whyNotLinearizable(name)}</h3>
             <ol>
               {found.steps.map((step, at) => (
                 <li key={at}>{visible(step, 400)}</li>
               ))}
             </ol>
-            <p class="note">The checker found: {visible(found.why, 800)}</p>
+            <p class="note">{words.checkerFound(visible(found.why, 800))}</p>
             <p>
-              Replay it, with a diagram of its messages:{' '}
-              <code class="again">{visible(replayCommand(view, found.file), 2000)}</code>
+              {words.replay} <code class="again">{visible(replayCommand(view, found.file), 2000)}</code>
             </p>
           </div>
         );
@@ -54,8 +58,8 @@ function idOf(file: string): string {
 }
 
 /** Starts Ordeal in the same way as the command that repeats the benchmark. */
-function replayCommand({ results, environment }: BenchView, file: string): string {
+function replayCommand({ results, environment, language }: BenchView, file: string): string {
   const [, launcher = 'npx ordeal', dashes = ''] = /^(.*?) bench( --)? -/.exec(results.repro) ?? [];
   const path = `${environment['folder'] ?? '.'}/${file}`;
-  return `${launcher} sim${dashes} --replay ${shellQuote(path)}`;
+  return commandIn(`${launcher} sim${dashes} --replay ${shellQuote(path)}`, language);
 }

@@ -1,15 +1,30 @@
 /** What a measured failure did, in a few words. The terminal and the report use the same ones. */
 import type { FailureResults } from '../../harness/contract/bench.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { decimal } from '../data/format.ts';
 import { interruptionMs, stoppedBy } from './findings.ts';
+import { failureWords } from './words/failure.ts';
 
 /** Shorter interruptions are the requests that were under way when the node failed. */
 export const interruptionMinMs = 50;
 
 /** `serves`, `serves, after 1.2 s` or `writes fail`. It says nothing about lost writes. */
-export function describeOutcome(failure: FailureResults, kinds = stoppedBy(failure)): string {
-  const [stopped, alsoStopped] = kinds;
-  if (stopped !== undefined) return `${alsoStopped ? 'both' : stopped} fail`;
+export function describeOutcome(
+  failure: FailureResults,
+  language: Language,
+  kinds = stoppedBy(failure),
+): string {
+  const words = failureWords[language];
+  if (kinds.length > 0) return describeStopped(kinds, language);
   const ms = interruptionMs(failure);
-  if (ms < interruptionMinMs) return 'serves';
-  return `serves, after ${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
+  if (ms < interruptionMinMs) return words.serves;
+  const seconds = decimal((ms / 1000).toFixed(ms < 995 ? 2 : 1), language);
+  return words.servesAfterS(seconds);
+}
+
+/** `kinds` is not empty. */
+export function describeStopped(kinds: readonly ('reads' | 'writes')[], language: Language): string {
+  const words = failureWords[language];
+  if (kinds.length > 1) return words.bothFail;
+  return kinds[0] === 'reads' ? words.readsFail : words.writesFail;
 }

@@ -1,21 +1,27 @@
 /** Availability and durability: what follows from each protocol, and what was measured during each kind of failure. */
 import { Fragment, type JSX } from 'preact';
 import type { FailureResults } from '../../harness/contract/bench.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { defaultFailureProbability } from './availability.ts';
 import { stoppedBy } from './findings.ts';
 import { share } from '../data/format.ts';
 import { describeOutcome } from './failureOutcome.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
-import { toleranceTables, type ToleranceTable } from './toleranceTables.ts';
+import { isAlarming, toleranceTables, type ToleranceTable } from './toleranceTables.ts';
 import type { SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { failureWords } from './words/failure.ts';
 
-const names: Readonly<Record<FailureResults['failure'], string>> = {
-  'node-down': 'one node down',
-  'leader-killed': 'leader killed',
-  'minority-cut': 'partition: majority side',
-};
+function namesIn(language: Language): Readonly<Record<FailureResults['failure'], string>> {
+  const words = failureWords[language];
+  return {
+    'node-down': words.oneNodeDown,
+    'leader-killed': words.leaderKilled,
+    'minority-cut': words.majoritySide,
+  };
+}
 
 export function Failures({
   subjects,
@@ -24,11 +30,13 @@ export function Failures({
   readonly subjects: readonly SubjectView[];
   readonly failureProbability?: number | undefined;
 }): JSX.Element | null {
-  const tables = toleranceTables(subjects, failureProbability);
+  const language = useLanguage();
+  const words = useWords(failureWords);
+  const tables = toleranceTables(subjects, failureProbability, language);
   const measured = subjects.filter((subject) => failuresOf(subject).length > 0);
   if (tables.length + measured.length === 0) return null;
   return (
-    <Panel id="failures" title="Availability and durability">
+    <Panel id="failures" title={words.title}>
       {tables.length > 0 && <Computed tables={tables} subjects={subjects} />}
       {measured.length > 0 && <Observed subjects={measured} />}
     </Panel>
@@ -46,6 +54,8 @@ function Computed({
   readonly tables: readonly ToleranceTable[];
   readonly subjects: readonly SubjectView[];
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(failureWords);
   // Its badges keep a recommended row visible in a long table. A row of several configurations has none.
   const nameOf = (name: string | undefined): JSX.Element => {
     const subject = subjects.find((one) => one.name === name);
@@ -53,11 +63,7 @@ function Computed({
   };
   return (
     <>
-      <p class="note">
-        These figures follow from each protocol. They assume that nodes fail independently and that clients
-        can use any node, and do not include failovers or timeouts. A write survives if a copy of it remains
-        after it was acknowledged: with 0 lost disks, it can die with its node.
-      </p>
+      <p class="note">{words.aboutComputed}</p>
       {tables.map(({ caption, head, longHead = head, rows }) => (
         <Fragment key={caption}>
           <h3>{caption.charAt(0).toUpperCase() + caption.slice(1)}</h3>
@@ -66,7 +72,7 @@ function Computed({
               <tr key={name}>
                 <th scope="row">{nameOf(name)}</th>
                 {cells.map((cell, column) => (
-                  <td key={column} class={/^0(,|$)|fail|\*/.test(cell) ? 'stopped' : undefined}>
+                  <td key={column} class={isAlarming(cell, language) ? 'stopped' : undefined}>
                     {cell}
                   </td>
                 ))}
@@ -80,23 +86,23 @@ function Computed({
 }
 
 function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(failureWords);
   const all = subjects.flatMap(failuresOf);
-  const kinds = (Object.keys(names) as FailureResults['failure'][]).filter((kind) =>
+  const kinds = (Object.keys(namesIn(language)) as FailureResults['failure'][]).filter((kind) =>
     all.some(({ failure }) => failure === kind),
   );
   const nameOf = (kind: FailureResults['failure']): string =>
-    kind === 'node-down' && kinds.includes('leader-killed') ? 'a follower down' : names[kind];
+    kind === 'node-down' && kinds.includes('leader-killed') ? words.aFollowerDown : namesIn(language)[kind];
   const hasMinority = all.some(({ steady }) => steady?.cutOff);
   return (
     <>
-      <h3>Measured while a failure lasted</h3>
+      <h3>{words.observed}</h3>
       <p class="note">
-        Each cell says how the system ended up, and after how long an interruption. The shares below are of
-        all clients’ reads and writes during the whole failure, including the interruption.
-        {kinds.includes('leader-killed') &&
-          ' The leader stays on the majority side. Without a leader, every node counts as a follower.'}
+        {words.aboutObserved}
+        {kinds.includes('leader-killed') && words.aboutLeader}
       </p>
-      <Table head={['', ...kinds.map(nameOf), ...(hasMinority ? ['minority side'] : [])]}>
+      <Table head={['', ...kinds.map(nameOf), ...(hasMinority ? [words.minoritySide] : [])]}>
         {subjects.map((subject) => {
           const during = (kind: FailureResults['failure']): FailureResults | undefined =>
             failuresOf(subject).find(({ failure }) => failure === kind);
@@ -109,7 +115,7 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
               {kinds.map((kind) => (
                 <Outcome key={kind} failure={during(kind)} />
               ))}
-              {hasMinority && <td>{cutOff ? describeShares(cutOff) : '–'}</td>}
+              {hasMinority && <td>{cutOff ? describeShares(cutOff, language) : '–'}</td>}
             </tr>
           );
         })}
@@ -119,15 +125,19 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
 }
 
 function Outcome({ failure }: { readonly failure: FailureResults | undefined }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(failureWords);
   if (failure === undefined) return <td>–</td>;
   return (
     <td>
-      <div class={stoppedBy(failure).length > 0 ? 'stopped' : undefined}>{describeOutcome(failure)}</div>
-      <small>all clients: {describeShares(failure.available)}</small>
+      <div class={stoppedBy(failure).length > 0 ? 'stopped' : undefined}>
+        {describeOutcome(failure, language)}
+      </div>
+      <small>{words.allClients(describeShares(failure.available, language))}</small>
     </td>
   );
 }
 
-function describeShares({ read, write }: Record<'read' | 'write', number>): string {
-  return `reads ${share(read)}, writes ${share(write)}`;
+function describeShares({ read, write }: Record<'read' | 'write', number>, language: Language): string {
+  return failureWords[language].shares(share(read, language), share(write, language));
 }

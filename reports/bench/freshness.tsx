@@ -6,15 +6,20 @@
 import { scaleLinear, scalePoint } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Staleness } from '../../harness/contract/bench.ts';
-import { share } from '../data/format.ts';
+import { decimal, share } from '../data/format.ts';
 import { round } from '../plots/round.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type LineGroup } from './lines.tsx';
 import type { SubjectView } from './view.ts';
+import { chartWords } from './words/chart.ts';
 
 type Point = Staleness['fresh'][number] & { readonly subject: SubjectView };
 
 export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(chartWords);
   const { subjects } = group;
   const points = subjects.flatMap((subject) =>
     (subject.measured?.staleness?.fresh ?? []).map((point): Point => ({ subject, ...point })),
@@ -31,53 +36,58 @@ export function Freshness({ group }: { readonly group: LineGroup }): JSX.Element
       .filter((point) => point.subject === subject)
       .map(({ afterMs, predicted, fresh }) => [afterMs, predicted ?? fresh] as const),
   }));
-  const summary = summaryOf(points);
+  const summary = summaryOf(points, language);
   return (
     <div>
       <Lines
         id="freshness"
-        title="Fresh reads by time since the write"
+        title={words.freshness}
         description={summary}
-        xName="milliseconds since the write was acknowledged"
+        xName={words.sinceWrite}
         xTicks={delays.map((afterMs) => ({ at: x(afterMs), text: String(afterMs) }))}
-        yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value) }))}
+        yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value, language) }))}
         {...{ group, lines, x, y }}
       >
         {points.map(({ subject, fresh, low, high, afterMs }) => (
           <g key={`${subject.name} ${afterMs}`} class={`interval ${group.classOf(subject)}`}>
             <path d={`M${round(x(afterMs))} ${round(y(low))}V${round(y(high))}`} />
             <circle cx={round(x(afterMs))} cy={round(y(fresh))} r={3.5}>
-              <title>{`${subject.name} after ${afterMs} ms: ${share(fresh)}`}</title>
+              <title>{words.probe(subject.name, afterMs, share(fresh, language))}</title>
             </circle>
           </g>
         ))}
       </Lines>
       <p class="note">
         {summary}{' '}
-        {points.some(({ predicted }) => predicted !== null) && (
-          <a href="#method">How this differs from the PBS paper</a>
-        )}
+        {points.some(({ predicted }) => predicted !== null) && <a href="#method">{words.unlikePaper}</a>}
       </p>
     </div>
   );
 }
 
-function summaryOf(points: readonly Point[]): string {
+function summaryOf(points: readonly Point[], language: Language): string {
+  const words = chartWords[language];
   const compared = points.flatMap(({ predicted, ...point }) =>
     predicted === null ? [] : [{ ...point, predicted, apart: Math.abs(point.fresh - predicted) }],
   );
   const [first, ...others] = compared;
-  const dotsNote = 'Dots are measurements, with 95 % confidence intervals.';
-  if (!first) return `${dotsNote} Lines connect them.`;
-  const joinedNote =
-    compared.length < points.length ? ' Where there is no prediction, a line simply joins the dots.' : '';
+  const dotsNote = words.aboutDots;
+  if (!first) return words.linesConnectThem(dotsNote);
+  const joinedNote = compared.length < points.length ? words.withoutPrediction : '';
   const widest = others.reduce((a, b) => (b.apart > a.apart ? b : a), first);
-  const lines = `${dotsNote} Lines are predictions from the network latencies.${joinedNote}`;
-  if (widest.apart < 0.0005) return `${lines} Measurements and predictions agree.`;
+  const lines = words.linesPredict(dotsNote, joinedNote);
+  if (widest.apart < 0.0005) return words.agreement(lines);
   // Only repair can make reads fresher than the latencies predict, by more than sampling error could.
   const repairNote =
-    widest.fresh - widest.predicted > Math.max(0.02, widest.high - widest.low)
-      ? ' The prediction ignores repair mechanisms, which make reads fresher.'
-      : '';
-  return `${lines} The largest gap is ${(100 * widest.apart).toFixed(1)} percentage points (${widest.subject.name} after ${widest.afterMs} ms: ${share(widest.fresh)}, predicted ${share(widest.predicted)}).${repairNote}`;
+    widest.fresh - widest.predicted > Math.max(0.02, widest.high - widest.low) ? words.aboutRepair : '';
+  const gap = decimal((100 * widest.apart).toFixed(1), language);
+  return words.largestGap(
+    lines,
+    gap,
+    widest.subject.name,
+    widest.afterMs,
+    share(widest.fresh, language),
+    share(widest.predicted, language),
+    repairNote,
+  );
 }

@@ -1,9 +1,11 @@
 /** Charts with one line per subject. No two lines of a chart share both colour and dash pattern, up to 36 lines. */
 import { line } from 'd3-shape';
 import type { ComponentChildren, JSX } from 'preact';
+import type { Language } from '../../harness/contract/language.ts';
 import { spreadLabels, Chart, plotHeight, plotWidth, type Tick } from './chart.tsx';
 import { sizeOf, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
+import { chartWords } from './words/chart.ts';
 
 export interface Line {
   readonly subject: SubjectView;
@@ -39,11 +41,12 @@ export function lineGroupOf(subjects: readonly SubjectView[]): LineGroup {
 export function lineGroupsOf(
   all: readonly SubjectView[],
   planes: readonly Plane[] | null,
+  language: Language,
 ): readonly LineGroup[] {
   if (planes === null) return [lineGroupOf(all)];
   return planes.map(labelledPart).map(({ name, rs, ws, subjects, isPart }, at) => ({
     id: at === 0 ? '' : `-${at + 1}`,
-    title: (name === '' ? '' : `: ${name}`) + (isPart ? ' (selected quorums)' : ''),
+    title: (name === '' ? '' : `: ${name}`) + (isPart ? chartWords[language].selectedQuorums : ''),
     subjects: subjects.map((one) =>
       name === '' ? one : { ...one, name: `r=${sizeOf(one, 'r')} w=${sizeOf(one, 'w')}` },
     ),

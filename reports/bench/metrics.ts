@@ -1,11 +1,14 @@
 /** The summary metrics of a subject: how each is computed and formatted, and which direction is better. */
 import type { Times } from '../../harness/contract/bench.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import { meanMsOf } from './decision/requirements.ts';
 import { latenciesOf, readPercentOf, stoppedByOneNode, survivalOf } from './decision/profile.ts';
 import { wasLinearizable, worstNodeDown } from './findings.ts';
 import { availabilityText } from '../data/availability.ts';
-import { count, plural, share, milliseconds } from '../data/format.ts';
+import { count, milliseconds, share } from '../data/format.ts';
 import type { SubjectView } from './view.ts';
+import { describeStopped } from './failureOutcome.ts';
+import { metricWords } from './words/metric.ts';
 
 export interface Metric {
   readonly id: string;
@@ -22,6 +25,7 @@ function latency(
   id: string,
   name: string,
   of: (times: Times) => number | null,
+  language: Language,
   kind: 'all' | 'read' | 'write' = 'all',
 ): Metric {
   return {
@@ -29,7 +33,7 @@ function latency(
     name,
     better: 'less',
     of: ({ load }) => (load ? of(load[kind]) : null),
-    text: milliseconds,
+    text: (value) => milliseconds(value, language),
   };
 }
 
@@ -38,68 +42,77 @@ function rankedMs({ results, measured, load }: SubjectView): number | null {
   return latencies && load && meanMsOf(latencies, readPercentOf(load));
 }
 
-function fresh(afterMs: number): Metric {
+function fresh(afterMs: number, language: Language): Metric {
   return {
     id: `fresh-${afterMs}`,
-    name: afterMs === 0 ? 'fresh after 0 ms' : `fresh after ${afterMs} ms`,
+    name: metricWords[language].freshAfter(afterMs),
     better: 'more',
     of: ({ measured }) =>
       measured?.staleness?.fresh.find((point) => point.afterMs === afterMs)?.fresh ?? null,
     isLinear: true,
-    text: share,
+    text: (value) => share(value, language),
   };
 }
 
 /** More than `availabilityText` shows. */
 const ninesMax = 13;
 
-export const metrics: readonly Metric[] = [
-  latency('read', 'read median', ({ response }) => response.at.p50, 'read'),
-  latency('write', 'write median', ({ response }) => response.at.p50, 'write'),
-  { id: 'mean', name: 'mean latency', better: 'less', of: rankedMs, text: milliseconds },
-  latency('p99', 'p99', ({ response }) => response.at.p99),
-  {
-    id: 'throughput',
-    name: 'throughput',
-    better: 'more',
-    of: ({ measured }) => measured?.capacity?.perSecond ?? null,
-    text: (value) => `${count(value)}/s`,
-  },
-  ...[0, 1, 10, 100].map(fresh),
-  {
-    id: 'available',
-    name: 'one node down',
-    better: 'more',
-    of: ({ measured }) => (measured && worstNodeDown(measured)?.available.all) ?? null,
-    isLinear: true,
-    text: share,
-  },
-  {
-    id: 'availability',
-    name: 'availability',
-    better: 'more',
-    isLinear: true,
-    // In nines, so that shades and bars tell 99.9 % from 99.999 %.
-    of: ({ down }) => (down === null ? null : Math.min(ninesMax, -Math.log10(down))),
-    text: (nines) => availabilityText(10 ** -nines),
-  },
-  {
-    id: 'disks',
-    name: 'lost disks survived',
-    better: 'more',
-    isLinear: true,
-    of: ({ results }) => results.tolerance?.lostDisks ?? null,
-    text: String,
-  },
-];
+export function metricsIn(language: Language): readonly Metric[] {
+  const words = metricWords[language];
+  return [
+    latency('read', words.readMedian, ({ response }) => response.at.p50, language, 'read'),
+    latency('write', words.writeMedian, ({ response }) => response.at.p50, language, 'write'),
+    {
+      id: 'mean',
+      name: words.meanLatency,
+      better: 'less',
+      of: rankedMs,
+      text: (value) => milliseconds(value, language),
+    },
+    latency('p99', 'p99', ({ response }) => response.at.p99, language),
+    {
+      id: 'throughput',
+      name: words.throughput,
+      better: 'more',
+      of: ({ measured }) => measured?.capacity?.perSecond ?? null,
+      text: (value) => `${count(value, language)}/s`,
+    },
+    ...[0, 1, 10, 100].map((afterMs) => fresh(afterMs, language)),
+    {
+      id: 'available',
+      name: words.oneNodeDown,
+      better: 'more',
+      of: ({ measured }) => (measured && worstNodeDown(measured)?.available.all) ?? null,
+      isLinear: true,
+      text: (value) => share(value, language),
+    },
+    {
+      id: 'availability',
+      name: words.availability,
+      better: 'more',
+      isLinear: true,
+      // In nines, so that shades and bars tell 99.9 % from 99.999 %.
+      of: ({ down }) => (down === null ? null : Math.min(ninesMax, -Math.log10(down))),
+      text: (nines) => availabilityText(10 ** -nines, language),
+    },
+    {
+      id: 'disks',
+      name: words.lostDisksSurvived,
+      better: 'more',
+      isLinear: true,
+      of: ({ tolerance }) => tolerance?.lostDisks ?? null,
+      text: String,
+    },
+  ];
+}
 
 /** Latency, freshness, availability (computed, or else measured) and durability. The grids are coloured by these. */
 export const decidingMetrics: readonly string[] = ['mean', 'fresh-0', 'available', 'availability', 'disks'];
 
 /** The metrics that at least one subject has. Exact availabilities say more than a run with one node down. */
-export function measuredMetrics(subjects: readonly SubjectView[]): readonly Metric[] {
+export function measuredMetrics(subjects: readonly SubjectView[], language: Language): readonly Metric[] {
   const isExact = subjects.every(({ down }) => down !== null);
-  return metrics
+  return metricsIn(language)
     .filter(({ id }) => id !== 'available' || !isExact)
     .filter((metric) => subjects.some((subject) => metric.of(subject) !== null));
 }
@@ -121,23 +134,25 @@ export function shadeOf(metric: Metric, value: number, subjects: readonly Subjec
 }
 
 /** Runs without a violation prove nothing unless the system claims the level. */
-export function describeLinearizability({ results, measured }: SubjectView): string {
-  if (!measured) return '– not measured';
+export function describeLinearizability({ results, measured }: SubjectView, language: Language): string {
+  const words = metricWords[language];
+  if (!measured) return words.missing;
   const linearizable = wasLinearizable(results);
-  if (linearizable === false) return '✗ not linearizable';
+  if (linearizable === false) return words.notLinearizable;
   const claims = results.claim.guarantees;
-  if (!claims.includes('linearizable') && !claims.includes('strict-serializable'))
-    return '– not claimed to be linearizable';
-  return linearizable === true ? '✓ linearizable' : '? linearizability unknown';
+  if (!claims.includes('linearizable') && !claims.includes('strict-serializable')) return words.notClaimed;
+  return linearizable === true ? words.isLinearizable : words.linearizabilityUnknown;
 }
 
-export function describeNodeDown({ measured, results }: SubjectView): string {
+export function describeNodeDown({ measured, results }: SubjectView, language: Language): string {
+  const words = metricWords[language];
   const survival = measured && survivalOf(results, measured);
-  if (!measured || !survival || survival.isUntested) return '– one node down: not measured';
+  if (!measured || !survival || survival.isUntested) return words.nodeDownUntested;
   const stopped = stoppedByOneNode(results, measured);
-  if (stopped.length > 0) return `✗ one node down: ${stopped.join(' and ')} fail`;
+  if (stopped.length > 1) return words.nodeDownStopsBoth;
+  if (stopped.length > 0) return words.nodeDownStops(describeStopped(stopped, language));
   const { failures, tolerance } = survival;
-  if (tolerance === null) return `✓ served with ${plural(failures, 'node')} down`;
-  if (tolerance.lostDisks === 0) return '✗ one node lost: can lose writes';
-  return `✓ survives ${plural(Math.min(failures, tolerance.lostDisks), 'node failure')}`;
+  if (tolerance === null) return words.served(failures);
+  if (tolerance.lostDisks === 0) return words.canLoseWrites;
+  return words.survives(Math.min(failures, tolerance.lostDisks));
 }

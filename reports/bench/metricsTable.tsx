@@ -1,12 +1,16 @@
 /** A table with one row per subject and one column per metric. Each cell has a number and a proportional bar. */
 import type { JSX } from 'preact';
+import { useLanguage, useWords } from '../page/language.ts';
 import { describeLinearizability, measuredMetrics, shadeOf, shades, type Metric } from './metrics.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Shortened } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
+import { metricWords } from './words/metric.ts';
 
 export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Element {
-  const shown = measuredMetrics(view.subjects);
+  const language = useLanguage();
+  const words = useWords(metricWords);
+  const shown = measuredMetrics(view.subjects, language);
   return (
     <Shortened rows={view.subjects.length}>
       <table class="figures bars-table">
@@ -18,7 +22,7 @@ export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Elemen
                 {name}
               </th>
             ))}
-            <th scope="col">Verdict</th>
+            <th scope="col">{words.verdict}</th>
           </tr>
         </thead>
         <tbody>
@@ -30,7 +34,7 @@ export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Elemen
               {shown.map((figure) => (
                 <BarCell key={figure.id} figure={figure} subject={subject} view={view} />
               ))}
-              <td>{describeLinearizability(subject)}</td>
+              <td>{describeLinearizability(subject, language)}</td>
             </tr>
           ))}
         </tbody>
@@ -48,8 +52,9 @@ function BarCell({
   readonly subject: SubjectView;
   readonly view: BenchView;
 }): JSX.Element {
+  const words = useWords(metricWords);
   const value = figure.of(subject);
-  if (value === null) return <td class="missing">– not measured</td>;
+  if (value === null) return <td class="missing">{words.missing}</td>;
   const most = Math.max(...view.subjects.map((other) => figure.of(other) ?? 0));
   const isBest = shadeOf(figure, value, view.subjects) === shades;
   return (

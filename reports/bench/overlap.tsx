@@ -1,7 +1,9 @@
 /** What r + w > n promises and what it does not, for the options of the subjects on the page. */
 import type { JSX } from 'preact';
+import { useWords } from '../page/language.ts';
 import { replicasOf } from './planes.ts';
 import type { SubjectView } from './view.ts';
+import { gridWords } from './words/grid.ts';
 
 function optionOf({ results: { subject } }: SubjectView, name: string): string | number | undefined {
   return subject.model === 'quorum' ? subject.options[name] : undefined;
@@ -23,27 +25,25 @@ export function overlapsWithWallClocks(subject: SubjectView): boolean {
 
 /** The legend of the r × w planes. */
 export function OverlapLegend({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
+  const words = useWords(gridWords);
   const isSloppy = subjects.some((subject) => optionOf(subject, 'sloppy') === 'on');
   const hasLevel = subjects.some((subject) => (optionOf(subject, 'level') ?? 'QUORUM') !== 'QUORUM');
   return (
     <>
       <ul class="legend">
         <li>
-          <span class="frame strict" /> r + w &gt; n: every read reaches a replica that received the latest
-          acknowledged write
+          <span class="frame strict" /> {words.overlap}
         </li>
         <li>
-          <span class="frame" /> r + w ≤ n: it may reach none, even without faults
+          <span class="frame" /> {words.noOverlap}
         </li>
-        {subjects.some(({ isRecommended }) => isRecommended) && <li>★ recommended</li>}
+        {subjects.some(({ isRecommended }) => isRecommended) && <li>{words.star}</li>}
       </ul>
       <p class="note">
-        “Fresh” is measured without faults, for one write at a time. A read may or may not see a write that is
-        still in flight.
-        {subjects.some(hasWallClocks) &&
-          ' With wall-clock timestamps, as in one-round, replicas acknowledge but discard a write whose timestamp is lower than that of an earlier write. Reads can then be stale even with r + w > n.'}
-        {isSloppy && ' With sloppy=on, quorums overlap only while every replica responds in time.'}
-        {hasLevel && ' With level=ONE or level=ALL, r and w are ignored.'}
+        {words.aboutFresh}
+        {subjects.some(hasWallClocks) && words.aboutWallClocks}
+        {isSloppy && words.aboutSloppy}
+        {hasLevel && words.aboutLevel}
       </p>
     </>
   );

@@ -3,8 +3,11 @@
  */
 import { scaleLog } from 'd3-scale';
 import type { JSX } from 'preact';
+import { useLanguage, useWords } from '../page/language.ts';
+import { decimal } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type Line, type LineGroup } from './lines.tsx';
+import { chartWords } from './words/chart.ts';
 
 const kinds = ['read', 'write'] as const;
 const ticks = [0, 90, 99, 99.9, 99.99, 99.999];
@@ -15,6 +18,8 @@ export function ninesOf(percentile: number): number {
 }
 
 export function PercentileCurves({ groups }: { readonly groups: readonly LineGroup[] }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(chartWords);
   const charts = groups.flatMap((group) =>
     kinds.map((kind) => ({
       group,
@@ -38,13 +43,13 @@ export function PercentileCurves({ groups }: { readonly groups: readonly LineGro
         <Lines
           key={kind + group.id}
           id={`percentiles-${kind}`}
-          title={kind === 'read' ? 'Read latency' : 'Write latency'}
-          description={`Response time of ${kind}s by percentile, one line per configuration.`}
-          xName="percentile"
+          title={kind === 'read' ? words.readLatency : words.writeLatency}
+          description={kind === 'read' ? words.aboutReadLatency : words.aboutWriteLatency}
+          xName={words.percentile}
           xTicks={ticks
             .filter((percentile) => ninesOf(percentile) <= most + 0.01)
-            .map((percentile) => ({ at: x(percentile), text: `${percentile} %` }))}
-          yTicks={latencyTicks(y)}
+            .map((percentile) => ({ at: x(percentile), text: decimal(`${percentile} %`, language) }))}
+          yTicks={latencyTicks(y, language)}
           {...{ group, lines, x, y }}
         />
       ))}

@@ -4,6 +4,7 @@
  */
 import type { JSX } from 'preact';
 import { share, milliseconds } from '../data/format.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { decidingMetrics, measuredMetrics, shadeOf, describeNodeDown, type Metric } from './metrics.ts';
 import { MetricsTable } from './metricsTable.tsx';
 import { Counterexamples, LinearizabilityLink } from './counterexamples.tsx';
@@ -12,6 +13,7 @@ import { OverlapLegend } from './overlap.tsx';
 import { subjectAt, isAbd, formatQuorum, type Plane } from './planes.ts';
 import { Badges } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
+import { gridWords } from './words/grid.ts';
 
 export function Planes({
   view,
@@ -20,13 +22,15 @@ export function Planes({
   readonly view: BenchView;
   readonly planes: readonly Plane[];
 }): JSX.Element {
-  const shown = measuredMetrics(view.subjects).filter(({ id }) => decidingMetrics.includes(id));
+  const language = useLanguage();
+  const words = useWords(gridWords);
+  const shown = measuredMetrics(view.subjects, language).filter(({ id }) => decidingMetrics.includes(id));
   return (
     <section id="plane">
-      <h2>All configurations</h2>
+      <h2>{words.allConfigurations}</h2>
       <div class="choosing">
         <MetricSelector figures={shown} />
-        <p class="note choice-note">Stronger colours are better.</p>
+        <p class="note choice-note">{words.aboutColours}</p>
         {planes.map((plane) => (
           <>
             <Lesson plane={plane} planes={planes} />
@@ -36,14 +40,9 @@ export function Planes({
         ))}
       </div>
       <OverlapLegend subjects={view.subjects} />
-      {view.subjects.every(isAbd) && (
-        <p class="note">
-          A write first queries r replicas for the latest version, and a read returns only when w replicas
-          have stored its value. Both therefore need max(r, w) replicas to be up.
-        </p>
-      )}
+      {view.subjects.every(isAbd) && <p class="note">{words.aboutAbd}</p>}
       <details>
-        <summary>All metrics as a table</summary>
+        <summary>{words.allMetrics}</summary>
         <MetricsTable view={view} />
       </details>
     </section>
@@ -72,11 +71,13 @@ function PlaneTable({
   readonly figures: readonly Metric[];
   readonly view: BenchView;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(gridWords);
   const { name, rs, ws, n } = plane;
   // With ABD, both reads and writes use both quorums.
   const [readText, writeText] = plane.subjects.every(isAbd)
-    ? ['an operation queries', 'a value is stored on']
-    : ['a read waits for', 'a write waits for'];
+    ? [words.queries, words.storedOn]
+    : [words.readWaits, words.writeWaits];
   return (
     <div class="scroll plane-scroll">
       <table class={`plane of-${Math.min(ws.length, 7)}`}>
@@ -98,7 +99,7 @@ function PlaneTable({
               <th key={w} scope="col">
                 <b>w={w}</b>{' '}
                 <span>
-                  {writeText} {formatQuorum(w, n)}
+                  {writeText} {formatQuorum(w, n, language)}
                 </span>
               </th>
             ))}
@@ -110,7 +111,7 @@ function PlaneTable({
               <th scope="row">
                 <b>r={r}</b>{' '}
                 <span>
-                  {readText} {formatQuorum(r, n)}
+                  {readText} {formatQuorum(r, n, language)}
                 </span>
               </th>
               {ws.map((w) => (
@@ -141,10 +142,11 @@ function Cell({
   readonly figures: readonly Metric[];
   readonly view: BenchView;
 }): JSX.Element {
+  const words = useWords(gridWords);
   if (!subject?.load)
     return (
       <td class={`cell missing ${isStrict ? 'strict' : ''}`}>
-        {subject?.measured ? 'no response' : 'not measured'}
+        {subject?.measured ? words.noResponse : words.notMeasured}
       </td>
     );
   const classes = [
@@ -161,7 +163,7 @@ function Cell({
           <div key={figure.id} class={`shown ${figure.id}`}>
             {value !== null && <i class={`tint shade-${shadeOf(figure, value, view.subjects)}`} />}
             <b>{value === null ? '–' : figure.text(value)}</b>
-            <small>{value === null ? 'not measured' : figure.name}</small>
+            <small>{value === null ? words.notMeasured : figure.name}</small>
           </div>
         );
       })}
@@ -172,11 +174,13 @@ function Cell({
 }
 
 function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(gridWords);
   const { load, measured } = subject;
   const kinds = load
     ? ([
-        ['reads', load.read],
-        ['writes', load.write],
+        [words.reads, load.read],
+        [words.writes, load.write],
       ] as const)
     : [];
   const freshAfter = (after: number): number | undefined =>
@@ -186,16 +190,17 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
     <ul class="small-figures">
       {kinds.map(([kind, { response }]) => (
         <li key={kind}>
-          {kind} <b>{milliseconds(response.meanMs)}</b> <small>p99 {milliseconds(response.at.p99)}</small>
+          {kind} <b>{milliseconds(response.meanMs, language)}</b>{' '}
+          <small>p99 {milliseconds(response.at.p99, language)}</small>
         </li>
       ))}
       {immediate !== undefined && (
         <li>
-          fresh at once {share(immediate)}{' '}
-          {immediate < 1 && later !== undefined && <small>after 10 ms {share(later)}</small>}
+          {words.freshAtOnce(share(immediate, language))}{' '}
+          {immediate < 1 && later !== undefined && <small>{words.freshLater(share(later, language))}</small>}
         </li>
       )}
-      <li>{describeNodeDown(subject)}</li>
+      <li>{describeNodeDown(subject, language)}</li>
       <li class="linearizability">
         <LinearizabilityLink subject={subject} />
       </li>

@@ -2,9 +2,11 @@
  * Groups subjects into r × w planes if r and w were swept: one plane per model and per setting of the other swept
  * options.
  */
+import type { Language } from '../../harness/contract/language.ts';
 import { protocolOf } from './findings.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';
+import { gridWords } from './words/grid.ts';
 
 export interface Plane {
   /** `n=3` or `ABD`; empty when only r and w were swept. */
@@ -63,8 +65,9 @@ export function replicasOf({ results: { subject } }: SubjectView): number {
 }
 
 /** `2 of 3` or `all 3`, with non-breaking spaces. */
-export function formatQuorum(size: number, n: number): string {
-  return size === n ? `all\u00a0${n}` : `${size}\u00a0of\u00a0${n}`;
+export function formatQuorum(size: number, n: number, language: Language): string {
+  const words = gridWords[language];
+  return size === n ? words.allReplicas(n) : words.someReplicas(size, n);
 }
 
 export function subjectAt(plane: Plane, r: number, w: number): SubjectView | undefined {

@@ -1,18 +1,20 @@
 /** Compares the measurements on real processes with what virtual time predicts, for the page and the terminal. */
 import type { SubjectResults } from '../../harness/contract/bench.ts';
 import { milliseconds, share } from '../data/format.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { realWords } from './words/real.ts';
 
-export const predictionColumns = [
-  'metric',
-  'predicted',
-  'overhead',
-  'expected',
-  'measured',
-  'difference',
-] as const;
+export function predictionColumnsIn(language: Language): readonly string[] {
+  const words = realWords[language];
+  return [words.metric, words.predicted, words.overhead, words.expected, words.measured, words.difference];
+}
 
 /** Rows of text under `predictionColumns`. Empty unless the subject was measured in both modes. */
-export function predictionRows({ sim, real }: SubjectResults): readonly (readonly string[])[] {
+export function predictionRows(
+  { sim, real }: SubjectResults,
+  language: Language,
+): readonly (readonly string[])[] {
+  const words = realWords[language];
   const latencies = (['read', 'write'] as const).flatMap((kind) => {
     const [predicted = null, measured = null] = [sim, real].map(
       (mode) => mode?.loads[0]?.[kind].response.at.p50,
@@ -21,14 +23,30 @@ export function predictionRows({ sim, real }: SubjectResults): readonly (readonl
     const overhead = real?.overhead?.[`${kind}Ms`] ?? null;
     const expected = overhead === null ? null : predicted + overhead;
     const difference = expected === null ? '–' : `${signed(100 * (measured / expected - 1))} %`;
-    return [[`${kind} median`, ...[predicted, overhead, expected, measured].map(milliseconds), difference]];
+    const name = kind === 'read' ? words.readMedian : words.writeMedian;
+    return [
+      [
+        name,
+        ...[predicted, overhead, expected, measured].map((value) => milliseconds(value, language)),
+        difference,
+      ],
+    ];
   });
   const freshness = (real?.staleness?.fresh ?? []).flatMap(({ afterMs, fresh, predicted: onThisMachine }) => {
     const predicted = sim?.staleness?.fresh.find((point) => point.afterMs === afterMs)?.fresh;
     if (predicted === undefined || (predicted === 1 && fresh === 1)) return [];
     const expected = onThisMachine ?? predicted;
-    const difference = `${signed(100 * (fresh - expected))} points`;
-    return [[`fresh after ${afterMs} ms`, share(predicted), '', share(expected), share(fresh), difference]];
+    const difference = words.points(signed(100 * (fresh - expected)));
+    return [
+      [
+        words.freshAfter(afterMs),
+        share(predicted, language),
+        '',
+        share(expected, language),
+        share(fresh, language),
+        difference,
+      ],
+    ];
   });
   return [...latencies, ...freshness];
 }

@@ -2,37 +2,33 @@
 import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import type { Comparison, LoadResults } from '../../harness/contract/bench.ts';
-import { count, plural, milliseconds } from '../data/format.ts';
+import { count, decimal, milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
-import { predictionColumns, predictionRows } from './predictions.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
+import { predictionColumnsIn, predictionRows } from './predictions.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { BenchView, SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { realWords } from './words/real.ts';
 
 export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Element | null {
+  const words = useWords(realWords);
   const { comparisons } = view.results;
   const measured = view.subjects.filter(({ results }) => results.real);
   if (measured.length === 0) return null;
   const runs = measured.flatMap(({ results }) => results.real?.loads ?? []).flatMap((load) => load.runs);
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   return (
-    <Panel id="real" title="On real processes">
-      <Table head={['', 'reads: median', 'p99', 'writes: median', 'p99', 'max ops/s']}>
+    <Panel id="real" title={words.title}>
+      <Table head={['', words.readsMedian, 'p99', words.writesMedian, 'p99', words.maxRate]}>
         {measured.map((subject) => (
           <Row key={subject.name} subject={subject} />
         ))}
       </Table>
-      <p class="note">
-        The small numbers are the medians of the fastest and the slowest run. With six or more runs, that
-        range is a confidence interval of more than 95 %.
-      </p>
-      {disturbed > 0 && (
-        <p class="warning">
-          The machine was busy during {disturbed} of {plural(runs.length, 'run')}, so these latencies are
-          unreliable.
-        </p>
-      )}
+      <p class="note">{words.aboutRange}</p>
+      {disturbed > 0 && <p class="warning">{words.busy(disturbed, runs.length)}</p>}
       <Predictions subjects={measured} />
       {comparisons.length > 0 && <Comparisons view={view} />}
     </Panel>
@@ -40,19 +36,17 @@ export function RealProcesses({ view }: { readonly view: BenchView }): JSX.Eleme
 }
 
 function Predictions({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(realWords);
   const rows = subjects.flatMap(({ name, results }) =>
-    predictionRows(results).map((cells) => ({ name, cells })),
+    predictionRows(results, language).map((cells) => ({ name, cells })),
   );
   if (rows.length === 0) return null;
   return (
     <>
-      <h3>Prediction, overhead and measurement</h3>
-      <p class="note">
-        Virtual time predicts the effect of the network. The overhead is what real processes add, measured on
-        a network without delay; the expected latency is the sum. For quorums, the expected freshness allows
-        for this machine’s disk and client latency.
-      </p>
-      <Table head={['', ...predictionColumns]}>
+      <h3>{words.predictions}</h3>
+      <p class="note">{words.aboutPredictions}</p>
+      <Table head={['', ...predictionColumnsIn(language)]}>
         {rows.map(({ name, cells }) => (
           <tr key={`${name} ${cells[0]}`}>
             <th scope="row">{name}</th>
@@ -67,6 +61,8 @@ function Predictions({ subjects }: { readonly subjects: readonly SubjectView[] }
 }
 
 function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(realWords);
   const { real } = subject.results;
   const [load] = real?.loads ?? [];
   return (
@@ -74,26 +70,26 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
       <th scope="row">
         <SubjectName subject={subject} />
       </th>
-      {times(load)}
-      <td>{real?.capacity ? count(real.capacity.perSecond) : '– not measured'}</td>
+      {times(load, language)}
+      <td>{real?.capacity ? count(real.capacity.perSecond, language) : words.missing}</td>
     </tr>
   );
 }
 
-function times(load: LoadResults | undefined): JSX.Element[] {
+function times(load: LoadResults | undefined, language: Language): JSX.Element[] {
   return (['read', 'write'] as const).flatMap((kind) => {
     const { p50 = null, p99 = null } = load?.[kind].response.at ?? {};
     const ofRuns = (load?.runs ?? []).flatMap((run) => run[kind].p50 ?? []);
     return [
       <td key={`${kind} p50`}>
-        {milliseconds(p50)}{' '}
+        {milliseconds(p50, language)}{' '}
         {ofRuns.length > 1 && (
           <small>
-            {milliseconds(Math.min(...ofRuns))} … {milliseconds(Math.max(...ofRuns))}
+            {milliseconds(Math.min(...ofRuns), language)} … {milliseconds(Math.max(...ofRuns), language)}
           </small>
         )}
       </td>,
-      <td key={`${kind} p99`}>{milliseconds(p99)}</td>,
+      <td key={`${kind} p99`}>{milliseconds(p99, language)}</td>,
     ];
   });
 }
@@ -101,6 +97,8 @@ function times(load: LoadResults | undefined): JSX.Element[] {
 const axisWidth = 260;
 
 function Comparisons({ view }: { readonly view: BenchView }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(realWords);
   const { comparisons } = view.results;
   const ends = comparisons.flatMap(({ low, high }) => [low, high]);
   const x = scaleLinear([Math.min(0, ...ends), Math.max(0, ...ends)], [8, axisWidth - 8]);
@@ -110,24 +108,24 @@ function Comparisons({ view }: { readonly view: BenchView }): JSX.Element {
   };
   return (
     <>
-      <h3>Are the differences significant?</h3>
-      <Table head={['comparison', 'metric', 'difference and 95 % confidence interval', '', 'result']}>
+      <h3>{words.significance}</h3>
+      <Table head={[words.comparison, words.metric, words.interval, '', words.result]}>
         {comparisons.map((comparison) => (
           <tr key={`${comparison.a} ${comparison.b} ${comparison.figure}`}>
             <th scope="row">
-              {nameOf(comparison.b)} <small>vs.</small> {nameOf(comparison.a)}
+              {nameOf(comparison.b)} <small>{words.versus}</small> {nameOf(comparison.a)}
             </th>
-            <td>{comparison.figure === 'p50' ? 'median' : comparison.figure}</td>
+            <td>{comparison.figure === 'p50' ? words.median : comparison.figure}</td>
             <td>
               <Interval comparison={comparison} x={x} />
             </td>
             <td>
-              {signed(comparison.differenceMs)}{' '}
+              {signed(comparison.differenceMs, language)}{' '}
               <small>
-                {signed(comparison.low)} … {signed(comparison.high)}
+                {signed(comparison.low, language)} … {signed(comparison.high, language)}
               </small>
             </td>
-            <td>{verdictOf(comparison)}</td>
+            <td>{verdictOf(comparison, language)}</td>
           </tr>
         ))}
       </Table>
@@ -156,18 +154,20 @@ function Interval({
   );
 }
 
-function signed(ms: number): string {
-  return `${ms < 0 ? '−' : '+'}${milliseconds(Math.abs(ms))}`;
+function signed(ms: number, language: Language): string {
+  return `${ms < 0 ? '−' : '+'}${milliseconds(Math.abs(ms), language)}`;
 }
 
-function verdictOf({ isSignificant, differenceMs, p, pairs }: Comparison): JSX.Element {
-  const word = isSignificant ? (differenceMs > 0 ? 'slower' : 'faster') : 'no significant difference';
+function verdictOf({ isSignificant, differenceMs, p, pairs }: Comparison, language: Language): JSX.Element {
+  const words = realWords[language];
+  const word = isSignificant
+    ? differenceMs > 0
+      ? words.slower
+      : words.faster
+    : words.noSignificantDifference;
   return (
     <>
-      <b>{word}</b>{' '}
-      <small>
-        p = {p.toFixed(3)}, {pairs} pairs
-      </small>
+      <b>{word}</b> <small>{words.pValue(decimal(p.toFixed(3), language), pairs)}</small>
     </>
   );
 }

@@ -1,8 +1,10 @@
 /** The top of the page: what was compared, and the recommendation. */
 import type { JSX } from 'preact';
 import type { SubjectResults } from '../../harness/contract/bench.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { oneRoundOptions } from './findings.ts';
-import { listed, percent, plural } from '../data/format.ts';
+import { listed, percent } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { answerOf, type DecisionData } from './decision/answer.ts';
 import { caveatsOf } from './decision/caveats.ts';
@@ -10,11 +12,14 @@ import { Choice, withNonBreakingSpaces } from './decision/choice.tsx';
 import { isAbd, planesOf, replicasOf, sizeOf, formatQuorum } from './planes.ts';
 import { clientsSentence, networkPhrase } from './regionView.ts';
 import { modeNames, type BenchView, type SubjectView } from './view.ts';
+import { pageWords } from './words/page.ts';
 
 export function headline(view: BenchView): string {
-  if (view.subjects.length === 1) return 'How does it perform?';
-  if (view.results.search) return 'Which deployment is best?';
-  return planesOf(view.subjects) ? 'How large should quorums be?' : 'Which configuration is best?';
+  const { language } = view;
+  const words = pageWords[language];
+  if (view.subjects.length === 1) return words.titleOfOne;
+  if (view.results.search) return words.titleOfDeployments;
+  return planesOf(view.subjects) ? words.titleOfQuorums : words.titleOfConfigurations;
 }
 
 export function Recommendations({
@@ -26,26 +31,21 @@ export function Recommendations({
   readonly decision: DecisionData;
   readonly isRunning: boolean;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(pageWords);
   const { isPartial } = view.results;
-  const answer = answerOf(decision);
+  const answer = answerOf(decision, language);
   const chosen = view.subjects.find(({ name }) => name === answer.best?.name);
-  const remarks = [describeQuorums(chosen) ?? [], caveatsOf(view, answer, decision.initial)].flat();
+  const remarks = [describeQuorums(chosen, language) ?? [], caveatsOf(view, answer, decision.initial)].flat();
   return (
     <header class="answers" id="answers">
       <h1>{headline(view)}</h1>
       <p class="note">
         {withNonBreakingSpaces(describeComparison(view))}
-        {favoursLeader(view) &&
-          ' These results favour systems with a leader, because their clients run in the leader’s region. Clients in other regions would see an extra round trip; say where yours are with --clients-in.'}
-        {view.results.network.clients && ` ${clientsSentence(view.results.network)}`}
+        {favoursLeader(view) && words.favoursLeader}
+        {view.results.network.clients && ` ${clientsSentence(view.results.network, language)}`}
       </p>
-      {isPartial && (
-        <p class="warning">
-          {isRunning
-            ? 'Real processes are still being measured. Reload this page when the benchmark has finished.'
-            : 'This benchmark was interrupted, so the results are partial.'}
-        </p>
-      )}
+      {isPartial && <p class="warning">{isRunning ? words.running : words.interrupted}</p>}
       <div id="choice">
         <Choice data={decision} requirements={decision.initial} />
       </div>
@@ -60,16 +60,22 @@ export function Recommendations({
 }
 
 /** Explains r and w for readers who are new to quorums. */
-function describeQuorums(subject: SubjectView | undefined): string | null {
+function describeQuorums(subject: SubjectView | undefined, language: Language): string | null {
+  const words = pageWords[language];
   const [r, w] = subject ? [sizeOf(subject, 'r'), sizeOf(subject, 'w')] : [null, null];
   if (!subject || r === null || w === null) return null;
   const n = replicasOf(subject);
-  const protocol = subject.protocol === 'ABD' ? 'ABD takes up to two rounds. ' : '';
+  const protocol = subject.protocol === 'ABD' ? words.twoRounds : '';
   if (r === w && isAbd(subject))
-    return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}.`;
+    return words.equalQuorums(protocol, formatQuorum(r, n, language), formatQuorum(w, n, language));
   if (!isAbd(subject))
-    return `${protocol}A read waits for ${formatQuorum(r, n)} replicas, a write for ${formatQuorum(w, n)}.`;
-  return `${protocol}A read queries ${formatQuorum(r, n)} replicas, a write is stored on ${formatQuorum(w, n)}; each operation uses both quorums, so it needs ${formatQuorum(Math.max(r, w), n)} to be up.`;
+    return words.oneRoundQuorums(protocol, formatQuorum(r, n, language), formatQuorum(w, n, language));
+  return words.unequalQuorums(
+    protocol,
+    formatQuorum(r, n, language),
+    formatQuorum(w, n, language),
+    formatQuorum(Math.max(r, w), n, language),
+  );
 }
 
 /** With several regions, results for a system with a leader look as if all clients were close to the leader. */
@@ -81,9 +87,10 @@ function favoursLeader({ results, subjects }: BenchView): boolean {
 }
 
 /** `9 configurations of quorum on 3 nodes, with the network profile lan, compared in virtual time with 50 % reads.` */
-function describeComparison({ results, mode, subjects: views }: BenchView): string {
+function describeComparison({ results, mode, subjects: views, language }: BenchView): string {
+  const words = pageWords[language];
   const { subjects, network } = results;
-  const description = networkDescriptions[network.name];
+  const description = networkDescriptionsIn(language)[network.name];
   const models = [...new Set(subjects.map(({ subject }) => visible(subject.model, 40)))];
   const sizes = [...new Set(subjects.map(({ subject }) => subject.nodes))].sort((a, b) => a - b).map(String);
   // A search sets options of its own.
@@ -93,12 +100,18 @@ function describeComparison({ results, mode, subjects: views }: BenchView): stri
     : fixedOptions(subjects, views.some(({ protocol }) => protocol) ? oneRoundOptions : {});
   const [load] = views.flatMap((view) => view.load ?? []);
   return [
-    `${plural(subjects.length, 'configuration')} of ${listed(models)}`,
-    fixed.length > 0 && ` with ${listed(fixed)}`,
-    ` on ${sizes.join() === '1' ? '1 node' : `${listed(sizes)} nodes`}, with ${networkPhrase(network)}`,
+    words.configurationsOf(subjects.length, listed(models, language)),
+    fixed.length > 0 && words.withOptions(listed(fixed, language)),
+    words.onCluster(
+      sizes.join() === '1' ? words.oneNode : words.nodes(listed(sizes, language)),
+      networkPhrase(network, language),
+    ),
     description !== undefined && ` (${description})`,
     load &&
-      `, compared ${modeNames[mode]} with ${load.isCustom ? 'the test’s own operations' : `${percent(load.readShare, 1)} reads`}`,
+      words.compared(
+        modeNames[language][mode],
+        load.isCustom ? words.ownOperations : words.reads(percent(load.readShare, 1, language)),
+      ),
     '.',
   ]
     .filter(Boolean)
@@ -116,9 +129,12 @@ function fixedOptions(subjects: readonly SubjectResults[], implied: object): rea
 }
 
 /** Descriptions of the networks whose names are not self-explanatory. */
-const networkDescriptions: Readonly<Record<string, string>> = {
-  'lnkd-ssd': 'LinkedIn’s measured latencies with SSDs',
-  'lnkd-disk': 'LinkedIn’s measured latencies with hard disks',
-  loopback: 'no added delay',
-  ymmr: 'Yammer’s measured latencies',
-};
+function networkDescriptionsIn(language: Language): Readonly<Record<string, string>> {
+  const words = pageWords[language];
+  return {
+    'lnkd-ssd': words.linkedInSsd,
+    'lnkd-disk': words.linkedInDisk,
+    loopback: words.noAddedDelay,
+    ymmr: words.yammer,
+  };
+}

@@ -1,8 +1,10 @@
 /** What the terminal and the page say about regions: where the nodes and clients are, and each region's latencies. */
 import type { BenchResults, Mode, RegionResults } from '../../harness/contract/bench.ts';
-import { listed, percent, plural } from '../data/format.ts';
+import { decimal, listed, percent } from '../data/format.ts';
 import { visible } from '../data/text.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import type { SubjectView } from './view.ts';
+import { regionWords } from './words/region.ts';
 
 export interface RegionRow {
   readonly subject: SubjectView;
@@ -18,70 +20,86 @@ export function regionRowsOf(subjects: readonly SubjectView[], mode: Mode): read
 }
 
 /** One sentence per cluster size, such as `3 nodes: n1 and n3 in mumbai; n2 in pune; none in london.` */
-export function placements(rows: readonly RegionRow[]): readonly string[] {
+export function placements(rows: readonly RegionRow[], language: Language): readonly string[] {
   const sizeOf = ({ subject }: RegionRow): number => subject.results.subject.nodes;
   // A subject with a placement of its own is described with it.
   const sorted = rows
     .filter(({ subject }) => !subject.results.subject.placement)
     .sort((a, b) => sizeOf(a) - sizeOf(b));
-  return [...new Set(sorted.map((row) => placementOf(sizeOf(row), row.regions)))];
+  return [...new Set(sorted.map((row) => placementOf(sizeOf(row), row.regions, language)))];
 }
 
-function placementOf(size: number, regions: readonly RegionResults[]): string {
+function placementOf(size: number, regions: readonly RegionResults[], language: Language): string {
+  const words = regionWords[language];
   const located = (kind: 'nodes' | 'proxies'): string[] =>
     regions.flatMap(({ region, [kind]: ids = [] }) =>
-      ids.length > 0 ? [`${listed(ids)} in ${visible(region)}`] : [],
+      ids.length > 0 ? [words.inRegion(listed(ids, language), visible(region))] : [],
     );
   const empty = regions.filter(({ nodes }) => nodes.length === 0).map(({ region }) => visible(region));
   const [parts, proxies] = [located('nodes'), located('proxies')];
   if (empty.length > 0)
-    parts.push(`none in ${empty.length > 5 ? `the other ${empty.length} regions` : listed(empty)}`);
-  const through = proxies.length > 0 ? ` behind a proxy (${proxies.join('; ')})` : '';
-  return `${plural(size, 'node')}${through}: ${parts.join('; ')}.`;
+    parts.push(words.noneIn(empty.length > 5 ? words.otherRegions(empty.length) : listed(empty, language)));
+  const through = proxies.length > 0 ? words.behindProxy(proxies.join('; ')) : '';
+  return words.cluster(size, through, parts.join('; '));
 }
 
 /** Where the clients behind the overall latencies and the recommendation are. */
-export function clientsSentence({ clients, regions }: BenchResults['network']): string {
-  if (clients === undefined)
-    return 'The overall latencies assume that each client is next to the node that it uses, even a leader. Say where yours are with --clients-in.';
+export function clientsSentence({ clients, regions }: BenchResults['network'], language: Language): string {
+  const words = regionWords[language];
+  if (clients === undefined) return words.clientsNextToNodes;
   if (clients.length === regions?.length && new Set(clients.map(({ share }) => share)).size === 1)
-    return `Clients are in all ${regions.length} regions equally; --clients-in changes that.`;
+    return words.clientsEverywhere(regions.length);
   const parts = clients.map(
-    ({ region, share }) => `${visible(region)}${clients.length > 1 ? ` (${percent(share, 1)})` : ''}`,
+    ({ region, share }) =>
+      `${visible(region)}${clients.length > 1 ? ` (${percent(share, 1, language)})` : ''}`,
   );
-  return `The overall latencies are for clients in ${listed(parts)}.`;
+  return words.clientsIn(listed(parts, language));
 }
 
 /** The name of a network from a file holds all its figures, which are too many for a sentence. */
-export function networkPhrase({ name, places }: BenchResults['network']): string {
-  if (name.startsWith('percentiles:')) return 'your measured percentiles of the delay between nodes';
-  if (!name.startsWith('regions:')) return `the network profile ${visible(name, 60)}`;
+export function networkPhrase({ name, places }: BenchResults['network'], language: Language): string {
+  const words = regionWords[language];
+  if (name.startsWith('percentiles:')) return words.ownPercentiles;
+  if (!name.startsWith('regions:')) return words.networkProfile(visible(name, 60));
   const regions = [...new Set(places)].map((region) => visible(region));
-  if (regions.length === 1) return `your round trip within ${listed(regions)}`;
-  return `your round trips between ${regions.length > 5 ? `${regions.length} regions` : listed(regions)}`;
+  if (regions.length === 1) return words.roundTripWithin(listed(regions, language));
+  return words.roundTripsBetween(
+    regions.length > 5 ? words.regions(regions.length) : listed(regions, language),
+  );
+}
+
+interface Mark {
+  readonly sign: string;
+  readonly meaning: string;
+  readonly applies: (region: RegionResults) => boolean;
 }
 
 /** The marks beside a region's figures, each with its meaning. */
-const marks = [
-  {
-    sign: '*',
-    meaning: 'no node in this region: includes the round trip to the node that its clients use',
-    applies: ({ nodes }: RegionResults) => nodes.length === 0,
-  },
-  {
-    sign: '†',
-    meaning: 'the leader was in this region, in at least one run',
-    applies: ({ hasLeader }: RegionResults) => hasLeader === true,
-  },
-];
+function marksIn(language: Language): readonly Mark[] {
+  const words = regionWords[language];
+  return [
+    {
+      sign: '*',
+      meaning: words.noNodeHere,
+      applies: ({ nodes }: RegionResults) => nodes.length === 0,
+    },
+    {
+      sign: '†',
+      meaning: words.leaderHere,
+      applies: ({ hasLeader }: RegionResults) => hasLeader === true,
+    },
+  ];
+}
 
-export function marksOf(region: RegionResults): string {
-  return marks.map(({ sign, applies }) => (applies(region) ? sign : '')).join('');
+export function marksOf(region: RegionResults, language: Language): string {
+  return marksIn(language)
+    .map(({ sign, applies }) => (applies(region) ? sign : ''))
+    .join('');
 }
 
 /** Explains the marks that occur. */
-export function legendOf(rows: readonly RegionRow[]): readonly string[] {
-  return marks
+export function legendOf(rows: readonly RegionRow[], language: Language): readonly string[] {
+  return marksIn(language)
     .filter(({ applies }) => rows.some(({ regions }) => regions.some(applies)))
     .map(({ sign, meaning }) => `${sign} ${meaning}`);
 }
@@ -93,7 +111,7 @@ export function tailOf(rows: readonly RegionRow[]): 'p90' | 'p99' {
 }
 
 /** Milliseconds without the unit, to the precision that tables of many figures need. */
-export function roundedMs(ms: number | null): string {
+export function roundedMs(ms: number | null, language: Language): string {
   if (ms === null) return '–';
-  return ms < 10 ? ms.toFixed(1) : String(Math.round(ms));
+  return ms < 10 ? decimal(ms.toFixed(1), language) : String(Math.round(ms));
 }

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { RegionResults } from '../../harness/contract/bench.ts';
 import { visible } from '../data/text.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import {
   clientsSentence,
   legendOf,
@@ -16,6 +17,7 @@ import { SubjectName } from './subjectName.tsx';
 import { Shortened } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { regionWords } from './words/region.ts';
 
 /** The names stay in view while the regions scroll. */
 export const regionsStyle = `#regions tr>:first-child{position:sticky;left:0;z-index:1;background:var(--panel)}
@@ -26,27 +28,24 @@ export const regionsStyle = `#regions tr>:first-child{position:sticky;left:0;z-i
 @media (max-width:600px){#regions tr>:first-child{min-width:7rem;white-space:normal}#regions :is(.chip,.subject){white-space:normal}#regions .chip span{display:none}}`;
 
 export function Regions({ view }: { readonly view: BenchView }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(regionWords);
   const tables = (['sim', 'real'] as const)
     .map((mode) => ({ mode, rows: regionRowsOf(view.subjects, mode) }))
     .filter(({ rows }) => rows.length > 0);
   if (tables.length === 0) return null;
   const all = tables.flatMap(({ rows }) => rows);
   return (
-    <Panel id="regions" title="Latency for clients in each region">
-      <p class="note">
-        A client uses the nearest node, or the leader where the protocol needs it.{' '}
-        {clientsSentence(view.results.network)}
-      </p>
-      <Lines lines={placements(all)} />
+    <Panel id="regions" title={words.byRegion}>
+      <p class="note">{words.aboutClients(clientsSentence(view.results.network, language))}</p>
+      <Lines lines={placements(all, language)} />
       {tables.map(({ mode, rows }) => (
         <div key={mode}>
-          <h3>
-            p50 / {tailOf(rows)} in ms, {modeNames[mode]}
-          </h3>
+          <h3>{words.percentiles(tailOf(rows), modeNames[language][mode])}</h3>
           <RegionTable rows={rows} />
         </div>
       ))}
-      <Lines lines={legendOf(all)} />
+      <Lines lines={legendOf(all, language)} />
     </Panel>
   );
 }
@@ -59,13 +58,16 @@ function Lines({ lines }: { readonly lines: readonly string[] }): JSX.Element | 
 const kinds = ['read', 'write'] as const;
 
 function RegionTable({ rows }: { readonly rows: readonly RegionRow[] }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(regionWords);
   const names = (rows[0]?.regions ?? []).map(({ region }) => region);
   const tail = tailOf(rows);
   const cellsOf = (region: RegionResults): readonly JSX.Element[] =>
     kinds.map((kind) => (
       <td key={`${region.region} ${kind}`} class={kind}>
-        {roundedMs(region[kind].at.p50)} <small>/ {roundedMs(region[kind].at[tail])}</small>
-        {marksOf(region)}
+        {roundedMs(region[kind].at.p50, language)}{' '}
+        <small>/ {roundedMs(region[kind].at[tail], language)}</small>
+        {marksOf(region, language)}
       </td>
     ));
   return (
@@ -85,7 +87,7 @@ function RegionTable({ rows }: { readonly rows: readonly RegionRow[] }): JSX.Ele
             {names.flatMap((name) =>
               kinds.map((kind) => (
                 <th key={`${name} ${kind}`} scope="col" class={kind}>
-                  {kind}
+                  {kind === 'read' ? words.read : words.write}
                 </th>
               )),
             )}

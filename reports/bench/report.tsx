@@ -9,6 +9,7 @@ import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 import { benchScript } from '../../harness/build/reportScripts.ts';
 import { documentOf } from '../page/document.ts';
+import type { Language } from '../../harness/contract/language.ts';
 import { Recommendations, headline } from './recommendations.tsx';
 import { Capacity } from './capacity.tsx';
 import { counterexampleStyle } from './counterexamples.tsx';
@@ -32,18 +33,29 @@ import { Versions } from './versions.tsx';
 import { viewOf } from './view.ts';
 import { Panel } from '../page/panel.tsx';
 import { Deployments } from './deployments.tsx';
+import { PageLanguage, useLanguage, useWords } from '../page/language.ts';
+import { pageWords } from './words/page.ts';
 
-/** `environment` is a table of facts in display order. `isRunning`: the results are partial because more will follow. */
+export interface PageOptions {
+  /** The results are partial because more will follow. */
+  readonly isRunning?: boolean;
+  readonly language?: Language;
+}
+
+/** `environment` is a table of facts in display order. */
 export function renderBench(
   results: BenchResults,
   environment: Environment,
-  { isRunning = false } = {},
+  { isRunning = false, language = 'en' }: PageOptions = {},
 ): string {
-  const view = viewOf(results, environment);
+  const words = pageWords[language];
+  const view = viewOf(results, environment, language);
   const planes = planesOf(view.subjects);
-  const groups = lineGroupsOf(view.subjects, planes);
+  const groups = lineGroupsOf(view.subjects, planes, language);
   const decision = decisionOf(view);
-  const main = renderToString(
+  const rendered = (part: JSX.Element): string =>
+    renderToString(<PageLanguage.Provider value={language}>{part}</PageLanguage.Provider>);
+  const main = rendered(
     <main>
       <Recommendations view={view} decision={decision} isRunning={isRunning} />
       {decision.profiles.length > 1 && <Controls view={view} decision={decision} />}
@@ -51,12 +63,12 @@ export function renderBench(
       {planes ? (
         <Planes view={view} planes={planes} />
       ) : (
-        <Panel id="figures" title="All configurations" isOpen={!results.search}>
+        <Panel id="figures" title={words.allConfigurations} isOpen={!results.search}>
           <MetricsTable view={view} />
         </Panel>
       )}
       {view.subjects.some(({ measured }) => measured) && (
-        <Panel id="charts" title="Latency and freshness">
+        <Panel id="charts" title={words.latencyAndFreshness}>
           <div class="columns">
             <PercentileCurves groups={groups} />
             {groups.map((group) => (
@@ -76,38 +88,44 @@ export function renderBench(
       <Method view={view} />
     </main>,
   );
-  const title = visible(`${headline(view)} · seed ${results.seed}`);
+  const title = visible(words.withSeed(headline(view), results.seed));
   return documentOf({
     title,
-    body: renderToString(<SectionLinks main={main} />) + main,
+    language,
+    body: rendered(<SectionLinks main={main} />) + main,
     style: style + regionsStyle + counterexampleStyle,
     packed: Buffer.from(JSON.stringify(decision)),
     ownScript: benchScript(),
   });
 }
 
-const sectionNames = {
-  answers: 'Recommendation',
-  controls: 'Your needs',
-  deployments: 'Deployments',
-  plane: 'Configurations',
-  figures: 'Configurations',
-  charts: 'Latency and freshness',
-  regions: 'Regions',
-  versions: 'Staleness',
-  scaling: 'Scaling',
-  real: 'Real processes',
-  failures: 'Failures',
-  capacity: 'Throughput',
-  verdicts: 'Guarantees',
-  method: 'Method',
-} as const;
+function sectionNamesIn(language: Language): Readonly<Record<string, string>> {
+  const words = pageWords[language];
+  return {
+    answers: words.recommendation,
+    controls: words.yourNeeds,
+    deployments: words.deployments,
+    plane: words.configurations,
+    figures: words.configurations,
+    charts: words.latencyAndFreshness,
+    regions: words.regions,
+    versions: words.staleness,
+    scaling: words.scaling,
+    real: words.realProcesses,
+    failures: words.failures,
+    capacity: words.throughput,
+    verdicts: words.guarantees,
+    method: words.method,
+  };
+}
 
 /** Links to the sections that are present on this page. */
 function SectionLinks({ main }: { readonly main: string }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(pageWords);
   return (
-    <nav aria-label="Sections">
-      {Object.entries(sectionNames)
+    <nav aria-label={words.sections}>
+      {Object.entries(sectionNamesIn(language))
         .filter(([id]) => main.includes(` id="${id}"`))
         .map(([id, name]) => (
           <a key={id} href={`#${id}`}>

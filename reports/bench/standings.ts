@@ -1,8 +1,10 @@
 /** Orders the subjects for a short table: the recommendation, then those that meet the requirements, the fastest first. */
+import type { Language } from '../../harness/contract/language.ts';
 import { decisionOf } from './decision/data.ts';
 import { priced, type PricedProfile } from './decision/ranking.ts';
 import { unmetNeeds } from './decision/requirements.ts';
 import type { BenchView, SubjectView } from './view.ts';
+import { regionWords } from './words/region.ts';
 
 export interface Standing {
   readonly subject: SubjectView;
@@ -23,11 +25,12 @@ export function standingsOf(view: BenchView): readonly Standing[] {
 }
 
 /** The worst that the loss of one region does. */
-export function describeRegionLoss({ results: { tolerance } }: SubjectView): string {
+export function describeRegionLoss({ tolerance }: SubjectView, language: Language): string {
+  const words = regionWords[language];
   const regions = tolerance?.regions;
   if (regions === undefined) return '–';
-  if (regions.some(({ read, write }) => !read && !write)) return 'may stop';
-  if (regions.some(({ write }) => !write)) return 'no writes';
-  if (regions.some(({ read }) => !read)) return 'no reads';
-  return regions.every(({ keepsWrites }) => keepsWrites) ? 'survives' : 'loses data';
+  if (regions.some(({ read, write }) => !read && !write)) return words.mayStop;
+  if (regions.some(({ write }) => !write)) return words.noWrites;
+  if (regions.some(({ read }) => !read)) return words.noReads;
+  return regions.every(({ keepsWrites }) => keepsWrites) ? words.survives : words.losesData;
 }

@@ -1,11 +1,11 @@
 /** The CSS that the benchmark page adds to that of a run report. */
 import { style as runStyle } from '../page/style.ts';
-import { metrics, shades } from './metrics.ts';
+import { decidingMetrics, shades } from './metrics.ts';
 import { lineStyles } from './lines.tsx';
 import { tableStyle } from './table.tsx';
 
 /** A cell of the plane shows only the selected metric in large type. */
-const choices = metrics.map(({ id }) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
+const choices = decidingMetrics.map((id) => `#show-${id}:checked~.plane-scroll .${id}`).join(',');
 const tints = Array.from(
   { length: shades + 1 },
   (_, shade) => `.shade-${shade}{opacity:${(0.04 + (0.42 * shade) / shades).toFixed(2)}}`,

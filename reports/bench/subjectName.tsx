@@ -4,7 +4,9 @@
  */
 import type { JSX } from 'preact';
 import { percent } from '../data/format.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { modeNames, type SubjectView } from './view.ts';
+import { pageWords } from './words/page.ts';
 
 export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX.Element {
   return (
@@ -16,21 +18,23 @@ export function SubjectName({ subject }: { readonly subject: SubjectView }): JSX
 }
 
 export function Badges({ subject }: { readonly subject: SubjectView }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(pageWords);
   return (
     <>
       {subject.isBroken && (
         <span class="chip bad">
-          ✗<span> violates its guarantee</span>
+          ✗<span> {words.violatesItsGuarantee}</span>
         </span>
       )}
       {subject.failed !== null && (
-        <span class="chip bad" title="Latencies do not include failed operations">
-          {percent(subject.failed.share, 1)} failed {modeNames[subject.failed.mode]}
+        <span class="chip bad" title={words.aboutFailed}>
+          {words.failed(percent(subject.failed.share, 1, language), modeNames[language][subject.failed.mode])}
         </span>
       )}
       {subject.isRecommended && (
-        <span class="chip recommended" title="recommended">
-          ★<span> recommended</span>
+        <span class="chip recommended" title={words.recommended}>
+          ★<span> {words.recommended}</span>
         </span>
       )}
     </>

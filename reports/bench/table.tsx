@@ -1,5 +1,7 @@
 /** Tables of figures. A long one is shortened, with a checkbox to show the rest; none scrolls vertically. */
 import { toChildArray, type ComponentChildren, type JSX } from 'preact';
+import { useWords } from '../page/language.ts';
+import { pageWords } from './words/page.ts';
 
 /** The default benchmark fits. */
 const rowsMax = 20;
@@ -54,6 +56,7 @@ export function Shortened({
   readonly hasRepeats?: boolean;
   readonly children: ComponentChildren;
 }): JSX.Element {
+  const words = useWords(pageWords);
   const isLong = !hasRepeats && rows > rowsMax;
   return (
     <div>
@@ -62,7 +65,7 @@ export function Shortened({
       </div>
       {(isLong || hasRepeats) && (
         <label class="all-rows">
-          <input type="checkbox" /> Show all {rows} rows
+          <input type="checkbox" /> {words.showAllRows(rows)}
         </label>
       )}
     </div>

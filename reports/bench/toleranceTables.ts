@@ -1,9 +1,12 @@
 /** The computed availability and durability of the configurations, as tables of text for the terminal and the report. */
 import type { Survival, Tolerance } from '../../harness/contract/bench.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { decimal } from '../data/format.ts';
 import { unavailability } from './availability.ts';
 import { availabilityText, downtimeText, percentageOf } from '../data/availability.ts';
 import { visible } from '../data/text.ts';
 import type { SubjectView } from './view.ts';
+import { failureWords } from './words/failure.ts';
 
 export interface ToleranceTable {
   readonly caption: string;
@@ -21,10 +24,10 @@ const unmergedMax = 20;
 export function toleranceTables(
   subjects: readonly SubjectView[],
   failureProbability: number,
+  language: Language,
 ): readonly ToleranceTable[] {
-  const known = subjects.flatMap(({ name, results: { tolerance } }) =>
-    tolerance ? [{ name, tolerance }] : [],
-  );
+  const words = failureWords[language];
+  const known = subjects.flatMap(({ name, tolerance }) => (tolerance ? [{ name, tolerance }] : []));
   const recommended = subjects.filter(({ isRecommended }) => isRecommended).map(({ name }) => name);
   const rowsOf = (cellsOf: (tolerance: Tolerance) => readonly string[]): ToleranceTable['rows'] => {
     const rows = known.map(({ name, tolerance }) => [name, ...cellsOf(tolerance)]);
@@ -32,48 +35,61 @@ export function toleranceTables(
   };
   const survivalCells = (survival: Survival): readonly string[] => {
     const down = unavailability(survival, failureProbability);
-    return [String(survival.failures), availabilityText(down), downtimeText(down)];
+    return [String(survival.failures), availabilityText(down, language), downtimeText(down, language)];
   };
-  const percentage = percentageOf(failureProbability);
+  const percentage = decimal(String(percentageOf(failureProbability)), language);
   const nodeTable = {
-    caption: `nodes that may fail, availability if each is down ${percentage} % of the time, and lost disks that a write survives`,
-    head: ['', ...['reads', 'writes'].flatMap((kind) => [kind, 'available', 'down a year']), 'lost disks'],
+    caption: words.nodeTable(percentage),
+    head: [
+      '',
+      ...[words.reads, words.writes].flatMap((kind) => [kind, words.available, words.downAYear]),
+      words.lostDisks,
+    ],
     longHead: [
       '',
-      ...['reads', 'writes'].flatMap((kind) => [
-        `${kind}: nodes that may fail`,
-        `${kind} available`,
-        `${kind} down a year`,
-      ]),
-      'lost disks survived',
+      words.readFailures,
+      words.readsAvailable,
+      words.readDowntime,
+      words.writeFailures,
+      words.writesAvailable,
+      words.writeDowntime,
+      words.lostDisksSurvived,
     ],
     rows: rowsOf(({ read, write, lostDisks, crashLosesWrites }) => [
       ...survivalCells(read),
       ...survivalCells(write),
-      crashLosesWrites ? '0, nor a crash' : String(lostDisks),
+      crashLosesWrites ? words.notEvenCrash : String(lostDisks),
     ]),
   };
   const regions = [
     ...new Set(known.flatMap(({ tolerance }) => tolerance.regions ?? []).map(({ region }) => region)),
   ];
   const regionTable = {
-    caption: 'the loss of a region (* acknowledged writes may be lost with it)',
+    caption: words.regionTable,
     head: ['', ...regions.map((region) => visible(region, 30))],
     rows:
       regions.length === 0
         ? []
-        : rowsOf((tolerance) => regions.map((region) => describeLoss(tolerance, region))),
+        : rowsOf((tolerance) => regions.map((region) => describeLoss(tolerance, region, language))),
   };
   return [nodeTable, regionTable].filter(({ rows }) => rows.length > 0);
 }
 
-function describeLoss({ regions = [] }: Tolerance, name: string): string {
+function describeLoss({ regions = [] }: Tolerance, name: string, language: Language): string {
+  const words = failureWords[language];
   const loss = regions.find(({ region }) => region === name);
-  if (loss === undefined) return 'no nodes';
+  if (loss === undefined) return words.noNodes;
   const { read, write, keepsWrites } = loss;
-  const serving = keepsWrites ? 'survives' : 'serves';
-  const outcome = read && write ? serving : `${read ? 'writes' : write ? 'reads' : 'both'} fail`;
+  const serving = keepsWrites ? words.survives : words.serves;
+  const failing = read ? words.writesFail : write ? words.readsFail : words.bothFail;
+  const outcome = read && write ? serving : failing;
   return keepsWrites ? outcome : `${outcome} *`;
+}
+
+/** Whether a cell says that one failure stops the system or loses writes. */
+export function isAlarming(cell: string, language: Language): boolean {
+  const words = failureWords[language];
+  return /^0(,|$)|\*/.test(cell) || [words.readsFail, words.writesFail, words.bothFail].includes(cell);
 }
 
 const readQuorum = /\br=(\d+)\b/;

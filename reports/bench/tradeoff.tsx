@@ -6,10 +6,12 @@ import { scaleLinear } from 'd3-scale';
 import type { JSX } from 'preact';
 import { listed, share, milliseconds } from '../data/format.ts';
 import { round } from '../plots/round.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { Chart, plotHeight, plotWidth } from './chart.tsx';
 import { markClassOf } from './lines.tsx';
 import { paretoFront, placeLabels, sameMean, type Position } from './pareto.ts';
 import type { SubjectView } from './view.ts';
+import { chartWords } from './words/chart.ts';
 
 /** Room for labels above the highest points. */
 const headroom = 30;
@@ -53,6 +55,8 @@ export function nearFront(points: readonly Point[], front: readonly Point[]): re
 }
 
 export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(chartWords);
   const points = pointsOf(subjects);
   if (points.length < 2) return null;
   const front = frontOf(points);
@@ -62,16 +66,19 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
     ({ meanMs, fresh }, at) =>
       `${at === 0 ? 'M' : 'H'}${round(x(meanMs))}${at === 0 ? ' ' : 'V'}${round(y(fresh))}`,
   );
-  const names = listed(nearFront(points, front).map(({ subject }) => subject.name));
+  const names = listed(
+    nearFront(points, front).map(({ subject }) => subject.name),
+    language,
+  );
   return (
     <div>
       <Chart
         id="tradeoff"
-        title="Fresh reads immediately after a write"
-        description={`Mean latency and share of fresh reads of ${points.length} configurations. Best trade-offs: ${names}.`}
-        xName="mean latency"
-        xTicks={x.ticks(5).map((ms) => ({ at: x(ms), text: milliseconds(ms) }))}
-        yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value) }))}
+        title={words.tradeoff}
+        description={words.aboutTradeoff(points.length, names)}
+        xName={words.meanLatency}
+        xTicks={x.ticks(5).map((ms) => ({ at: x(ms), text: milliseconds(ms, language) }))}
+        yTicks={y.ticks(5).map((value) => ({ at: y(value), text: share(value, language) }))}
       >
         <path class="front" d={steps.join('')} />
         {points.map(({ subject, meanMs, fresh }) => (
@@ -82,15 +89,12 @@ export function Tradeoff({ subjects }: { readonly subjects: readonly SubjectView
             cy={round(y(fresh))}
             r={6}
           >
-            <title>{`${subject.name}: ${milliseconds(meanMs)}, ${share(fresh)} fresh`}</title>
+            <title>{words.point(subject.name, milliseconds(meanMs, language), share(fresh, language))}</title>
           </circle>
         ))}
         <PointLabels points={points} front={front} x={x} y={y} />
       </Chart>
-      <p class="note">
-        The line marks the best trade-offs: {names}. For any other point, some configuration is faster and at
-        least as fresh.
-      </p>
+      <p class="note">{words.aboutFront(names)}</p>
     </div>
   );
 }

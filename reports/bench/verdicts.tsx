@@ -2,9 +2,12 @@
 import type { JSX } from 'preact';
 import type { BenchVerdict } from '../../harness/contract/bench.ts';
 import { worst } from '../../harness/contract/verdict.ts';
-import { listed, plural } from '../data/format.ts';
+import { commandIn } from '../../harness/text/commandIn.ts';
+import { listed } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { VerdictBadge } from '../panels/validity.tsx';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { listNames } from './listNames.ts';
 import { describeLinearizability } from './metrics.ts';
 import { overlapsWithWallClocks } from './overlap.tsx';
@@ -12,18 +15,17 @@ import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import { modeNames, type SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { guaranteeWords } from './words/guarantee.ts';
 
 export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element {
-  const groups = groupsOf(subjects);
+  const language = useLanguage();
+  const words = useWords(guaranteeWords);
+  const groups = groupsOf(subjects, language);
   return (
-    <Panel id="verdicts" title="Do the guarantees hold?">
-      <p class="note">
-        Client histories were recorded and checked. A test can find a violation, but cannot prove that none
-        exists. Linearizability is also checked where it is not claimed, so a configuration can keep its
-        weaker claim and yet not be linearizable.
-      </p>
+    <Panel id="verdicts" title={words.verdicts}>
+      <p class="note">{words.aboutVerdicts}</p>
       <Table
-        head={['', 'claimed guarantee', 'does the claim hold?', 'linearizability']}
+        head={['', words.claimedGuarantee, words.claimHolds, words.linearizability]}
         hasRepeats={groups.length < subjects.length}
       >
         {groups.flatMap(([first, ...others]) => [
@@ -35,10 +37,7 @@ export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView
         (subject) => subject.results.sim?.verdict.linearizable === false && overlapsWithWallClocks(subject),
       ) && (
         <p class="note">
-          <b>Why r + w &gt; n is not enough with wall-clock timestamps.</b> In some simulated runs, the nodes’
-          clocks differ by up to a second. A write through a node whose clock is behind gets a lower timestamp
-          than the value that it should replace. Replicas acknowledge it but keep the old value, so reads are
-          stale however many replicas they ask. ABD’s timestamps do not depend on clocks.
+          <b>{words.wallClocks}</b> {words.aboutWallClocks}
         </p>
       )}
     </Panel>
@@ -46,10 +45,13 @@ export function Verdicts({ subjects }: { readonly subjects: readonly SubjectView
 }
 
 /** Subjects with the same outcome. The first stands for the rest; it is a recommended one, if there is any. */
-function groupsOf(subjects: readonly SubjectView[]): readonly (readonly [SubjectView, ...SubjectView[]])[] {
+function groupsOf(
+  subjects: readonly SubjectView[],
+  language: Language,
+): readonly (readonly [SubjectView, ...SubjectView[]])[] {
   const groups = new Map<string, [SubjectView, ...SubjectView[]]>();
   for (const subject of subjects) {
-    const outcome = outcomeOf(subject);
+    const outcome = outcomeOf(subject, language);
     const group = groups.get(outcome);
     if (group === undefined) groups.set(outcome, [subject]);
     else if (subject.isRecommended) group.unshift(subject);
@@ -59,7 +61,7 @@ function groupsOf(subjects: readonly SubjectView[]): readonly (readonly [Subject
 }
 
 /** Equal for subjects whose rows differ only in their numbers and examples. A claim in doubt gets its own row. */
-function outcomeOf(subject: SubjectView): string {
+function outcomeOf(subject: SubjectView, language: Language): string {
   const {
     claim,
     subject: { model, name },
@@ -71,7 +73,7 @@ function outcomeOf(subject: SubjectView): string {
     subject.protocol,
     claim.guarantees,
     claim.because.replaceAll(/\d+/g, ''),
-    describeLinearizability(subject),
+    describeLinearizability(subject, language),
     overlapsWithWallClocks(subject),
   ]);
 }
@@ -90,39 +92,48 @@ function Row({
   readonly others?: readonly SubjectView[];
   readonly isRepeated?: boolean;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(guaranteeWords);
   const { claim } = subject.results;
   const verdicts = verdictsOf(subject);
   const runs = (['sim', 'real'] as const).flatMap((mode) => {
     const measured = subject.results[mode];
     if (!measured) return [];
-    if (measured.loads.length === 0) return [`no response ${modeNames[mode]}`];
+    if (measured.loads.length === 0) return [words.noResponse(modeNames[language][mode])];
     const { runs: number } = measured.verdict;
     return [
-      `${number === 0 ? 'tested only without faults' : `${plural(number, 'run')} with faults`} ${modeNames[mode]}`,
+      `${number === 0 ? words.withoutFaults : words.runsWithFaults(number)} ${modeNames[language][mode]}`,
     ];
   });
   return (
     <tr class={isRepeated ? 'repeated' : undefined}>
       <th scope="row">
         <SubjectName subject={subject} />
-        {others.length > 0 && <small class="summarized">Same outcome: {listNames(others)}</small>}
+        {others.length > 0 && (
+          <small class="summarized">{words.sameOutcome(listNames(others, language))}</small>
+        )}
       </th>
       <td class="text">
-        <b>{listed(claim.guarantees.map((level) => visible(level, 60))) || 'none'}</b>
-        <small>{visible(claim.because, 300)}</small>
+        <b>
+          {listed(
+            claim.guarantees.map((level) => visible(level, 60)),
+            language,
+          ) || words.none}
+        </b>
+        <small lang="en">{visible(claim.because, 300)}</small>
       </td>
       <td class="text">
         {verdicts.length === 0 ? (
-          '– not measured'
+          words.missing
         ) : (
           <>
             <VerdictBadge valid={worst(verdicts.map(({ valid }) => valid))} />
-            <small>{listed(runs)}</small>
+            <small>{listed(runs, language)}</small>
           </>
         )}
       </td>
       <td class="text">
-        {describeLinearizability(subject)}
+        {describeLinearizability(subject, language)}
         <ViolationNote verdicts={verdicts} />
       </td>
     </tr>
@@ -131,6 +142,8 @@ function Row({
 
 /** One explanation is enough, since both modes find the same violation. */
 function ViolationNote({ verdicts }: { readonly verdicts: readonly BenchVerdict[] }): JSX.Element | null {
+  const words = useWords(guaranteeWords);
+  const language = useLanguage();
   const found =
     verdicts.find(({ valid, why }) => why !== undefined && valid === false) ??
     verdicts.find(({ why }) => why);
@@ -140,8 +153,8 @@ function ViolationNote({ verdicts }: { readonly verdicts: readonly BenchVerdict[
       <small>{visible(found.why.replace(/^linearizable: /, ''), 400)}</small>
       {found.repro !== undefined && (
         <details>
-          <summary>reproduce</summary>
-          <code class="again">{visible(found.repro, 600)}</code>
+          <summary>{words.reproduce}</summary>
+          <code class="again">{visible(commandIn(found.repro, language), 600)}</code>
         </details>
       )}
     </>

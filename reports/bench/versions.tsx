@@ -5,14 +5,19 @@
 import type { JSX } from 'preact';
 import type { Staleness } from '../../harness/contract/bench.ts';
 import { share, milliseconds } from '../data/format.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../page/language.ts';
 import { listNames } from './listNames.ts';
 import { overlapsWithWallClocks } from './overlap.tsx';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
+import { guaranteeWords } from './words/guarantee.ts';
 
 export function Versions({ subjects }: { readonly subjects: readonly SubjectView[] }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(guaranteeWords);
   const all = subjects.flatMap((subject) => {
     const staleness = subject.measured?.staleness;
     return staleness && staleness.versions.length > 0 ? [{ subject, staleness }] : [];
@@ -25,23 +30,13 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
     .map(({ subject }) => subject)
     .filter(overlapsWithWallClocks);
   return (
-    <Panel id="versions" title="How stale are reads without faults?">
+    <Panel id="versions" title={words.versions}>
       <p class="note">
-        For every read under load, the number of newer versions that had already been acknowledged when the
-        read started. Writes still in flight do not count. Few reads follow a write to their key closely, so
-        more are up to date than are “fresh” right after a write. All nodes are up and their clocks agree; for
-        runs with faults, see <a href="#verdicts">the guarantees</a>.
+        {words.aboutVersions} <a href="#verdicts">{words.theGuarantees}</a>.
       </p>
       {all.some(isBehind) && (
         <Table
-          head={[
-            '',
-            'up to date',
-            '≤ 1 version behind',
-            '≤ 2 versions behind',
-            'most versions behind',
-            'time to 99.9 % fresh',
-          ]}
+          head={['', words.upToDate, words.oneBehind, words.twoBehind, words.mostBehind, words.timeToFresh]}
         >
           {all.filter(isBehind).map(({ subject, staleness }) => (
             <tr key={subject.name}>
@@ -49,26 +44,23 @@ export function Versions({ subjects }: { readonly subjects: readonly SubjectView
                 <SubjectName subject={subject} />
               </th>
               {[0, 1, 2].map((behind) => (
-                <td key={behind}>{share(shareWithin(staleness, behind))}</td>
+                <td key={behind}>{share(shareWithin(staleness, behind), language)}</td>
               ))}
               <td>{maxVersionsBehind(staleness)}</td>
               <td>
-                {formatTimeToFresh(staleness)}{' '}
+                {formatTimeToFresh(staleness, language)}{' '}
                 {staleness.freshAfterMs.predicted !== null && (
-                  <small>predicted {milliseconds(staleness.freshAfterMs.predicted)}</small>
+                  <small>{words.predicted(milliseconds(staleness.freshAfterMs.predicted, language))}</small>
                 )}
               </td>
             </tr>
           ))}
         </Table>
       )}
-      {current.length > 0 && <p class="note">No stale read in this load: {listNames(current)}.</p>}
+      {current.length > 0 && <p class="note">{words.neverStale(listNames(current, language))}</p>}
       {tied.length > 0 && (
         <p class="note">
-          <b>Stale although r + w &gt; n: {listNames(tied)}.</b> Wall-clock timestamps count whole
-          milliseconds. If two nodes write a key within the same millisecond, the earlier write can win, and
-          the later one is lost although it was acknowledged. The probes behind “fresh” write each key only
-          once, so they do not see this.
+          <b>{words.staleDespiteOverlap(listNames(tied, language))}</b> {words.aboutTiedTimestamps}
         </p>
       )}
     </Panel>
@@ -84,8 +76,10 @@ function shareWithin({ versions }: Staleness, behind: number): number {
 }
 
 /** Reads were probed at only a few delays, so the true time lies between two of them. */
-function formatTimeToFresh({ fresh, freshAfterMs: { measured } }: Staleness): string {
-  if (measured !== null) return measured === 0 ? 'immediate' : `at most ${milliseconds(measured)}`;
+function formatTimeToFresh({ fresh, freshAfterMs: { measured } }: Staleness, language: Language): string {
+  const words = guaranteeWords[language];
+  if (measured !== null)
+    return measured === 0 ? words.immediate : words.atMost(milliseconds(measured, language));
   const last = fresh.at(-1);
-  return last && last.high < 0.999 ? `more than ${milliseconds(last.afterMs)}` : '–';
+  return last && last.high < 0.999 ? words.moreThan(milliseconds(last.afterMs, language)) : '–';
 }

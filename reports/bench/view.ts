@@ -2,12 +2,22 @@
  * The view model for all sections of the page: the subjects, with short names and the status shown wherever they
  * appear.
  */
-import type { BenchResults, LoadResults, Measured, SubjectResults } from '../../harness/contract/bench.ts';
+import type {
+  BenchResults,
+  LoadResults,
+  Measured,
+  Mode,
+  SubjectResults,
+  Tolerance,
+} from '../../harness/contract/bench.ts';
 import { failedShare, failedShareMax, primaryMode, isBroken, protocolOf } from './findings.ts';
 import { visible } from '../data/text.ts';
 import type { Environment } from '../data/view.ts';
 import { defaultFailureProbability, worstUnavailability } from './availability.ts';
 import { displayNames, hasBothGrids } from './names.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
+import { survivalOf } from './decision/profile.ts';
 
 export interface SubjectView {
   readonly results: SubjectResults;
@@ -19,6 +29,8 @@ export interface SubjectView {
   readonly measured: Measured | null;
   /** The primary load in that mode. */
   readonly load: LoadResults | null;
+  /** What it survives by its protocol. Null if that is not known, or if a measurement contradicts it. */
+  readonly tolerance: Tolerance | null;
   /** The share of the time during which reads or writes fail; null if it cannot be computed. */
   readonly down: number | null;
   /** It violated its claimed guarantee, which makes its other metrics meaningless. */
@@ -31,11 +43,13 @@ export interface SubjectView {
 export interface BenchView {
   readonly results: BenchResults;
   readonly environment: Environment;
+  readonly language: Language;
   readonly mode: 'sim' | 'real';
   readonly subjects: readonly SubjectView[];
 }
 
-export function viewOf(results: BenchResults, environment: Environment): BenchView {
+export function viewOf(stored: BenchResults, environment: Environment, language: Language = 'en'): BenchView {
+  const results = localized(stored, language);
   const { failureProbability = defaultFailureProbability } = results;
   const mode = primaryMode(results.subjects);
   const all = results.subjects.map(({ subject }) => subject);
@@ -43,6 +57,7 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
   const subjects = results.subjects.map((subject): SubjectView => {
     const measured = subject[mode] ?? null;
     const { name } = subject.subject;
+    const { tolerance = null } = measured ? survivalOf(subject, measured) : subject;
     const protocol = namesProtocol ? protocolOf(subject.subject) : null;
     return {
       results: subject,
@@ -50,13 +65,14 @@ export function viewOf(results: BenchResults, environment: Environment): BenchVi
       protocol,
       measured,
       load: measured?.loads[0] ?? null,
-      down: subject.tolerance ? worstUnavailability(subject.tolerance, failureProbability) : null,
+      tolerance,
+      down: tolerance && worstUnavailability(tolerance, failureProbability),
       isBroken: isBroken(subject),
       failed: failedOf(subject),
       isRecommended: results.answers[0]?.subject === name,
     };
   });
-  return { results, environment, mode, subjects };
+  return { results, environment, language, mode, subjects };
 }
 
 /** For the mode with the higher error rate. */
@@ -69,4 +85,7 @@ function failedOf(subject: SubjectResults): SubjectView['failed'] {
   return most && most.share >= failedShareMax ? most : null;
 }
 
-export const modeNames = { sim: 'in virtual time', real: 'on real processes' } as const;
+export const modeNames: ByLanguage<Readonly<Record<Mode, string>>> = {
+  en: { sim: 'in virtual time', real: 'on real processes' },
+  es: { sim: 'en tiempo virtual', real: 'en procesos reales' },
+};

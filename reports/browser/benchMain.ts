@@ -3,7 +3,10 @@ import { h, render } from 'preact';
 import type { DecisionData } from '../bench/decision/answer.ts';
 import { Choice } from '../bench/decision/choice.tsx';
 import type { Requirements } from '../bench/decision/requirements.ts';
+import { controlWords } from '../bench/words/control.ts';
 import { startFolds } from './folds.ts';
+import { isLanguage } from '../../harness/contract/language.ts';
+import { PageLanguage } from '../page/language.ts';
 
 function readData(): DecisionData {
   const binary = atob(document.querySelector('#packed')?.textContent ?? '');
@@ -24,14 +27,15 @@ function requirementsOf(inputs: readonly HTMLInputElement[], initial: Requiremen
 
 function start(choice: Element): void {
   const data = readData();
+  const { lang } = document.documentElement;
+  const language = isLanguage(lang) ? lang : 'en';
   const inputs = [...document.querySelectorAll<HTMLInputElement>('#requirements input')];
-  const update = (): void =>
-    render(
-      inputs.every((input) => input.checkValidity())
-        ? h(Choice, { data, requirements: requirementsOf(inputs, data.initial) })
-        : h('p', { class: 'warning', role: 'alert' }, 'Enter a percentage from 0 to 100.'),
-      choice,
-    );
+  const update = (): void => {
+    const content = inputs.every((input) => input.checkValidity())
+      ? h(Choice, { data, requirements: requirementsOf(inputs, data.initial) })
+      : h('p', { class: 'warning', role: 'alert' }, controlWords[language].invalidPercentage);
+    render(h(PageLanguage.Provider, { value: language }, content), choice);
+  };
   // After a reload, a browser may restore other values than those that the page was rendered with.
   choice.replaceChildren();
   update();

@@ -1,16 +1,20 @@
 /** Availability for people: as a percentage, and as downtime. Both take the share of the time that a system is down. */
 import { yearSeconds } from '../bench/availability.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { decimal } from './format.ts';
 
 const ninesMax = 12;
 
 /** Shows the nines and the next digit that matters, so that 99.97 % and 99.999 % differ. Rounds down, so it claims no nine too many. */
-export function availabilityText(down: number): string {
+export function availabilityText(down: number, language: Language = 'en'): string {
   if (down <= 0) return '100 %';
-  if (down < 10 ** -ninesMax) return `> 99.${'9'.repeat(ninesMax - 2)} %`;
+  if (down < 10 ** -ninesMax) return decimal(`> 99.${'9'.repeat(ninesMax - 2)} %`, language);
   const decimals = Math.max(1, Math.ceil(-Math.log10(down * 100) - 1e-9) + 1);
   const lost = Math.ceil(down * 10 ** (decimals + 2) - 1e-6) / 10 ** decimals;
-  return `${Number((100 - lost).toFixed(decimals))} %`;
+  return decimal(`${Number((100 - lost).toFixed(decimals))} %`, language);
 }
+
+const days: ByLanguage<string> = { en: 'days', es: 'días' };
 
 const units = [
   ['days', 24 * 3600],
@@ -21,13 +25,14 @@ const units = [
 ] as const;
 
 /** The downtime in a year, such as `2.6 h`. */
-export function downtimeText(down: number): string {
+export function downtimeText(down: number, language: Language = 'en'): string {
   if (down <= 0) return '0 s';
   const seconds = down * yearSeconds;
   const unit = units.find(([, size]) => seconds >= (size === 1 ? 1 : 2) * size);
   if (unit === undefined) return '< 2 ms';
   const amount = seconds / unit[1];
-  return `${amount < 10 ? Number(amount.toFixed(1)) : Math.round(amount)} ${unit[0]}`;
+  const name = unit[0] === 'days' ? days[language] : unit[0];
+  return decimal(`${amount < 10 ? Number(amount.toFixed(1)) : Math.round(amount)} ${name}`, language);
 }
 
 /** 0.01 → `1`, without the noise of binary fractions. */

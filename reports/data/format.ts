@@ -46,8 +46,8 @@ export function duration(ns: number, language: Language = 'en'): string {
 }
 
 /** Like `duration`, but takes milliseconds. Returns a dash if there is no value. */
-export function milliseconds(ms: number | null | undefined): string {
-  return duration((ms ?? NaN) * 1e6);
+export function milliseconds(ms: number | null | undefined, language: Language = 'en'): string {
+  return duration((ms ?? NaN) * 1e6, language);
 }
 
 /** Formats a fraction as a percentage. Never rounds to 0 % or 100 %. */
@@ -61,9 +61,12 @@ export function percent(part: number, whole: number, language: Language = 'en'):
 }
 
 /** Near 100 %, the shortfall matters: 0.9989 is 99.89 %, not 99.9 %, and no value below 1 is shown as 100 %. */
-export function share(value: number | null | undefined): string {
+export function share(value: number | null | undefined, language: Language = 'en'): string {
   if (value === null || value === undefined) return '–';
-  return value > 0.99 && value < 1 ? `${Math.floor(value * 1e4) / 100} %` : percent(value, 1);
+  return decimal(
+    value > 0.99 && value < 1 ? `${Math.floor(value * 1e4) / 100} %` : percent(value, 1),
+    language,
+  );
 }
 
 /** `a`, `a and b`, `a, b and c`. */

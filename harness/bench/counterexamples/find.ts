@@ -13,6 +13,7 @@ import { verdictFlags } from '../simulated/verdict.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { claimsLinearizable } from '../verdicts.ts';
 import { scriptMs, scriptsFor, type Script } from '../../campaign/trials/quorumScripts.ts';
+import { message, phraseOf, withCoded } from '../../contract/messages/index.ts';
 import { stepsOf } from './steps.ts';
 
 /** With this profile and seed, clocks agree, and messages and disks take well under a millisecond. */
@@ -84,17 +85,18 @@ function confirmed(
 ): Counterexample | undefined {
   const plan = planScenario(campaign, scenario);
   const simulated = simulatePlan(plan);
-  const { kind, explanation } = trialOf(plan, simulated);
-  if (kind !== 'linearizable') return undefined;
+  const trial = trialOf(plan, simulated);
+  if (trial.kind !== 'linearizable') return undefined;
+  const explanation = phraseOf(trial, trial.explanation);
   const contents: ScenarioFile = { version: 1, options, scenario };
   const digest = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 8);
   const { r, w } = plan.config.options;
   const { wallSkewMs } = plan.personality;
   const hasSkew = wallSkewMs > 0 && plan.config.options['timestamps'] === 'wall';
-  return {
+  return withCoded({
     steps: stepsOf(simulated.history, scenario.schedule),
-    why: hasSkew ? `${explanation} Clocks are off by up to ${wallSkewMs} ms in this run.` : explanation,
+    why: hasSkew ? message('bench-with-skew', { explanation, wallSkewMs }) : explanation,
     file: `counterexamples/r${r}-w${w}-${digest}.json`,
     contents,
-  };
+  });
 }

@@ -11,6 +11,7 @@ import { defaultSweeps, isFixed, type BenchSetup } from '../plan/setup.ts';
 import { nodesMax, type SubjectSelection } from '../plan/subjects.ts';
 import { parseSweeps } from '../plan/sweep.ts';
 import { defaultModel } from '../plan/targets.ts';
+import { message } from '../../contract/messages/index.ts';
 import { inTurn } from './placements.ts';
 import type { Family } from './search.ts';
 import { levelOptions } from './protocols.ts';
@@ -58,10 +59,10 @@ export function inOneRound(family: Family): readonly Family[] {
 
 function checkPlacing({ config }: BenchSetup, families: readonly Family[]): void {
   if (config.leader !== undefined && families.every(({ model }) => !model || model.leaderless))
-    throw new UsageError('--leader needs a built-in model with a leader: add --model raft');
+    throw new UsageError(message('bench-leaderless'));
   for (const [option, flag] of Object.entries({ regions: '--placement', firstLeader: '--leader' }))
     if (families.some(({ subject }) => option in subject.options))
-      throw new UsageError(`across regions, the benchmark sets the option ${option} itself: use ${flag}`);
+      throw new UsageError(message('bench-region-option', { option, flag }));
 }
 
 /** Undefined stands for the best placement. */
@@ -73,7 +74,10 @@ function placementsIn({ config, network, isPlanned }: BenchSetup): readonly Fami
     const isSwept = parseSweeps(config.sweep).some(({ option }) => option === 'nodes');
     if (isSwept || places.length !== (config.nodes ?? places.length))
       throw new UsageError(
-        `--placement fixes the number of nodes at ${places.length}: omit ${isSwept ? '--sweep nodes' : '--nodes'}`,
+        message('bench-placement-fixes-nodes', {
+          nodes: places.length,
+          flag: isSwept ? '--sweep nodes' : '--nodes',
+        }),
       );
     return places;
   });
@@ -111,7 +115,9 @@ function leadersIn({ config, network }: BenchSetup, places: Family['places']): r
     if (name === 'best') return undefined;
     const region = regionFor('--leader', name, network);
     if (places?.includes(region) === false)
-      throw new UsageError(`--leader ${region} has no node. Choose from ${[...new Set(places)].join(', ')}`);
+      throw new UsageError(
+        message('bench-leader-without-node', { region, regions: [...new Set(places)].join(', ') }),
+      );
     return region;
   });
 }

@@ -11,6 +11,7 @@ import { checkOptions, OptionsError } from '../../contract/options.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { toleranceOf } from '../tolerance.ts';
+import { message } from '../../contract/messages/index.ts';
 import { Layout } from './formula.ts';
 import { byPromise, fastestOf, inTurn, ledFrom, placementsOf, type Placements } from './placements.ts';
 import { protocols } from './protocols.ts';
@@ -151,10 +152,7 @@ export class Search {
 
   private spend(work: number): void {
     this.work += work;
-    if (this.work > workMax)
-      throw new UsageError(
-        'the search for a deployment is too large. Sweep fewer values, use fewer nodes, fix r and w with --set, or choose regions as in --latency FILE:mumbai,london. --placement in-turn skips the search',
-      );
+    if (this.work > workMax) throw new UsageError(message('bench-search-too-large'));
   }
 }
 

@@ -2,6 +2,7 @@
 import type { Prng } from '../../base/prng.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Workload } from '../../generator/workload.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { LoadOperation } from './clients.ts';
 
 export type NextOperation = (key: string, prng: Prng) => LoadOperation;
@@ -12,10 +13,7 @@ export function customOperations({
   isAdaptive,
 }: Pick<Workload, 'custom' | 'isAdaptive'>): NextOperation | undefined {
   if (custom === undefined) return undefined;
-  if (isAdaptive)
-    throw new UsageError(
-      'bench does not wait for results, so it cannot run a generate that takes a client. Give it a test whose generate takes only (random, index)',
-    );
+  if (isAdaptive) throw new UsageError(message('bench-generate-takes-client'));
   const { spec, generate } = custom;
   const counts = new Map<string, number>();
   return (sampledKey, prng) => {

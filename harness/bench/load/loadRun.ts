@@ -18,6 +18,7 @@ import type { Command, Report, Run } from '../../contract/runtime.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
 import { RuntimePort } from '../../run/runtimePort.ts';
 import { Unresponsive } from '../unresponsive.ts';
+import { message } from '../../contract/messages/index.ts';
 import { Clients, writeOf, type TimerCallback } from './clients.ts';
 import type { NextOperation } from './customOperations.ts';
 import { nemesisOf, targetNodes } from './failures.ts';
@@ -159,7 +160,7 @@ export class LoadRun implements Run {
       case 'state':
         return;
       case 'exited':
-        throw new HarnessError(`${report.node} exited under load: ${report.why}`);
+        throw new HarnessError(message('bench-exited-under-load', { node: report.node, why: report.why }));
       case 'interrupt':
         return this.end();
     }
@@ -189,7 +190,7 @@ export class LoadRun implements Run {
     const { keys } = this.options.plan;
     const left = this.unwritten.length + this.clients.open;
     throw new Unresponsive(
-      `only ${keys - left} of ${keys} initial writes were acknowledged within ${preloadTimeoutMs / 1000} s, so nothing can be measured`,
+      message('bench-preload-failed', { written: keys - left, keys, seconds: preloadTimeoutMs / 1000 }),
     );
   };
 

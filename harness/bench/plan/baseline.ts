@@ -19,6 +19,16 @@ import { wilson } from '../statistics/wilson.ts';
 import { byText } from '../../base/byText.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { sortedName } from '../../latency/placement.ts';
+import {
+  distinct,
+  inEnglish,
+  joined,
+  listOf,
+  message,
+  phraseOf,
+  withCoded,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 
 export interface Regression {
   readonly subject: string;
@@ -36,41 +46,42 @@ type Planned = Pick<BenchResults, 'network' | 'search'> & {
   readonly modes: Readonly<Record<Mode, boolean>>;
 };
 
-const modeNames = { sim: 'simulated runs', real: 'real processes' } as const;
+const modeNames = { sim: message('bench-simulated-runs'), real: message('bench-real-processes') } as const;
 
 /** Throws UsageError if the earlier results have nothing to compare with the planned benchmark. */
 export function checkComparable(earlier: BenchResults, now: Planned, file: string): void {
-  const fail = (what: string, previous: string, planned: string): never => {
+  const fail = (what: Phrase, previous: Phrase, planned: Phrase): never => {
     throw new UsageError(
-      `${file} is not comparable with this benchmark: ${what} ${previous}, not ${planned}. The baseline's command was\n  ${earlier.repro}`,
+      message('bench-not-comparable', { file, what, previous, planned, repro: earlier.repro }),
     );
   };
-  if (methodName(earlier) !== methodName(now)) fail('its nodes were', methodName(earlier), methodName(now));
+  if (inEnglish(methodName(earlier)) !== inEnglish(methodName(now)))
+    fail(message('bench-its-nodes-were'), methodName(earlier), methodName(now));
   if (networkKey(earlier) !== networkKey(now))
-    fail('its network was', earlier.network.name, now.network.name);
+    fail(message('bench-its-network-was'), earlier.network.name, now.network.name);
   const [before, after] = [clientsName(earlier.network), clientsName(now.network)];
-  if (before !== after) fail('its clients were', before, after);
-  const loads = new Set(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(primaryLoadNames)));
+  if (inEnglish(before) !== inEnglish(after)) fail(message('bench-its-clients-were'), before, after);
+  const loads = distinct(earlier.subjects.flatMap(({ sim, real }) => [sim, real].flatMap(primaryLoadNames)));
   const [planned] = now.loads.map(loadName);
-  if (planned !== undefined && loads.size > 0 && !loads.has(planned))
-    fail('its load was', [...loads].join(', '), planned);
-  const describeModes = (has: (mode: Mode) => boolean): string =>
-    (['sim', 'real'] as const)
-      .filter(has)
-      .map((mode) => modeNames[mode])
-      .join(' and ');
+  if (planned !== undefined && loads.length > 0 && !loads.map(inEnglish).includes(inEnglish(planned)))
+    fail(message('bench-its-load-was'), joined(loads, ', '), planned);
+  const describeModes = (has: (mode: Mode) => boolean): Phrase =>
+    listOf(
+      (['sim', 'real'] as const).filter(has).map((mode) => modeNames[mode]),
+      'and',
+    );
   const wasIn = (mode: Mode): boolean => earlier.subjects.some((subject) => subject[mode]);
   const isIn = (mode: Mode): boolean => now.modes[mode];
   if (!(['sim', 'real'] as const).some((mode) => wasIn(mode) && isIn(mode)))
-    fail('it measured', describeModes(wasIn) || 'nothing', describeModes(isIn));
+    fail(message('bench-it-measured'), describeModes(wasIn) || message('bench-nothing'), describeModes(isIn));
   const compared = earlier.subjects.map(({ subject }) => subject);
   if (!now.subjects.some((subject) => compared.some((other) => isSame(other, subject))))
-    fail('it compared', abbreviatedNames(compared), abbreviatedNames(now.subjects));
+    fail(message('bench-it-compared'), abbreviatedNames(compared), abbreviatedNames(now.subjects));
 }
 
-function methodName({ search, network }: Pick<BenchResults, 'search' | 'network'>): string {
-  if (regionsOf(network).length === 0) return 'in one place';
-  return search ? 'in chosen regions' : 'placed in turn';
+function methodName({ search, network }: Pick<BenchResults, 'search' | 'network'>): Phrase {
+  if (regionsOf(network).length === 0) return message('bench-in-one-place');
+  return search ? message('bench-in-chosen-regions') : message('bench-placed-in-turn');
 }
 
 /** The order of the regions matters only to nodes that are placed in turn. */
@@ -78,24 +89,27 @@ function networkKey({ search, network }: Pick<BenchResults, 'search' | 'network'
   return search ? sortedName(network) : network.name;
 }
 
-function clientsName({ clients }: BenchResults['network']): string {
+function clientsName({ clients }: BenchResults['network']): Phrase {
   const shares = clients?.map(({ region, share }) => `${region}=${Number(share.toPrecision(4))}`);
-  return shares ? `in ${shares.join(',')}` : 'next to the nodes';
+  return shares
+    ? message('bench-in-regions', { regions: shares.join(',') })
+    : message('bench-next-to-the-nodes');
 }
 
 /** A shortened list of names. */
-function abbreviatedNames(subjects: readonly SubjectResults['subject'][]): string {
+function abbreviatedNames(subjects: readonly SubjectResults['subject'][]): Phrase {
   const names = subjects.map(({ name, label = name, placement }) =>
-    placement ? `${label} in ${placement.join('+')}` : label,
+    placement ? joined([label, message('bench-in-regions', { regions: placement.join('+') })], ' ') : label,
   );
-  return names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
+  if (names.length <= 4) return joined(names, ', ');
+  return message('bench-and-more', { names: joined(names.slice(0, 3), ', '), more: names.length - 3 });
 }
 
-const primaryLoadNames = (measured: Measured | undefined): string[] =>
+const primaryLoadNames = (measured: Measured | undefined): Phrase[] =>
   (measured?.loads.slice(0, 1) ?? []).map(loadName);
 
-function loadName({ readShare, keys }: Pick<LoadResults, 'readShare' | 'keys'>): string {
-  return `${Number((readShare * 100).toPrecision(10))} % reads of ${keys} keys`;
+function loadName({ readShare, keys }: Pick<LoadResults, 'readShare' | 'keys'>): Phrase {
+  return message('bench-load', { percent: Number((readShare * 100).toPrecision(10)), keys });
 }
 
 function isSame(a: SubjectResults['subject'], b: SubjectResults['subject']): boolean {
@@ -146,21 +160,29 @@ export function regressionsSince(earlier: BenchResults, now: BenchResults): read
 
 /** One violation is enough; it needs no statistical test. */
 function violatedSince({ before, now, ...where }: Pair): Regression[] {
+  const { why } = now.verdict;
   const isNewlyViolated = before.verdict.valid === true && now.verdict.valid === false;
   return isNewlyViolated
-    ? [{ ...where, found: `it now violates its guarantee: ${now.verdict.why ?? 'see the report'}` }]
+    ? [
+        withCoded({
+          ...where,
+          found: message('bench-now-violates', {
+            why: why === undefined ? message('bench-see-the-report') : phraseOf(now.verdict, why),
+          }),
+        }),
+      ]
     : [];
 }
 
 /** Failed operations have no latency, so they are compared separately. */
 function failingSince({ before, now, ...where }: Pair): Regression[] {
   if (before.loads.length > 0 && now.loads.length === 0)
-    return [{ ...where, found: 'it no longer responds' }];
+    return [withCoded({ ...where, found: message('bench-now-silent') })];
   const [was, is] = [before, now].map(({ loads: [load] }) => load && failedShare(load.all));
   // With thousands of operations, a doubling is not noise.
   if (is === undefined || is === null || is < failedShareMax || is <= 2 * (was ?? 0)) return [];
   const [share, earlier] = [is, was ?? 0].map((one) => (100 * one).toFixed(1));
-  return [{ ...where, found: `the error rate rose from ${earlier} % to ${share} %` }];
+  return [withCoded({ ...where, found: message('bench-more-errors', { earlier: earlier!, share: share! }) })];
 }
 
 function stoppedSince({ before, now, ...where }: Pair): Regression[] {
@@ -172,9 +194,10 @@ function stoppedSince({ before, now, ...where }: Pair): Regression[] {
     (kind) =>
       !stoppedBy(was).includes(kind) && (was.steady !== undefined || stoppedBy(totals).includes(kind)),
   );
+  const kinds = stopped.map((kind) => (kind === 'reads' ? message('bench-reads') : message('bench-writes')));
   return stopped.length === 0
     ? []
-    : [{ ...where, found: `${stopped.join(' and ')} now fail while one node is down` }];
+    : [withCoded({ ...where, found: message('bench-now-stops', { kinds: listOf(kinds, 'and') }) })];
 }
 
 /** Counts only if the two confidence intervals do not overlap. */
@@ -183,7 +206,7 @@ function stalerSince({ before, now, ...where }: Pair): Regression[] {
     const earlier = before.staleness?.fresh.find((one) => one.afterMs === afterMs);
     if (earlier === undefined || high >= earlier.low) return [];
     const [is, was] = [fresh, earlier.fresh].map((share) => (100 * share).toFixed(2));
-    return [{ ...where, found: `fresh reads after ${afterMs} ms fell from ${was} % to ${is} %` }];
+    return [withCoded({ ...where, found: message('bench-staler', { afterMs, was: was!, is: is! }) })];
   });
 }
 
@@ -194,8 +217,12 @@ const metricNames = Object.keys(quantiles) as Metric[];
 const isWorse = (before: number, now: number): boolean => now > before * (1 + increaseMin);
 
 function slower({ subject, mode }: Pair, metric: Metric, before: number, now: number): Regression {
-  const found = `${metric} latency rose from ${duration(before * nsPerMs)} to ${duration(now * nsPerMs)}`;
-  return { subject, mode, found };
+  const found = message('bench-slower', {
+    metric,
+    before: duration(before * nsPerMs),
+    now: duration(now * nsPerMs),
+  });
+  return withCoded({ subject, mode, found });
 }
 
 /** In virtual time operations do not queue, so each is an independent sample. The confidence intervals must not overlap. */

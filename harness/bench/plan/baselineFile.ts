@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { checkComparable } from './baseline.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
@@ -19,23 +20,25 @@ export function baselineFor(plan: BenchPlan, path: string, stored = readBaseline
 
 export function readBaseline(path: string): BenchResults {
   const file = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, 'bench.json') : path;
-  const fail = (what: string): never => {
-    throw new UsageError(
-      `--baseline '${file}' ${what}. Give the bench.json of an earlier benchmark, or its folder`,
-    );
+  const fail = (what: Phrase): never => {
+    throw new UsageError(message('bench-bad-baseline', { file, what }));
   };
-  if (!existsSync(file)) fail('does not exist');
+  if (!existsSync(file)) fail(message('bench-baseline-missing'));
   let parsed: unknown;
   try {
     parsed = JSON.parse(readFileSync(file, 'utf8'));
   } catch (error) {
-    fail(error instanceof SyntaxError ? 'is not valid JSON' : `cannot be read: ${messageOf(error)}`);
+    fail(
+      error instanceof SyntaxError
+        ? message('bench-baseline-not-json')
+        : message('bench-baseline-unreadable', { why: messageOf(error) }),
+    );
   }
   const [problem] = schemaProblems('bench', parsed);
-  if (problem !== undefined) fail(`is not a benchmark result: ${problem}`);
+  if (problem !== undefined) fail(message('bench-baseline-invalid', { problem }));
   const results = parsed as BenchResults;
   const corrupt = firstCorruptSubject(results);
-  if (corrupt !== undefined) fail(`is corrupt: cannot decode the latency histogram of ${corrupt}`);
+  if (corrupt !== undefined) fail(message('bench-baseline-corrupt', { name: corrupt }));
   return results;
 }
 

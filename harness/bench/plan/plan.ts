@@ -4,6 +4,7 @@ import { UsageError } from '../../contract/exit.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { BenchConfig } from '../config.ts';
 import { planDeployments, type Deployments } from '../deployment/planDeployments.ts';
+import { message } from '../../contract/messages/index.ts';
 import { longEffort } from './effort.ts';
 import { setupOf, type BenchSetup } from './setup.ts';
 import { shortlistSize } from './shortlist.ts';
@@ -20,12 +21,11 @@ const fullPairs = 12;
 
 /** `loaded` is the result of `loadTarget`. */
 export function planBench(config: BenchConfig, loaded?: SystemUnderTest): BenchPlan {
-  if (config.sim && config.real)
-    throw new UsageError('--sim and --real cannot be used together. To measure both ways, omit both');
+  if (config.sim && config.real) throw new UsageError(message('bench-both-modes'));
   const setup = setupOf(config, loaded);
   const realOnly = setup.targets.find(({ open }) => open({}).isSimulatable !== true);
   if (realOnly !== undefined && config.sim)
-    throw new UsageError(`${realOnly.name} cannot run in virtual time in a benchmark: omit --sim`);
+    throw new UsageError(message('bench-only-real', { name: realOnly.name }));
   const selection = planDeployments(setup);
   const sim = config.real !== true && realOnly === undefined;
   const onProcesses = sim ? shortlistSize(selection.subjects.length) : selection.subjects.length;

@@ -5,6 +5,7 @@ import type { LoadOnce } from '../processes/loadOnce.ts';
 import { loadResultsOf, type RunsOfLoad } from '../load/operationTimes.ts';
 import type { Prediction } from '../staleness/prediction.ts';
 import { stalenessOf, type Probed } from '../staleness/results.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 
 /** Null fields were not measured. */
 export interface RealParts {
@@ -17,12 +18,12 @@ export interface RealParts {
   readonly verdict: BenchVerdict | null;
 }
 
-const unchecked: BenchVerdict = {
+const unchecked: BenchVerdict = withCoded({
   valid: 'unknown',
   linearizable: 'unknown',
   runs: 0,
-  why: 'interrupted before the run with faults',
-};
+  why: message('bench-interrupted'),
+});
 
 export function realResultsOf(parts: RealParts): Measured {
   const { loads, capacity, probed, prediction, failures, verdict } = parts;

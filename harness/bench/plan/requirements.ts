@@ -7,15 +7,14 @@ import { quoted } from '../../latency/measured.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { choose } from '../../text/choice.ts';
 import type { BenchConfig } from '../config.ts';
+import { message } from '../../contract/messages/index.ts';
 
 const levels = [...guarantees, 'none' as const].map((name) => ({ name }));
 
 export function requirementsIn(config: BenchConfig, network: NetworkLatency): BenchRequirements {
   const { guarantee, surviveNodes, surviveRegions, surviveDisks, availability, maxLatency } = config;
   if ((surviveRegions ?? 0) > 0 && regionsOf(network).length === 0)
-    throw new UsageError(
-      '--survive-regions needs a network with several regions: add --latency wan or --latency FILE',
-    );
+    throw new UsageError(message('bench-no-regions-to-lose'));
   return {
     ...(guarantee !== undefined && { guarantee: choose('guarantee', levels, guarantee).name }),
     ...(surviveNodes !== undefined && { failures: surviveNodes }),
@@ -37,7 +36,7 @@ function ninesIn(text: string): number {
   const share = shareIn(text);
   // A small number is more likely a count of nines.
   if (!(share >= 0.5 && share < 1))
-    throw new UsageError(`--availability ${quoted(text)}: expected 50% to below 100%, such as 99.99%`);
+    throw new UsageError(message('bench-bad-availability', { text: quoted(text) }));
   const down = Number((1 - share).toFixed(15));
   return Number((-Math.log10(Math.max(down, 1e-15))).toPrecision(12));
 }
@@ -46,5 +45,5 @@ function millisecondsIn(text: string): number {
   const [, amount, unit] = /^\s*([\d.]+)\s*(ms|s)\s*$/.exec(text) ?? [];
   const ms = Number(`${amount}e${unit === 's' ? 3 : 0}`);
   if (ms > 0 && Number.isFinite(ms)) return ms;
-  throw new UsageError(`--max-latency ${quoted(text)}: expected a time with its unit, such as 80ms`);
+  throw new UsageError(message('bench-bad-latency', { text: quoted(text) }));
 }

@@ -16,6 +16,7 @@ import { flagArgs } from '../../text/flags.ts';
 import { inTurnPlacement, type BenchConfig } from '../config.ts';
 import { hasRegionalLevel, tunedOptions } from '../deployment/tuning.ts';
 import type { BenchSystem } from '../system.ts';
+import { message } from '../../contract/messages/index.ts';
 import { acrossRegions, longEffort, shortEffort, type Effort } from './effort.ts';
 import { shareIn } from './requirements.ts';
 import { defaultModel, targetsOf, type NamedTarget } from './targets.ts';
@@ -65,13 +66,10 @@ function plansRegions(config: BenchConfig, network: NetworkLatency): boolean {
   const { placement = [], leader = [] } = config;
   const hasRegions = regionsOf(network).length > 0;
   const [flag] = flagArgs(config, ['placement', 'leader']);
-  if (!hasRegions && flag !== undefined)
-    throw new UsageError(`${flag} needs a network with several regions: add --latency wan or --latency FILE`);
+  if (!hasRegions && flag !== undefined) throw new UsageError(message('bench-needs-regions', { flag }));
   if (!placement.includes(inTurnPlacement)) return hasRegions;
   if (placement.length + leader.length > 1)
-    throw new UsageError(
-      `--placement ${inTurnPlacement} cannot be used with --leader or another --placement`,
-    );
+    throw new UsageError(message('bench-placement-conflict', { placement: inTurnPlacement }));
   return false;
 }
 
@@ -85,12 +83,11 @@ function readShareIn(mix: string): number {
   if (!/\d/.test(mix)) return choose('mix', mixes, mix).readShare;
   const share = shareIn(mix);
   if (share <= 1) return share;
-  throw new UsageError(`--mix ${quoted(mix)}: expected a share of reads from 0% to 100%, such as 80%`);
+  throw new UsageError(message('bench-bad-mix', { mix: quoted(mix) }));
 }
 
 function loadsOf(config: BenchConfig, isCustom: boolean): BenchSetup['loads'] {
-  if (isCustom && config.mix !== undefined)
-    throw new UsageError('--mix does not apply to a test with its own operations: change its `generate`');
+  if (isCustom && config.mix !== undefined) throw new UsageError(message('bench-mix-of-own-test'));
   const readShare = readShareIn(config.mix ?? 'half');
   const { name: keys } = choose('key distribution', keyChoices, config.keys ?? 'uniform');
   const others = (isCustom ? [{ readShare }] : mixes)
@@ -123,10 +120,7 @@ export function systemOf(setup: BenchSetup, subject: BenchSubject): BenchSystem 
   const { open } = choose('model', targets, subject.model);
   const target = open({});
   const isInTurn = config.placement?.includes(inTurnPlacement) === true;
-  if (isInTurn && hasRegionalLevel(options))
-    throw new UsageError(
-      `nodes that are placed in turn do not know their regions: choose another --placement`,
-    );
+  if (isInTurn && hasRegionalLevel(options)) throw new UsageError(message('bench-regions-unknown'));
   const network = placement ? withPlacement(setup.network, placement) : setup.network;
   const tuned = placement && target.isSimulatable ? tunedOptions(target.model, options, network) : {};
   const set = Object.entries({ ...tuned, ...options }).map(([name, value]) => `${name}=${value}`);

@@ -4,6 +4,7 @@ import { checkOptions, OptionsError } from '../../contract/options.ts';
 import { closest } from '../../base/closest.ts';
 import type { BenchSubject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { joined, message, phraseOf, withCoded, type Coded } from '../../contract/messages/index.ts';
 import { valuesOf, type Sweep } from './sweep.ts';
 
 /** `requiredNodes` is the cluster size, where the options determine one. */
@@ -22,9 +23,14 @@ export interface SubjectRequest {
   readonly whyNot: (subject: BenchSubject) => string | null;
 }
 
+interface Skipped extends Coded {
+  readonly name: string;
+  readonly why: string;
+}
+
 export interface SubjectSelection {
   readonly subjects: readonly BenchSubject[];
-  readonly skipped: readonly { readonly name: string; readonly why: string }[];
+  readonly skipped: readonly Skipped[];
 }
 
 /** More would take days. */
@@ -57,11 +63,11 @@ export function subjectsOf(request: SubjectRequest): SubjectSelection {
   if (subjects.length === 0)
     throw new UsageError(
       first === undefined
-        ? '--sweep produces no configurations, so there is nothing to compare'
-        : `${first.name}: ${first.why}`,
+        ? message('bench-no-subjects')
+        : joined([first.name, phraseOf(first, first.why)], ': '),
     );
   if (subjects.length > subjectsMax)
-    throw new UsageError(`the sweeps produce ${subjects.length} configurations; the limit is ${subjectsMax}`);
+    throw new UsageError(message('bench-too-many-subjects', { subjects: subjects.length, subjectsMax }));
   return { subjects, skipped };
 }
 
@@ -71,11 +77,11 @@ const hasOption = (model: Model, name: string): boolean =>
 function pairsOf(set: readonly string[]): Choice {
   const pairs = set.map((pair) => {
     const at = pair.indexOf('=');
-    if (at <= 0) throw new UsageError(`--set '${pair}' is not of the form option=value`);
+    if (at <= 0) throw new UsageError(message('bench-bad-set', { pair }));
     return [pair.slice(0, at), pair.slice(at + 1)] as const;
   });
   const duplicate = pairs.find(([name], at) => pairs.findIndex(([other]) => other === name) < at);
-  if (duplicate) throw new UsageError(`--set ${duplicate[0]} is given twice`);
+  if (duplicate) throw new UsageError(message('bench-set-twice', { option: duplicate[0] }));
   return Object.fromEntries(pairs);
 }
 
@@ -89,16 +95,18 @@ function checkOptionNames({ models, others, sweeps, nodes }: SubjectRequest, fix
     const owners = others.filter((model) => hasOption(model, name)).map((model) => model.name);
     const hint =
       owners.length > 0
-        ? `It is an option of ${owners.join(', ')}: add --model ${owners[0]}`
+        ? message('bench-option-of-others', { owners: owners.join(', '), model: owners[0]! })
         : nearest === null
-          ? `Options: ${[...options, 'nodes'].join(', ')}`
-          : `Did you mean '${nearest}'?`;
-    throw new UsageError(`${models.map((model) => model.name).join(', ')}: no option '${name}'. ${hint}`);
+          ? message('bench-options', { options: [...options, 'nodes'].join(', ') })
+          : message('bench-did-you-mean', { nearest });
+    throw new UsageError(
+      message('bench-no-option', { models: models.map((model) => model.name).join(', '), name, hint }),
+    );
   }
   const both = swept.find((name) => fixed.includes(name) || (name === 'nodes' && nodes !== null));
   if (both !== undefined)
     throw new UsageError(
-      `${both} is both swept and fixed: use either --sweep ${both} or --${both === 'nodes' ? both : `set ${both}`}`,
+      message('bench-swept-and-fixed', { option: both, flag: both === 'nodes' ? both : `set ${both}` }),
     );
 }
 
@@ -145,7 +153,7 @@ function parseChoice(
     swept !== undefined &&
     !(Number.isInteger(Number(swept)) && Number(swept) >= 1 && Number(swept) <= nodesMax)
   )
-    throw new UsageError(`--sweep nodes: '${swept}' is not a whole number from 1 to ${nodesMax}`);
+    throw new UsageError(message('bench-bad-nodes', { swept, nodesMax }));
   // The cluster grows to fit the replication factor, unless its size is fixed.
   const size =
     swept === undefined
@@ -164,7 +172,7 @@ function validateChoice(model: Model, given: Choice): OptionValues {
   }
 }
 
-type Row = { readonly subject: BenchSubject } | { readonly name: string; readonly why: string };
+type Row = { readonly subject: BenchSubject } | Skipped;
 
 const nameOf = (row: Row): string => ('subject' in row ? row.subject.name : row.name);
 
@@ -179,7 +187,7 @@ function subjectOf({ nodes, whyNot }: SubjectRequest, model: Model, fixed: Choic
   const given = Object.keys({ ...fixed, ...choice }).filter((option) => option !== 'nodes');
   const options = Object.fromEntries(given.map((option) => [option, valueOf(option)]));
   try {
-    if (size > nodesMax) return { name, why: `a cluster can have at most ${nodesMax} nodes` };
+    if (size > nodesMax) return withCoded({ name, why: message('bench-too-many-nodes', { nodesMax }) });
     model.sized?.(values, size);
     const subject = { name, model: model.name, nodes: size, options, swept };
     const why = whyNot(subject);

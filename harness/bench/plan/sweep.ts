@@ -4,6 +4,7 @@
  */
 import { closest } from '../../base/closest.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 
 export interface Sweep {
   readonly option: string;
@@ -20,41 +21,30 @@ export function parseSweeps(texts: readonly string[]): readonly Sweep[] {
   const duplicate = sweeps.find(
     ({ option }, at) => sweeps.findIndex((other) => other.option === option) < at,
   );
-  if (duplicate)
-    throw new UsageError(
-      `--sweep ${duplicate.option} is given twice. List all values in one flag, such as --sweep ${duplicate.option}=1,3`,
-    );
+  if (duplicate) throw new UsageError(message('bench-sweep-twice', { option: duplicate.option }));
   return sweeps;
 }
 
 function parseSweep(text: string): Sweep {
   const [, option, values] = /^\s*([\w-]+)\s*=(.*)$/.exec(text) ?? [];
   if (option === undefined || values === undefined || values.trim() === '')
-    throw new UsageError(
-      `--sweep '${text}' is not of the form option=values. Examples: r=1..3, w=1..n, reads=lease,leader`,
-    );
+    throw new UsageError(message('bench-bad-sweep', { text }));
   const items = values.split(',').map((item) => item.trim());
-  if (items.includes('')) throw new UsageError(`--sweep '${text}' has an extra comma`);
+  if (items.includes('')) throw new UsageError(message('bench-sweep-comma', { text }));
   const other = items.find((item) => /^[\w-]+\s*=/.test(item));
-  if (other !== undefined)
-    throw new UsageError(
-      `--sweep '${text}' names two options. Give the second one its own flag: --sweep ${other}`,
-    );
+  if (other !== undefined) throw new UsageError(message('bench-sweep-of-two', { text, other }));
   return { option, items: items.map((item) => itemOf(item, option)) };
 }
 
 function itemOf(item: string, option: string): Sweep['items'][number] {
   const [, low, high] = /^(\d+)\s*(?:-|:|…|\.{3,})\s*(\w+)$/.exec(item) ?? [];
   if (low !== undefined && high !== undefined)
-    throw new UsageError(`--sweep ${option}=${item}: write a range with two dots: ${option}=${low}..${high}`);
+    throw new UsageError(message('bench-range-dots', { option, item, low, high }));
   const [, from, to] = /^(.*?)\.\.(.*)$/.exec(item)?.map((part) => part.trim()) ?? [];
   if (from === undefined || to === undefined) return item;
-  if (from === '' || to === '')
-    throw new UsageError(`--sweep ${option}=${item} is missing a bound. Example: ${option}=1..3`);
+  if (from === '' || to === '') throw new UsageError(message('bench-range-open', { option, item }));
   if (Number(from) > Number(to))
-    throw new UsageError(
-      `--sweep ${option}=${item} is an empty range. Put the smaller number first: ${option}=${to}..${from}`,
-    );
+    throw new UsageError(message('bench-range-empty', { option, item, to, from }));
   return { from, to };
 }
 
@@ -70,24 +60,26 @@ export function valuesOf(
   const bound = (text: string): number => {
     if (/^\d+$/.test(text)) return Number(text);
     const value = known[text];
-    if (later.includes(text))
-      throw new UsageError(
-        `--sweep ${option} refers to ${text}, which is swept later: put --sweep ${text} first`,
-      );
+    if (later.includes(text)) throw new UsageError(message('bench-sweep-order', { option, text }));
     if (typeof value === 'number') return value;
     const names = Object.keys(known).filter((name) => typeof known[name] === 'number');
     const nearest = closest(text, names);
-    throw new UsageError(
-      `--sweep ${option} has the bound '${text}', which is neither a whole number nor a numeric option` +
-        (nearest === null ? `. Examples: 1..3, 1..nodes` : `. Did you mean '${nearest}'?`),
-    );
+    const hint =
+      nearest === null ? message('bench-range-examples') : message('bench-did-you-mean', { nearest });
+    throw new UsageError(message('bench-bad-bound', { option, text, hint }));
   };
   const values = items.flatMap((item) => {
     if (typeof item === 'string') return isNumberIn(known, item) ? [String(known[item])] : [item];
     const [from, to] = [bound(item.from), bound(item.to)];
     if (to - from >= valuesMax)
       throw new UsageError(
-        `--sweep ${option}=${item.from}..${item.to} has ${to - from + 1} values; the limit is ${valuesMax}`,
+        message('bench-range-too-long', {
+          option,
+          from: item.from,
+          to: item.to,
+          values: to - from + 1,
+          valuesMax,
+        }),
       );
     return Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => String(from + at));
   });

@@ -9,6 +9,7 @@ import { readSubmission } from '../../targets/submission/manifest.ts';
 import { openSubmissionTarget } from '../../targets/submission/target.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { BenchConfig } from '../config.ts';
+import { message } from '../../contract/messages/index.ts';
 
 /** A sweep produces several subjects from one target. Their `model` is the target's name. */
 export interface NamedTarget {
@@ -28,9 +29,7 @@ export function targetsOf(config: BenchConfig, loaded?: SystemUnderTest): readon
   const { name } =
     config.submission === undefined ? loaded.model : readSubmission(config.submission, models).manifest;
   if (references.some((reference) => reference.name === name))
-    throw new UsageError(
-      `the submission has the same name as the model ${name}: rename it in submission.json`,
-    );
+    throw new UsageError(message('bench-same-name', { name }));
   const open = (settings: RunSettings): SystemUnderTest => ({
     ...loaded,
     settings: { ...loaded.settings, ...settings },
@@ -45,10 +44,7 @@ export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest |
   const { system, submission } = config;
   if (system !== undefined) {
     const [other] = flagArgs(config, ['model', 'compare', 'submission', 'latency']);
-    if (other !== undefined)
-      throw new UsageError(
-        `--system cannot be used with ${other}: Ordeal cannot add network delay to this system, so the results would not be comparable. Use --sweep to compare its own configurations`,
-      );
+    if (other !== undefined) throw new UsageError(message('bench-system-with-others', { other }));
     return (await import('../../targets/index.ts')).openTarget({ system, network: 'loopback' });
   }
   if (submission === undefined) return undefined;
@@ -56,11 +52,10 @@ export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest |
 }
 
 function modelNamesOf({ model, compare, submission, system }: BenchConfig): readonly string[] {
-  if (model !== undefined && compare !== undefined)
-    throw new UsageError('--model and --compare cannot be used together: list all models in --compare');
+  if (model !== undefined && compare !== undefined) throw new UsageError(message('bench-model-and-compare'));
   const list = compare ?? model ?? ((submission ?? system) === undefined ? defaultModel : undefined);
   const names = list?.split(',').map((name) => name.trim()) ?? [];
-  if (names.length > 1 && names.includes(''))
-    throw new UsageError(`'${list}' has an extra comma. Example: raft,quorum`);
+  if (list?.includes(',') && names.includes(''))
+    throw new UsageError(message('bench-compare-comma', { list }));
   return [...new Set(names)].map((name) => choose('model', models, name).name);
 }

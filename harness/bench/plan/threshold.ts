@@ -7,6 +7,7 @@ import { failedShare } from '../../../reports/bench/findings.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentileAt } from '../statistics/percentiles.ts';
+import { listOf, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 
 export interface Threshold {
   /** As typed by the user. */
@@ -57,46 +58,45 @@ export function parseThresholds(input: string): readonly Threshold[] {
 /** Throws UsageError, with a caret at the position of the error. */
 export function parseThreshold(input: string): Threshold {
   const text = input.toLowerCase().replaceAll('μ', 'µ').replaceAll('≥', '>=').replaceAll('≤', '<=');
-  const fail = (at: number, why: string): never => {
-    throw new UsageError(`--fail-if: ${why}\n  ${text}\n  ${' '.repeat(at)}^\nExamples: ${examples}`);
+  const fail = (at: number, why: Phrase): never => {
+    throw new UsageError(message('bench-bad-threshold', { why, text, indent: ' '.repeat(at), examples }));
   };
   const [whole, name = ''] = /^\s*(fresh\s*@\s*[\d.]+\s*m?s\b|(?:(?:read|write|all)s?\s+)?[\w.@]*)\s*/.exec(
     text,
   ) ?? [''];
   const figure = parseMetric(name) ?? fail(text.length - text.trimStart().length, unknownMetric(name));
   if (figure.kind === 'fresh' && !probedAfterMs.includes(figure.afterMs))
-    fail(
-      0,
-      `${name} is not available: freshness is measured only ${probedAfterMs.join(', ')} ms after a write`,
-    );
+    fail(0, message('bench-not-probed', { name, probedAfterMs: probedAfterMs.join(', ') }));
   const [sign = ''] = /^[<>=!]+/.exec(text.slice(whole.length)) ?? [];
   const comparison =
     comparisons.find((one) => one === sign) ??
     fail(
       whole.length,
-      `expected one of ${comparisons.join(' ')}` +
-        (text === whole
-          ? '. Quote the condition so that the shell does not treat > and < as redirections'
-          : ''),
+      text === whole
+        ? message('bench-quote-condition', { comparisons: comparisons.join(' ') })
+        : message('bench-expected-comparison', { comparisons: comparisons.join(' ') }),
     );
   const rest = text.slice(whole.length + sign.length);
   const at = text.length - rest.trimStart().length;
   const [, amount = '', unit = ''] = /^(\d+(?:\.\d+)?|\.\d+)?\s*(.*)$/.exec(rest.trim()) ?? [];
-  if (amount === '') fail(at, 'expected a number');
-  if (/^,\d/.test(unit)) fail(text.indexOf(',', at), 'numbers cannot contain commas: write 0.5 or 1000');
-  if (/[<>]/.test(unit)) fail(text.indexOf(unit, at), 'separate conditions with a comma');
+  if (amount === '') fail(at, message('bench-expected-number'));
+  if (/^,\d/.test(unit)) fail(text.indexOf(',', at), message('bench-comma-in-number'));
+  if (/[<>]/.test(unit)) fail(text.indexOf(unit, at), message('bench-separate-conditions'));
   const power =
     unitsOf(figure)[unit] ??
     fail(
       text.indexOf(unit, at),
-      `${name} is measured in ${Object.keys(unitsOf(figure)).filter(Boolean).join(' or ')}`,
+      message('bench-wrong-unit', {
+        name,
+        units: listOf(Object.keys(unitsOf(figure)).filter(Boolean), 'or'),
+      }),
     );
   // Parsed from text, because 99.9 · 0.01 exceeds 0.999 in floating point.
   const bound = Number(`${amount}e${power}`);
   const isShare = figure.kind === 'fresh' || figure.kind === 'errors';
   // A fraction never exceeds 1, so `errors>1` would always pass. The user probably meant 1 %.
   if (isShare && (bound > 1 || (bound === 1 && comparison === '>')))
-    fail(at, `${name} is a fraction and cannot exceed 1 (100%). For ${amount} percent, write ${amount}%`);
+    fail(at, message('bench-share-too-large', { name, amount }));
   return { text: input.trim(), figure, comparison, bound };
 }
 
@@ -118,12 +118,17 @@ function percentileNamed(name: string): number | null {
   return percentile === undefined ? null : Number(percentile);
 }
 
-function unknownMetric(name: string): string {
-  if (name === '') return `expected a metric: ${metricNames.join(', ')}`;
-  if (name.startsWith('fresh'))
-    return `expected fresh@DELAY, such as ${defaultFreshMetric} (freshness 10 ms after a write)`;
+function unknownMetric(name: string): Phrase {
+  if (name === '') return message('bench-expected-metric', { metricNames: metricNames.join(', ') });
+  if (name.startsWith('fresh')) return message('bench-expected-delay', { example: defaultFreshMetric });
   const nearest = closest(name.replace(/^(read|write|all)s?[.\s]+/, ''), metricNames);
-  return `unknown metric '${name}'. ${nearest === null ? `Metrics: ${metricNames.join(', ')}` : `Did you mean '${nearest}'?`}`;
+  return message('bench-unknown-metric', {
+    name,
+    hint:
+      nearest === null
+        ? message('bench-metrics', { metricNames: metricNames.join(', ') })
+        : message('bench-did-you-mean', { nearest }),
+  });
 }
 
 /** Maps each unit to its power of ten. */
@@ -150,12 +155,14 @@ export function checkThresholds(
     missed: found.flatMap(({ threshold, values }) =>
       values
         .filter(({ value }) => isMissed(threshold, value))
-        .map(({ subject, mode, value }) => ({
-          threshold: threshold.text,
-          subject,
-          mode,
-          found: describeValue(threshold.figure, value),
-        })),
+        .map(({ subject, mode, value }) =>
+          withCoded({
+            threshold: threshold.text,
+            subject,
+            mode,
+            found: describeValue(threshold.figure, value),
+          }),
+        ),
     ),
     unmeasured: found.flatMap(({ threshold, without }) =>
       without.length === 0 ? [] : [{ threshold: threshold.text, subjects: without }],
@@ -210,17 +217,21 @@ function isMissed({ comparison, bound }: Threshold, value: number): boolean {
   }
 }
 
-function describeValue(figure: Metric, value: number): string {
+function describeValue(figure: Metric, value: number): Phrase {
   switch (figure.kind) {
     case 'latency': {
       const name = figure.at === 'mean' ? 'mean' : `p${figure.at}`;
-      return `${figure.of === 'all' ? '' : `${figure.of}.`}${name} is ${milliseconds(value)}`;
+      return message('bench-latency-is', {
+        prefix: figure.of === 'all' ? '' : `${figure.of}.`,
+        name,
+        value: milliseconds(value),
+      });
     }
     case 'throughput':
-      return `throughput is ${Math.round(value)}/s`;
+      return message('bench-throughput-is', { value: Math.round(value) });
     case 'errors':
-      return `the error rate is ${(100 * value).toFixed(2)} %`;
+      return message('bench-error-rate-is', { value: (100 * value).toFixed(2) });
     case 'fresh':
-      return `${(100 * value).toFixed(2)} % of reads are fresh after ${figure.afterMs} ms`;
+      return message('bench-freshness-is', { value: (100 * value).toFixed(2), afterMs: figure.afterMs });
   }
 }

@@ -9,15 +9,17 @@ import { claimsLinearizable, ifClaimed, verdictBy } from '../verdicts.ts';
 import type { BenchSystem } from '../system.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { judge } from '../../results/judge.ts';
+import { phrasesOf, withCoded } from '../../contract/messages/index.ts';
 
 export type CheckedSystem = Pick<BenchSystem, 'model' | 'config' | 'workload'>;
 
 /** Checks an ordinary run with faults and final reads against the whole claim. */
 export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget: Budget): BenchVerdict {
   return verdictBy(system, (level) => {
-    const { valid, reasons, repro } = checkAgainst(system, level, recorded, budget);
+    const results = checkAgainst(system, level, recorded, budget);
     const runs = level === null && system.config.faults.length > 0 ? 1 : 0;
-    return { valid, runs, ...(reasons[0] !== undefined && { why: reasons[0], repro }) };
+    const { valid, reasons, repro } = results;
+    return { valid, runs, ...firstReason(results), ...(reasons.length > 0 && { repro }) };
   });
 }
 
@@ -27,13 +29,19 @@ export function checkFaultyRun(system: CheckedSystem, recorded: Recorded, budget
  */
 export function checkLoad(system: CheckedSystem, history: readonly Op[], budget: Budget): BenchVerdict {
   const withoutFaults = { ...system, config: { ...system.config, faults: [], schedule: [] } };
-  const { valid, reasons } = checkAgainst(withoutFaults, 'linearizable', { history, failure: null }, budget);
+  const results = checkAgainst(withoutFaults, 'linearizable', { history, failure: null }, budget);
+  const { valid } = results;
   return {
     valid: claimsLinearizable(system) ? valid : true,
     linearizable: ifClaimed(system, valid),
     runs: 0,
-    ...(reasons[0] !== undefined && { why: reasons[0] }),
+    ...firstReason(results),
   };
+}
+
+function firstReason(results: Results): Pick<BenchVerdict, 'why' | 'coded'> {
+  const [why] = phrasesOf(results, results.reasons);
+  return why === undefined ? {} : withCoded({ why });
 }
 
 /** For a load whose history is not checked. It leaves the verdict of the run with faults unchanged in `worstOf`. */
@@ -45,7 +53,7 @@ export function unchecked(system: CheckedSystem): BenchVerdict {
 export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
   const valid = worst(verdicts.map((verdict) => verdict.valid));
   const linearizable = worst(verdicts.map((verdict) => verdict.linearizable));
-  const { why, repro } =
+  const { why, coded, repro } =
     verdicts.find((verdict) => valid !== true && verdict.valid === valid) ??
     verdicts.find((verdict) => verdict.linearizable === linearizable) ??
     {};
@@ -54,6 +62,7 @@ export function worstOf(verdicts: readonly BenchVerdict[]): BenchVerdict {
     linearizable,
     runs: verdicts.reduce((sum, { runs }) => sum + runs, 0),
     ...(why !== undefined && { why }),
+    ...(coded !== undefined && { coded }),
     ...(repro !== undefined && { repro }),
   };
 }

@@ -9,6 +9,7 @@ import type { NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { RunningSystem } from '../../targets/systemUnderTest.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
 import { Unresponsive } from '../unresponsive.ts';
+import { message } from '../../contract/messages/index.ts';
 
 export interface Workspace {
   /** Each cluster gets a subfolder, which is deleted with the cluster. */
@@ -116,5 +117,5 @@ export async function waitForLeader(
   } finally {
     client.close();
   }
-  throw new Unresponsive(`no leader was elected within ${timeoutMs / 1000} s`);
+  throw new Unresponsive(message('bench-no-leader', { seconds: timeoutMs / 1000 }));
 }

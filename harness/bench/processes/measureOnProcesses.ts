@@ -4,6 +4,7 @@
  * subject once, in a seeded order, and the runs of a block are compared as pairs.
  */
 import { createPrng } from '../../base/prng.ts';
+import { message } from '../../contract/messages/index.ts';
 import { capacityOf } from './capacity.ts';
 import { failuresOf } from './failures.ts';
 import { verdictOf } from './faultyRun.ts';
@@ -69,7 +70,7 @@ export async function measureOnProcesses(
       needsPreflight !== undefined &&
       steps.stored(`capacity ${needsPreflight.subject.name}`) === undefined
     ) {
-      steps.start(`${needsPreflight.subject.name}: checking that it responds`);
+      steps.start(message('bench-preflight', { name: needsPreflight.subject.name }));
       await preflight(needsPreflight, workspace);
     }
     const reusesClusters = all.every(({ system }) => sharesMachine(plan, system));
@@ -123,8 +124,10 @@ async function measureCapacities(
   for (const state of all) {
     const { name } = state.system.subject;
     try {
-      state.capacity = await steps.run(`capacity ${name}`, `${name}: measuring maximum throughput`, () =>
-        capacityOf(state.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
+      state.capacity = await steps.run(
+        `capacity ${name}`,
+        message('bench-measuring-throughput', { name }),
+        () => capacityOf(state.system, { ...clusters, seed, effort, readShare: load?.readShare ?? 0.5 }),
       );
     } catch (error) {
       if (!(error instanceof Unresponsive)) throw error;
@@ -155,7 +158,12 @@ async function measureLoads(
         });
       for (const { system, runs, undelayed } of prng.fork(`${block}/${at}`).shuffle(all)) {
         const { name } = system.subject;
-        const description = `${name}: measuring latency at ${perSecond} ops/s, round ${block + 1} of ${pairs}`;
+        const description = message('bench-measuring-latency', {
+          name,
+          perSecond,
+          round: block + 1,
+          rounds: pairs,
+        });
         runs[at]?.push(
           await steps.run(`run ${name}, load ${at}, block ${block}`, description, () => run(system)),
         );
@@ -163,7 +171,7 @@ async function measureLoads(
         if (!modes.sim || at > 0 || !effort.real.overheadRounds.includes(block)) continue;
         const step = `overhead ${name}, block ${block}` as const;
         undelayed.runs.push(
-          await steps.run(step, `${name}: measuring overhead`, () => run(undelayed.system)),
+          await steps.run(step, message('bench-measuring-overhead', { name }), () => run(undelayed.system)),
         );
       }
     }
@@ -181,7 +189,7 @@ async function measureFreshness(
   const { rateFactor, ...probes } = effort.real.probes;
   // Probes need reads and writes.
   if (load === undefined || load.isCustom) return;
-  state.freshness = await steps.run(`freshness ${name}`, `${name}: measuring staleness`, () =>
+  state.freshness = await steps.run(`freshness ${name}`, message('bench-measuring-staleness', { name }), () =>
     freshnessOf(state.system, { ...clusters, ...probes, seed, perSecond: perSecond * rateFactor }),
   );
 }
@@ -200,12 +208,14 @@ async function measureFaults(
   const [load] = plan.loads;
   if (load === undefined) return;
   const availability = async (): Promise<void> => {
-    state.failures = await steps.run(`failures ${name}`, `${name}: measuring availability`, () =>
-      failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
+    state.failures = await steps.run(
+      `failures ${name}`,
+      message('bench-measuring-availability', { name }),
+      () => failuresOf(system, { ...workspace, seed, load: { ...load, perSecond } }),
     );
   };
   const guarantee = async (): Promise<void> => {
-    state.verdict = await steps.run(`verdict ${name}`, `${name}: checking its guarantee under faults`, () =>
+    state.verdict = await steps.run(`verdict ${name}`, message('bench-checking-guarantee', { name }), () =>
       verdictOf(system, workspace),
     );
   };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { serviceOf } from '../../client/profile.ts';
 import type { Op } from '../../contract/event.ts';
 import { ProgramError } from '../../contract/exit.ts';
-import { inEnglish } from '../../contract/messages/index.ts';
+import { joined, message, withCoded } from '../../contract/messages/index.ts';
 import { execute } from '../../engine/execute.ts';
 import { failureWarnings } from '../../results/failureWarnings.ts';
 import { RunFolder } from '../../store/runFolder.ts';
@@ -28,6 +28,7 @@ export async function preflight(system: BenchSystem, { folder, signal }: Workspa
   if (ended.aborted) return rmSync(run.paths.folder, { recursive: true, force: true });
   const service = serviceOf(profile);
   const failures = failureWarnings(execution.history, profile, (op) => workload.action(op, service));
-  const explanation = [`${subject.name} cannot be measured`, ...failures.map(inEnglish)].join('\n  ');
-  throw new ProgramError({ kind: 'no-answer', explanation });
+  const heading = message('bench-cannot-be-measured', { name: subject.name });
+  const explanation = joined([heading, ...failures], '\n  ');
+  throw new ProgramError(withCoded({ kind: 'no-answer', explanation }));
 }

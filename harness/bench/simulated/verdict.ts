@@ -7,6 +7,7 @@ import { longEffort } from '../plan/effort.ts';
 import type { ReferenceSystem } from '../system.ts';
 import { verdictBy, type LevelVerdict } from '../verdicts.ts';
 import { Tally, validityOf } from '../../campaign/trials/tally.ts';
+import { phraseOf, withCoded } from '../../contract/messages/index.ts';
 
 const timeLimitSeconds = 8;
 
@@ -39,7 +40,12 @@ function checkSeeds(system: ReferenceSystem, guarantee: Guarantee | null, seeds:
   for (let seed = 1; seed <= seeds; seed++) {
     const trial = runTrial(campaign, seed);
     if (trial.kind !== null)
-      return { valid: false, runs: seed, why: trial.explanation, repro: simReproLine(flags, trial) };
+      return withCoded({
+        valid: false,
+        runs: seed,
+        why: phraseOf(trial, trial.explanation),
+        repro: simReproLine(flags, trial),
+      });
     tally.add(trial);
   }
   const summary = tally.summary();

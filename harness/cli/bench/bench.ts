@@ -14,6 +14,7 @@ import {
   type BenchProgress,
 } from '../../bench/runBench.ts';
 import { namesOf } from '../../text/choice.ts';
+import { commandIn } from '../../text/commandIn.ts';
 import { exitCodes, ProgramError } from '../../contract/exit.ts';
 import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
 import { probability, repeated, wholeNumber } from '../flagValues.ts';
@@ -24,9 +25,14 @@ import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { print, printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
+import type { Language } from '../../contract/language.ts';
 import { benchSuites } from './suites.ts';
 import { assessmentLines } from './summary.ts';
 import { outcomeText } from './outcome.ts';
+import { localized } from '../../contract/messages/index.ts';
+import { languageFlag } from '../language.ts';
+import { warningLine } from '../words.ts';
+import { benchWords } from './words.ts';
 
 const epilogue = `
 Examples:
@@ -87,6 +93,7 @@ export function benchCommand(): Command {
       flag('out', { byDefault: 'runs' }),
       new Option('--resume', 'resume the latest benchmark, or the one in --out'),
       new Option('--verbose', 'print all tables'),
+      languageFlag(),
       reporterFlag(),
       flag('json', { help: 'print bench.json' }),
     ],
@@ -130,6 +137,7 @@ function requirementFlags(): readonly Option[] {
 }
 
 interface Flags extends BenchOptions {
+  readonly language: Language;
   readonly json?: boolean;
   readonly verbose?: boolean;
   readonly reporter: readonly Reporter[];
@@ -140,21 +148,25 @@ async function bench(
   { json = false, verbose = false, reporter, ...flags }: Flags,
   command: Command,
 ): Promise<void> {
+  const { language } = flags;
+  const words = benchWords[language];
   const options = { ...flags, ...comparedSettings(command) };
-  const stop = stopOnSignals(() =>
-    printNote('stopping and saving the results so far; press Ctrl-C again to exit immediately'),
-  );
+  const stop = stopOnSignals(() => printNote(words.stopping));
   let progress: WorkProgress | undefined;
-  const onProgress = (event: BenchProgress): void => {
+  const onProgress = (reported: BenchProgress): void => {
+    const event = localized(reported, language);
     if (event.type === 'step-started')
       return verbose ? progress?.start(event.description) : progress?.startQuietly(event.description);
     if (event.type === 'step-finished') return progress?.end(event.estimatedSeconds);
-    if (event.type === 'warning') return printNote(`warning: ${event.text}`);
-    if (event.type === 'simulated') return printNote(`simulated report  ${reportUrl(event.folder)}`);
-    const lines = [event.repro, ...event.skipped.map(({ name, why }) => `skipping ${name}: ${why}`)];
-    if (event.estimatedSeconds > 0) lines.push(`estimated time: ${formatSeconds(event.estimatedSeconds)}`);
+    if (event.type === 'warning') return printNote(warningLine(event.text, language));
+    if (event.type === 'simulated') return printNote(words.simulatedReport(reportUrl(event.folder)));
+    const lines = [
+      commandIn(event.repro, language),
+      ...event.skipped.map(({ name, why }) => words.skipping(name, why)),
+    ];
+    if (event.estimatedSeconds > 0) lines.push(words.estimatedTime(formatSeconds(event.estimatedSeconds)));
     printNote(lines.join('\n'));
-    progress = new WorkProgress(event.estimatedSeconds);
+    progress = new WorkProgress(event.estimatedSeconds, language);
   };
   const outcome = await runBench({
     ...options,
@@ -167,7 +179,7 @@ async function bench(
   });
   if (json) process.stdout.write(benchJson(outcome.results));
   // A submission that cannot be tested leaves nothing to summarize or resume.
-  if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, { json, verbose });
+  if (!(outcome.error instanceof ProgramError)) printOutcome(outcome, { json, verbose, language });
   reportTo(reporter, 'bench', benchSuites(outcome));
   if (outcome.error !== null) throw outcome.error;
   process.exitCode = stop.signal.aborted ? exitCodes.interrupted : outcome.assessment.exitCode;
@@ -179,14 +191,15 @@ function reportUrl(folder: string): string {
 
 function printOutcome(
   { results, folder, assessment }: BenchOutcome,
-  { json, verbose }: Pick<Flags, 'json' | 'verbose'>,
+  { json, verbose, language }: Pick<Flags, 'json' | 'verbose' | 'language'>,
 ): void {
+  const words = benchWords[language];
   const lines = [
-    ...assessmentLines(assessment, results.subjects.length),
-    ...(results.isPartial ? [`resume  ${spelled(resumeCommand(folder))}`] : []),
-    `repeat  ${results.repro}`,
-    `report  ${reportUrl(folder)}`,
+    ...assessmentLines(localized(assessment, language), results.subjects.length, language),
+    ...(results.isPartial ? [words.resume(commandIn(spelled(resumeCommand(folder)), language))] : []),
+    words.repeat(commandIn(results.repro, language)),
+    words.report(reportUrl(folder)),
   ];
   if (json) printNote(lines.join('\n'));
-  else print(outcomeText(results, lines, verbose));
+  else print(outcomeText(results, lines, verbose, language));
 }

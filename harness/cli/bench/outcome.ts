@@ -11,24 +11,31 @@ import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults } from '../../contract/bench.ts';
 import { regionsOf } from '../../latency/networks.ts';
 import { wrapped } from '../wrap.ts';
+import type { Language } from '../../contract/language.ts';
 import { columnsMax, overviewLines } from './overview.ts';
 import { benchSummary, problemLines } from './summary.ts';
+import { benchWords } from './words.ts';
 
 /** With the notes on progress before it, the output has at most 40 lines. */
 const linesMax = 32;
 
 /** `footer` has the lines that follow the tables, such as the path of the report. */
-export function outcomeText(results: BenchResults, footer: readonly string[], isVerbose = false): string {
-  const view = viewOf(results, {});
+export function outcomeText(
+  results: BenchResults,
+  footer: readonly string[],
+  isVerbose = false,
+  language: Language = 'en',
+): string {
+  const view = viewOf(results, {}, language);
   const problems = problemLines(view);
   if (view.subjects.every(({ measured }) => !measured)) return [...problems, ...footer].join('\n');
   const hasRegions = regionsOf(results.network).length > 0;
   const notes = fitted([
-    ...describeSearch(results),
-    ...(hasRegions ? [clientsSentence(results.network)] : []),
+    ...describeSearch(results, language),
+    ...(hasRegions ? [clientsSentence(results.network, language)] : []),
   ]);
   const ending = [...notes, ...footer, '', ...fitted(answerLines(view))];
-  if (isVerbose) return [benchSummary(results), '', ...ending].join('\n');
+  if (isVerbose) return [benchSummary(results, language), '', ...ending].join('\n');
   const table = overviewLines(view, linesMax - fitted([...problems, ...ending]).length);
   return [...problems, ...table, ...ending].join('\n');
 }
@@ -38,8 +45,9 @@ function fitted(lines: readonly string[]): readonly string[] {
 }
 
 function answerLines(view: BenchView): readonly string[] {
+  const { language } = view;
   const decision = decisionOf(view);
-  const answer = answerOf(decision);
+  const answer = answerOf(decision, language);
   const measurements = answer.best ? otherMeasurements(answer.best, view) : [];
   const notes = [...measurements, ...answer.notes, ...caveatsOf(view, answer, decision.initial)];
   return [styleText('bold', answer.sentence), ...notes.map((note) => `  ${note}`)];
@@ -47,12 +55,14 @@ function answerLines(view: BenchView): readonly string[] {
 
 /** The answer's sentence has the figures of the primary mode, or the computed ones. */
 function otherMeasurements(best: Profile, view: BenchView): readonly string[] {
+  const { language } = view;
   const subject = view.subjects.find(({ name }) => name === best.name);
   const modes = (['sim', 'real'] as const).filter((mode) => mode !== view.mode || best.isComputed);
   return modes.flatMap((mode) => {
     const [load] = subject?.results[mode]?.loads ?? [];
     if (load === undefined) return [];
-    const [reads, writes] = [load.read, load.write].map(({ response }) => milliseconds(response.meanMs));
-    return [`Mean ${modeNames[mode]}: reads ${reads}, writes ${writes}.`];
+    const reads = milliseconds(load.read.response.meanMs, language);
+    const writes = milliseconds(load.write.response.meanMs, language);
+    return [benchWords[language].means(modeNames[language][mode], reads, writes)];
   });
 }

@@ -8,6 +8,8 @@ import { modeNames, type BenchView, type SubjectView } from '../../../reports/be
 import { availabilityText } from '../../../reports/data/availability.ts';
 import { aligned, share } from '../../../reports/data/format.ts';
 import { wrapped } from '../wrap.ts';
+import type { Language } from '../../contract/language.ts';
+import { benchWords } from './words.ts';
 
 export const columnsMax = 80;
 const rowsMin = 3;
@@ -15,53 +17,73 @@ const rowsMin = 3;
 type Column = readonly [heading: string, cell: (standing: Standing) => string];
 
 /** The latencies are those that were ranked. A subject that took no part has its measured ones. */
-const localColumns: readonly Column[] = [
-  ['read', ({ profile, subject }) => roundedMs(profile?.readMs ?? measuredMs(subject, 'read'))],
-  ['write', ({ profile, subject }) => roundedMs(profile?.writeMs ?? measuredMs(subject, 'write'))],
-  ['mean', ({ profile, subject }) => roundedMs(profile?.meanMs ?? measuredMs(subject, 'all'))],
-  ['down', ({ subject }) => describeFailures(survivalIn(subject))],
-  ['disks', ({ subject }) => String(survivalIn(subject)?.tolerance?.lostDisks ?? '–')],
-  ['available', ({ subject: { down } }) => (down === null ? '–' : availabilityText(down))],
-  ['consistency', ({ subject }) => describeConsistency(subject)],
-];
+function localColumnsIn(language: Language): readonly Column[] {
+  const words = benchWords[language];
+  return [
+    [
+      words.read,
+      ({ profile, subject }) => roundedMs(profile?.readMs ?? measuredMs(subject, 'read'), language),
+    ],
+    [
+      words.write,
+      ({ profile, subject }) => roundedMs(profile?.writeMs ?? measuredMs(subject, 'write'), language),
+    ],
+    [
+      words.mean,
+      ({ profile, subject }) => roundedMs(profile?.meanMs ?? measuredMs(subject, 'all'), language),
+    ],
+    [words.down, ({ subject }) => describeFailures(survivalIn(subject))],
+    [words.disks, ({ subject }) => String(subject.tolerance?.lostDisks ?? '–')],
+    [words.available, ({ subject: { down } }) => (down === null ? '–' : availabilityText(down, language))],
+    [words.consistency, ({ subject }) => describeConsistency(subject, language)],
+  ];
+}
 
-const regionalColumns = localColumns.toSpliced(-2, 0, [
-  'region lost',
-  ({ subject }) => describeRegionLoss(subject),
-]);
-
-const legend = 'nodes that may be down, and disks that may be lost:';
+function regionalColumnsIn(language: Language): readonly Column[] {
+  return localColumnsIn(language).toSpliced(-2, 0, [
+    benchWords[language].regionLost,
+    ({ subject }) => describeRegionLoss(subject, language),
+  ]);
+}
 
 /** Leaves out the least suitable subjects if there would be more than `linesMax` lines. */
 export function overviewLines(view: BenchView, linesMax: number): readonly string[] {
+  const { language } = view;
+  const words = benchWords[language];
   const all = standingsOf(view).filter(({ subject }) => subject.measured);
   if (all.length === 0) return [];
-  const footnote = all.some(({ subject }) => isMeasured(survivalIn(subject))) ? ['* as measured'] : [];
+  const footnote = all.some(({ subject }) => isMeasured(survivalIn(subject))) ? [words.asMeasured] : [];
   for (let rows = Math.min(all.length, Math.max(rowsMin, linesMax)); ; rows--) {
-    const omitted =
-      rows < all.length ? [`… and ${all.length - rows} more: see the report, or add --verbose`] : [];
+    const omitted = rows < all.length ? [words.moreRows(all.length - rows)] : [];
     const lines = [...tableOf(view, all.slice(0, rows)), ...footnote, ...omitted];
     if (lines.length <= linesMax || rows <= rowsMin) return lines;
   }
 }
 
-function tableOf({ results, subjects, mode }: BenchView, shown: readonly Standing[]): readonly string[] {
+function tableOf(
+  { results, subjects, mode, language }: BenchView,
+  shown: readonly Standing[],
+): readonly string[] {
+  const words = benchWords[language];
   if (results.search === undefined) {
     const inOrder = [...shown].sort((a, b) => subjects.indexOf(a.subject) - subjects.indexOf(b.subject));
-    const title = `Mean ms ${modeNames[mode]}; ${legend}`;
-    return [title, ...rowsOf(inOrder, localColumns).flat()];
+    const title = words.overview(modeNames[language][mode]);
+    return [...wrapped(title, columnsMax).split('\n'), ...rowsOf(inOrder, localColumnsIn(language)).flat()];
   }
-  const [head, ...rows] = figuresOf(shown, regionalColumns).map((line) => `    ${line}`);
+  const [head, ...rows] = figuresOf(shown, regionalColumnsIn(language)).map((line) => `    ${line}`);
   const placed = shown.flatMap(({ subject }, at) => {
-    const title = wrapped(`${subject.name}: ${describePlacement(subject.results.subject)}`, columnsMax);
+    const title = wrapped(
+      `${subject.name}: ${describePlacement(subject.results.subject, language)}`,
+      columnsMax,
+    );
     return title.split('\n').concat(rows[at]!);
   });
   const methods = shown.flatMap(({ profile }) => {
     if (profile === undefined) return [];
-    return profile.isComputed ? 'by formula' : modeNames[mode];
+    return profile.isComputed ? words.byFormula : modeNames[language][mode];
   });
-  const method = [...new Set(methods)].join(' or ') || modeNames[mode];
-  return [...wrapped(`Mean ms ${method}; ${legend}`, columnsMax).split('\n'), head!, ...placed];
+  const method = [...new Set(methods)].join(words.or) || modeNames[language][mode];
+  return [...wrapped(words.overview(method), columnsMax).split('\n'), head!, ...placed];
 }
 
 /** The lines of the heading and of each row. A name that leaves no room for the figures gets its own line. */
@@ -102,9 +124,10 @@ function describeFailures(survival: Survival | null): string {
 }
 
 /** Short of linearizability, the share of reads that see a write at once. */
-function describeConsistency({ results, measured, isBroken }: SubjectView): string {
-  if (isBroken) return '✗ violated';
-  if (wasLinearizable(results) === true) return 'linearizable';
+function describeConsistency({ results, measured, isBroken }: SubjectView, language: Language): string {
+  const words = benchWords[language];
+  if (isBroken) return words.violated;
+  if (wasLinearizable(results) === true) return words.linearizable;
   const fresh = measured?.staleness?.fresh[0]?.fresh;
-  return fresh === undefined ? '–' : `${share(fresh)} fresh`;
+  return fresh === undefined ? '–' : words.freshShare(share(fresh, language));
 }

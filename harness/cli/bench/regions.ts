@@ -9,8 +9,10 @@ import {
   type RegionRow,
 } from '../../../reports/bench/regionView.ts';
 import { modeNames, type BenchView } from '../../../reports/bench/view.ts';
-import { aligned, plural } from '../../../reports/data/format.ts';
+import { aligned, listed } from '../../../reports/data/format.ts';
 import { visible } from '../../../reports/data/text.ts';
+import type { Language } from '../../contract/language.ts';
+import { benchWords } from './words.ts';
 
 /** The default benchmark fits. Of a longer table, only the recommended configurations are printed. */
 const rowsMax = 20;
@@ -20,7 +22,13 @@ const columnWidthMin = 10;
 const gap = '   ';
 
 /** Empty for a network without regions. */
-export function regionLines({ results: { network }, subjects, mode }: BenchView): readonly string[] {
+export function regionLines({
+  results: { network },
+  subjects,
+  mode,
+  language,
+}: BenchView): readonly string[] {
+  const words = benchWords[language];
   const all = regionRowsOf(subjects, mode);
   const recommended = all.filter(({ subject }) => subject.isRecommended);
   const chosen = all.length > rowsMax && recommended.length > 0 ? recommended : all.slice(0, rowsMax);
@@ -39,30 +47,36 @@ export function regionLines({ results: { network }, subjects, mode }: BenchView)
     regions: regions.filter(({ region }) => shown.has(region)),
   }));
   const omitted = [
-    ...(rows.length < all.length ? [plural(all.length - rows.length, 'more configuration')] : []),
-    ...(shown.size < names.length ? [plural(names.length - shown.size, 'more region')] : []),
+    ...(rows.length < all.length ? [words.moreConfigurations(all.length - rows.length)] : []),
+    ...(shown.size < names.length ? [words.moreRegions(names.length - shown.size)] : []),
   ];
   const lines = [
-    ...tableOf(rows),
-    ...(omitted.length > 0 ? [`The report has ${omitted.join(' and ')}.`] : []),
-    ...legendOf(rows),
-    ...placements(all),
-    clientsSentence(network),
+    ...tableOf(rows, language),
+    ...(omitted.length > 0 ? [words.inReport(listed(omitted, language))] : []),
+    ...legendOf(rows, language),
+    ...placements(all, language),
+    clientsSentence(network, language),
   ];
-  const title = `${modeNames[mode]}: p50 latency in ms for clients in each region`;
+  const title = words.byRegion(modeNames[language][mode]);
   return ['', title, ...lines.map((line) => `  ${line}`)];
 }
 
-function tableOf(rows: readonly RegionRow[]): readonly string[] {
+function tableOf(rows: readonly RegionRow[], language: Language): readonly string[] {
+  const words = benchWords[language];
   const names = (rows[0]?.regions ?? []).map(({ region }) => visible(region));
   const pair = (read: string, write: string): string => `${read.padEnd(4)} ${write}`;
   return aligned(
     [
       ['', ...names],
-      ['', ...names.map(() => pair('read', 'write'))],
+      ['', ...names.map(() => pair(words.read, words.write))],
       ...rows.map(({ subject, regions }) =>
         [subject.name].concat(
-          regions.map((one) => pair(roundedMs(one.read.at.p50), roundedMs(one.write.at.p50) + marksOf(one))),
+          regions.map((one) =>
+            pair(
+              roundedMs(one.read.at.p50, language),
+              roundedMs(one.write.at.p50, language) + marksOf(one, language),
+            ),
+          ),
         ),
       ),
     ],

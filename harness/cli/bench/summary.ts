@@ -2,7 +2,7 @@
 import { styleText } from 'node:util';
 import { stoppedByOneNode } from '../../../reports/bench/decision/profile.ts';
 import { describeOutcome } from '../../../reports/bench/failureOutcome.ts';
-import { predictionColumns, predictionRows } from '../../../reports/bench/predictions.ts';
+import { predictionColumnsIn, predictionRows } from '../../../reports/bench/predictions.ts';
 import { toleranceTables } from '../../../reports/bench/toleranceTables.ts';
 import { modeNames, viewOf, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
 import { listed, share, aligned } from '../../../reports/data/format.ts';
@@ -10,45 +10,49 @@ import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 import { defaultFailureProbability } from '../../../reports/bench/availability.ts';
 import { worstNodeDown } from '../../../reports/bench/findings.ts';
+import type { Language } from '../../contract/language.ts';
 import { regionLines } from './regions.ts';
+import { roundedMs } from '../../../reports/bench/regionView.ts';
+import { benchWords } from './words.ts';
 
 /** What went wrong, and has to be said however short the output is. */
-export function problemLines({ subjects: views, results }: BenchView): readonly string[] {
+export function problemLines({ subjects: views, results, language }: BenchView): readonly string[] {
+  const words = benchWords[language];
   const { subjects, isPartial } = results;
   const violationLines = views.flatMap(({ name, results: { sim, real } }) =>
     [sim, real].flatMap((measured) =>
       measured?.verdict.valid === false
-        ? [styleText('red', `✗ ${name} violates its guarantee: ${measured.verdict.why ?? 'see the report'}`)]
+        ? [styleText('red', words.violates(name, measured.verdict.why ?? words.seeTheReport))]
         : [],
     ),
   );
   const unresponsiveLines = views.flatMap(({ name, results: { sim, real } }) => {
     const { verdict } = [sim, real].find((measured) => measured?.loads.length === 0) ?? {};
-    return verdict ? [styleText('yellow', `? ${name}: ${verdict.why ?? 'did not respond'}`)] : [];
+    return verdict ? [styleText('yellow', `? ${name}: ${verdict.why ?? words.didNotRespond}`)] : [];
   });
   if (isPartial && subjects.every(({ sim, real }) => !sim && !real))
-    return [styleText('yellow', 'stopped early, before anything was measured')];
+    return [styleText('yellow', words.nothingMeasured)];
   return [
-    ...(isPartial ? [styleText('yellow', 'stopped early: these results are partial')] : []),
+    ...(isPartial ? [styleText('yellow', words.partial)] : []),
     ...violationLines,
     ...unresponsiveLines,
-    ...disturbanceLines(subjects),
+    ...disturbanceLines(subjects, language),
   ];
 }
 
 /** Several lines, without a trailing newline. */
-export function benchSummary(results: BenchResults): string {
-  const view = viewOf(results, {});
+export function benchSummary(results: BenchResults, language: Language = 'en'): string {
+  const view = viewOf(results, {}, language);
   const views = view.subjects;
   return [
     ...problemLines(view),
-    ...tableLines(views, 'sim'),
-    ...tableLines(views, 'real'),
-    ...toleranceTables(views, results.failureProbability ?? defaultFailureProbability).flatMap(
+    ...tableLines(views, 'sim', language),
+    ...tableLines(views, 'real', language),
+    ...toleranceTables(views, results.failureProbability ?? defaultFailureProbability, language).flatMap(
       ({ caption, head, rows }) => table(caption, head, rows),
     ),
     ...regionLines(view),
-    ...predictionLines(views),
+    ...predictionLines(views, language),
   ].join('\n');
 }
 
@@ -56,63 +60,74 @@ export function benchSummary(results: BenchResults): string {
 export function assessmentLines(
   { thresholds, baseline }: Assessment,
   subjectCount: number,
+  language: Language,
 ): readonly string[] {
+  const words = benchWords[language];
   const { missed = [], unmeasured = [] } = thresholds ?? {};
   const { regressions = [], added = [] } = baseline ?? {};
   const names = (subjects: readonly string[]): string =>
     subjects.length > 1 && subjects.length === subjectCount
-      ? `all ${subjectCount} configurations`
-      : listed(subjects);
-  const failures = [...missed, ...regressions.map((one) => ({ ...one, threshold: 'regression' }))];
-  const addedNames = listed(added.map(({ subject, mode }) => `${subject} ${modeNames[mode]}`));
+      ? words.allConfigurations(subjectCount)
+      : listed(subjects, language);
+  const failures = [...missed, ...regressions.map((one) => ({ ...one, threshold: words.regression }))];
+  const addedNames = listed(
+    added.map(({ subject, mode }) => `${subject} ${modeNames[language][mode]}`),
+    language,
+  );
   return [
     ...failures.map(({ threshold, subject, mode, found }) =>
-      styleText('red', `✗ ${threshold}: ${subject}, ${modeNames[mode]}: ${found}`),
+      styleText('red', `✗ ${threshold}: ${subject}, ${modeNames[language][mode]}: ${found}`),
     ),
     ...unmeasured.map(({ threshold, subjects }) =>
-      styleText('yellow', `? ${threshold}: no data or too few samples for ${names(subjects)}`),
+      styleText('yellow', words.noData(threshold, names(subjects))),
     ),
-    ...(thresholds && missed.length + unmeasured.length === 0 ? ['✓ all thresholds passed'] : []),
-    ...(baseline && regressions.length === 0 ? ['✓ no regressions against the baseline'] : []),
-    ...(added.length > 0 ? [styleText('yellow', `? not in the baseline: ${addedNames}`)] : []),
+    ...(thresholds && missed.length + unmeasured.length === 0 ? [words.allThresholdsPassed] : []),
+    ...(baseline && regressions.length === 0 ? [words.noRegressions] : []),
+    ...(added.length > 0 ? [styleText('yellow', words.notInBaseline(addedNames))] : []),
   ];
 }
 
 /** Nothing in the numbers themselves shows that the machine was busy. */
-function disturbanceLines(subjects: readonly SubjectResults[]): readonly string[] {
+function disturbanceLines(subjects: readonly SubjectResults[], language: Language): readonly string[] {
+  const words = benchWords[language];
   const runs = subjects.flatMap(({ real }) => (real?.loads ?? []).flatMap((load) => load.runs));
   const disturbed = runs.filter(({ isDisturbed }) => isDisturbed).length;
   if (disturbed === 0) return [];
-  const what = `the machine was busy during ${disturbed} of ${runs.length} runs`;
-  return [styleText('yellow', `${what}, so their latencies are unreliable`)];
+  const what = words.busy(disturbed, runs.length);
+  return [styleText('yellow', words.unreliable(what))];
 }
 
-function tableLines(subjects: readonly SubjectView[], mode: 'sim' | 'real'): readonly string[] {
+function tableLines(
+  subjects: readonly SubjectView[],
+  mode: 'sim' | 'real',
+  language: Language,
+): readonly string[] {
+  const words = benchWords[language];
   const loads = subjects.flatMap(({ results }) => results[mode]?.loads[0] ?? []);
   // Short runs have too few samples for a p99.
   const hasP99 = loads.some(({ read, write }) => (read.response.at.p99 ?? write.response.at.p99) !== null);
   const tail = hasP99 ? 'p99' : 'p90';
   const rows = subjects.flatMap(({ name, results }) => {
     const measured = results[mode];
-    return measured ? [[name, ...cellsOf(results, measured, tail)]] : [];
+    return measured ? [[name, ...cellsOf(results, measured, tail, language)]] : [];
   });
-  const head = ['', 'read ms', 'write ms', 'fresh', 'after 10 ms', 'one node down', 'linearizable'];
-  return table(
-    `${modeNames[mode]}: p50/${tail} latency, and the share of reads that see a write at once (fresh) or 10 ms later`,
-    head,
-    rows,
-  );
+  const head = [
+    '',
+    words.readMs,
+    words.writeMs,
+    words.fresh,
+    words.after10Ms,
+    words.oneNodeDown,
+    words.linearizable,
+  ];
+  return table(words.percentiles(modeNames[language][mode], tail), head, rows);
 }
 
-function predictionLines(subjects: readonly SubjectView[]): readonly string[] {
+function predictionLines(subjects: readonly SubjectView[], language: Language): readonly string[] {
   const rows = subjects.flatMap(({ name, results }) =>
-    predictionRows(results).map((cells) => [name].concat(cells)),
+    predictionRows(results, language).map((cells) => [name].concat(cells)),
   );
-  return table(
-    'real processes compared with the prediction from virtual time',
-    ['', ...predictionColumns],
-    rows,
-  );
+  return table(benchWords[language].predictions, ['', ...predictionColumnsIn(language)], rows);
 }
 
 function table(
@@ -123,32 +138,35 @@ function table(
   return rows.length === 0 ? [] : ['', title, ...aligned([head, ...rows], '  ').map((line) => `  ${line}`)];
 }
 
-function cellsOf(results: SubjectResults, measured: Measured, tail: 'p90' | 'p99'): readonly string[] {
+function cellsOf(
+  results: SubjectResults,
+  measured: Measured,
+  tail: 'p90' | 'p99',
+  language: Language,
+): readonly string[] {
   const {
     loads: [load],
     staleness,
     verdict,
   } = measured;
-  if (load === undefined) return ['no response'];
+  if (load === undefined) return [benchWords[language].noResponse];
   const down = worstNodeDown(measured);
   return [
-    ...[load.read, load.write].map(({ response: { at } }) => `${rounded(at.p50)}/${rounded(at[tail])}`),
-    ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh)),
-    down ? describeOutcome(down, stoppedByOneNode(results, measured)) : '–',
-    linearizableCell(verdict),
+    ...[load.read, load.write].map(
+      ({ response: { at } }) => `${roundedMs(at.p50, language)}/${roundedMs(at[tail], language)}`,
+    ),
+    ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh, language)),
+    down ? describeOutcome(down, language, stoppedByOneNode(results, measured)) : '–',
+    linearizableCell(verdict, language),
   ];
 }
 
-function linearizableCell({
-  valid,
-  linearizable,
-}: Pick<Measured['verdict'], 'valid' | 'linearizable'>): string {
+function linearizableCell(
+  { valid, linearizable }: Pick<Measured['verdict'], 'valid' | 'linearizable'>,
+  language: Language,
+): string {
+  const words = benchWords[language];
   if (valid === false) return '✗';
   if (linearizable === 'unknown') return '–';
-  return linearizable ? 'yes' : 'no';
-}
-
-function rounded(ms: number | null): string {
-  if (ms === null) return '–';
-  return ms < 10 ? ms.toFixed(1) : String(Math.round(ms));
+  return linearizable ? words.yes : words.no;
 }

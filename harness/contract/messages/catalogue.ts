@@ -1,5 +1,8 @@
 /** Every message, by its code. */
 import { anomalyMessages } from './areas/anomaly.ts';
+import { benchAssessmentMessages } from './areas/benchAssessment.ts';
+import { benchRunMessages } from './areas/benchRun.ts';
+import { benchUsageMessages } from './areas/benchUsage.ts';
 import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
@@ -33,6 +36,9 @@ import { warningMessages } from './areas/warning.ts';
 
 export const catalogue = {
   ...anomalyMessages,
+  ...benchAssessmentMessages,
+  ...benchRunMessages,
+  ...benchUsageMessages,
   ...checkMessages,
   ...circumstanceMessages,
   ...commandLineMessages,

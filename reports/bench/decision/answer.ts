@@ -1,7 +1,9 @@
 /** The decision, in words. The terminal, the page with its controls, and bench.json all show what `answerOf` returns. */
 import type { SmallestCluster } from '../../../harness/contract/bench.ts';
 import { availabilityText } from '../../data/availability.ts';
-import { listed, milliseconds, plural } from '../../data/format.ts';
+import { listed, milliseconds } from '../../data/format.ts';
+import type { Language } from '../../../harness/contract/language.ts';
+import { answerWords } from '../words/answer.ts';
 import type { Profile } from './profile.ts';
 import { isAboutAsFast, nextFaster, ranked, suitable, type PricedProfile } from './ranking.ts';
 import { describeRelaxations } from './relaxations.ts';
@@ -31,76 +33,94 @@ export interface Answer {
   readonly notes: readonly string[];
 }
 
-export function answerOf(data: DecisionData, requirements = data.initial): Answer {
+export function answerOf(data: DecisionData, language: Language, requirements = data.initial): Answer {
+  const words = answerWords[language];
   const { profiles } = data;
   const [best, runnerUp] = ranked(profiles, requirements, 2);
-  if (best === undefined) return { best, runnerUp, ties: [], ...withoutChoice(data, requirements) };
+  if (best === undefined) return { best, runnerUp, ties: [], ...withoutChoice(data, requirements, language) };
   const others = suitable(profiles, requirements).filter(({ name }) => name !== best.name);
-  const kind = requirements.staleness === 'linearizable' ? 'linearizable configuration' : 'configuration';
-  const soFar = data.isUnfinished ? ' so far' : '';
+  const kind =
+    requirements.staleness === 'linearizable' ? words.linearizableConfiguration : words.configuration;
+  const soFar = data.isUnfinished ? words.soFar : '';
   const faster = nextFaster(profiles, requirements, best);
   return {
     best,
     runnerUp,
     ties: others.filter((other) => isAboutAsFast(other, best)),
-    sentence: `${best.name} is the best ${kind}${soFar}: ${describeLatency(best, requirements)}.`,
+    sentence: words.best(best.name, kind, soFar, describeLatency(best, requirements, language)),
     notes: [
-      `Required: ${describeRequirements(requirements, profiles)}.`,
-      ...describeRisks(best, requirements),
-      ...(faster ? [describeNextFaster(best, faster, requirements)] : []),
+      words.required(describeRequirements(requirements, profiles, language)),
+      ...describeRisks(best, requirements, language),
+      ...(faster ? [describeNextFaster(best, faster, requirements, language)] : []),
     ],
   };
 }
 
-export function describeLatency({ readMs, writeMs }: Profile, { readPercent }: Requirements): string {
-  if (readPercent === 0) return `writes take ${milliseconds(writeMs)} on average`;
-  if (readPercent === 100) return `reads take ${milliseconds(readMs)} on average`;
-  return `reads take ${milliseconds(readMs)} and writes ${milliseconds(writeMs)} on average`;
+export function describeLatency(
+  { readMs, writeMs }: Profile,
+  { readPercent }: Requirements,
+  language: Language,
+): string {
+  const words = answerWords[language];
+  if (readPercent === 0) return words.writesTake(milliseconds(writeMs, language));
+  if (readPercent === 100) return words.readsTake(milliseconds(readMs, language));
+  return words.bothTake(milliseconds(readMs, language), milliseconds(writeMs, language));
 }
 
-function withoutChoice(data: DecisionData, requirements: Requirements): Pick<Answer, 'sentence' | 'notes'> {
+function withoutChoice(
+  data: DecisionData,
+  requirements: Requirements,
+  language: Language,
+): Pick<Answer, 'sentence' | 'notes'> {
+  const words = answerWords[language];
   const { profiles, initial, smallestCluster } = data;
-  const all = data.isUnfinished ? 'configuration measured so far' : 'configuration';
+  const all = data.isUnfinished ? words.measuredSoFar : words.configuration;
   const names = Object.keys(initial) as (keyof Requirements)[];
   const isInitial = names.every((name) => requirements[name] === initial[name]);
   const isTooStrict = profiles.length > 0 && !profiles.some((one) => isConsistentEnough(one, requirements));
   return {
-    sentence: `No ${all} is known to ${describeRequirements(requirements, profiles)}.`,
+    sentence: words.noneQualifies(all, describeRequirements(requirements, profiles, language)),
     notes: [
-      ...(smallestCluster && isInitial ? [describeSmallest(smallestCluster)] : []),
-      ...describeRelaxations(profiles, requirements),
-      ...(isTooStrict ? ['To accept weaker consistency, use --guarantee with another level, or none.'] : []),
+      ...(smallestCluster && isInitial ? [describeSmallest(smallestCluster, language)] : []),
+      ...describeRelaxations(profiles, requirements, language),
+      ...(isTooStrict ? [words.acceptWeaker] : []),
     ],
   };
 }
 
-function describeSmallest({ name, nodes, regions }: SmallestCluster): string {
-  const spread = regions === undefined ? '' : ` in ${regions} regions`;
-  return `The smallest cluster that does has ${plural(nodes, 'node')}${spread}: ${name}. Its latency was not measured.`;
+function describeSmallest({ name, nodes, regions }: SmallestCluster, language: Language): string {
+  const words = answerWords[language];
+  const spread = regions === undefined ? '' : words.inRegions(regions);
+  return words.smallestCluster(nodes, spread, name);
 }
 
 /** Completes `It has to …`. */
-function describeRequirements(requirements: Requirements, profiles: readonly Profile[]): string {
+function describeRequirements(
+  requirements: Requirements,
+  profiles: readonly Profile[],
+  language: Language,
+): string {
+  const words = answerWords[language];
   const { staleness, guarantee = 'none', lostRegions, nines, latencyMs = 0 } = requirements;
   const parts: string[] = [];
-  if (staleness !== 'any') parts.push(`be ${describeStaleness(staleness)}`);
-  if (guarantee !== 'none') parts.push(`give the guarantee ${guarantee}`);
-  parts.push(...describeSurvivalWanted(requirements, profiles));
-  if (lostRegions > 0) parts.push(`survive ${plural(lostRegions, 'lost region')}`);
-  if (nines > 0) parts.push(`be available ${availabilityText(10 ** -nines)} of the time`);
-  if (latencyMs > 0) parts.push(`take at most ${milliseconds(latencyMs)} on average`);
-  return parts.length === 0 ? 'keep its own claim' : listed(parts);
+  if (staleness !== 'any') parts.push(words.beConsistent(describeStaleness(staleness, language)));
+  if (guarantee !== 'none') parts.push(words.giveGuarantee(guarantee));
+  parts.push(...describeSurvivalWanted(requirements, profiles, language));
+  if (lostRegions > 0) parts.push(words.surviveRegions(lostRegions));
+  if (nines > 0) parts.push(words.beAvailable(availabilityText(10 ** -nines, language)));
+  if (latencyMs > 0) parts.push(words.takeAtMostOnAverage(milliseconds(latencyMs, language)));
+  return parts.length === 0 ? words.keepClaim : listed(parts, language);
 }
 
 function describeSurvivalWanted(
   { failures, lostDisks }: Requirements,
   profiles: readonly Profile[],
+  language: Language,
 ): string[] {
+  const words = answerWords[language];
   const isComputed = profiles.some(({ tolerance }) => tolerance !== null);
-  if (lostDisks === 'as-failures' && failures > 0 && isComputed)
-    return [`survive ${plural(failures, 'node failure')} (keep serving, and lose no acknowledged write)`];
-  const parts = failures > 0 ? [`keep serving with ${plural(failures, 'node')} down`] : [];
-  if (lostDisks !== 'as-failures' && lostDisks > 0)
-    parts.push(`keep acknowledged writes after ${plural(lostDisks, 'lost disk')}`);
+  if (lostDisks === 'as-failures' && failures > 0 && isComputed) return [words.surviveNodes(failures)];
+  const parts = failures > 0 ? [words.keepServing(failures)] : [];
+  if (lostDisks !== 'as-failures' && lostDisks > 0) parts.push(words.keepWrites(lostDisks));
   return parts;
 }

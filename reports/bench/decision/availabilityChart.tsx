@@ -5,6 +5,9 @@ import { listed, milliseconds } from '../../data/format.ts';
 import { round } from '../../plots/round.ts';
 import { Chart, latencyTicks, plotHeight, plotWidth } from '../chart.tsx';
 import { paretoFront, placeLabels, sameMean, type Position } from '../pareto.ts';
+import type { Language } from '../../../harness/contract/language.ts';
+import { useLanguage, useWords } from '../../page/language.ts';
+import { controlWords } from '../words/control.ts';
 import type { Profile } from './profile.ts';
 import { priced } from './ranking.ts';
 import { downOf, unmetNeeds, type Requirements } from './requirements.ts';
@@ -54,32 +57,38 @@ export function AvailabilityChart(props: {
   readonly requirements: Requirements;
   readonly best: string | undefined;
 }): JSX.Element | null {
+  const language = useLanguage();
+  const words = useWords(controlWords);
   const { profiles, requirements, best } = props;
   const dots = dotsOf(profiles, requirements);
   if (dots.length < 2) return null;
   const front = unbeaten(dots);
   const competing = dots.filter(({ competes }) => competes);
   // In a large sweep, the others would squeeze those that compete into a corner.
-  const { x, y, xTicks, yTicks } = axesOf(competing.length >= zoomMin ? competing : dots, requirements.nines);
+  const { x, y, xTicks, yTicks } = axesOf(
+    competing.length >= zoomMin ? competing : dots,
+    requirements.nines,
+    language,
+  );
   const at = (dot: Dot): Position => ({ x: round(x(dot.meanMs)), y: round(y(ninesOf(dot))) });
   const classOf = (dot: Dot): string =>
     dot.name === best ? 'chosen' : front.includes(dot) ? 'unbeaten' : dot.competes ? 'beaten' : 'excluded';
   const marked = [...new Set([...dots.filter(({ name }) => name === best), ...front])];
   const labels = marked.map((dot) => ({ ...at(dot), text: dot.name, isBold: dot.name === best }));
-  const names = listed(front.map(({ name }) => name));
-  const summary =
-    front.length === 0
-      ? 'No configuration meets your other requirements.'
-      : `Of those that qualify, no other beats these on both: ${names}.`;
+  const names = listed(
+    front.map(({ name }) => name),
+    language,
+  );
+  const summary = front.length === 0 ? words.noneCompetes : words.unbeaten(names);
   const steps = front.map(at).map(({ x, y }, index) => (index === 0 ? `M${x} ${y}` : `H${x}V${y}`));
   const unmarked = dots.filter((dot) => !marked.includes(dot) && isInPlot(at(dot)));
   return (
     <div class="answer-plot">
       <Chart
         id="availability-chart"
-        title="Downtime in a year, against latency"
-        description={`Mean latency and downtime of ${dots.length} configurations. ${summary}`}
-        xName="mean latency"
+        title={words.plotTitle}
+        description={words.aboutPlot(dots.length, summary)}
+        xName={words.meanLatency}
         {...{ xTicks, yTicks }}
       >
         {requirements.nines > 0 && (
@@ -94,7 +103,7 @@ export function AvailabilityChart(props: {
             cy={at(dot).y}
             r={dot.competes ? 6 : 3}
           >
-            <title>{`${dot.name}: ${milliseconds(dot.meanMs)}, ${downtimeText(dot.down)}`}</title>
+            <title>{`${dot.name}: ${milliseconds(dot.meanMs, language)}, ${downtimeText(dot.down, language)}`}</title>
           </circle>
         ))}
         {placeLabels(labels, competing.map(at)).map(({ text, x, y, isBold }) => (
@@ -104,10 +113,10 @@ export function AvailabilityChart(props: {
         ))}
       </Chart>
       <p class="note">
-        Down and to the left is better. {summary}
-        {unmarked.some(({ competes }) => competes) && ' Hollow dots are beaten.'}
-        {unmarked.some(({ competes }) => !competes) && ' Small dots miss a requirement.'}
-        {requirements.nines > 0 && ' The red line is the most downtime that you accept.'}
+        {words.howToRead(summary)}
+        {unmarked.some(({ competes }) => competes) && words.hollowDots}
+        {unmarked.some(({ competes }) => !competes) && words.smallDots}
+        {requirements.nines > 0 && words.redLine}
       </p>
     </div>
   );
@@ -125,7 +134,7 @@ interface Axes {
 }
 
 /** Both are logarithmic: one step down is a tenth of the downtime. */
-function axesOf(dots: readonly Dot[], requiredNines: number): Axes {
+function axesOf(dots: readonly Dot[], requiredNines: number, language: Language): Axes {
   const means = dots.map(({ meanMs }) => Math.max(meanMs, 1e-3));
   const [fromMs, toMs] = [Math.min(...means) / 1.5, Math.max(...means) * 1.5];
   const x = (ms: number): number =>
@@ -137,10 +146,10 @@ function axesOf(dots: readonly Dot[], requiredNines: number): Axes {
   return {
     x,
     y,
-    xTicks: latencyTicks(Object.assign(x, { domain: () => [fromMs, toMs] })),
+    xTicks: latencyTicks(Object.assign(x, { domain: () => [fromMs, toMs] }), language),
     yTicks: Array.from({ length: high - low + 1 }, (_, step) => low + step).map((value) => ({
       at: y(value),
-      text: downtimeText(10 ** -value),
+      text: downtimeText(10 ** -value, language),
     })),
   };
 }

@@ -4,12 +4,16 @@ import { percent } from '../../data/format.ts';
 import { isFresh, isLinearizable, keeps } from '../choice.ts';
 import { listNames } from '../listNames.ts';
 import { modeNames, type BenchView, type SubjectView } from '../view.ts';
+import type { Language } from '../../../harness/contract/language.ts';
+import { answerWords } from '../words/answer.ts';
 import { describeLatency, type Answer } from './answer.ts';
 import { decisionOf, hasErrors } from './data.ts';
 import { ranked } from './ranking.ts';
 import type { Requirements } from './requirements.ts';
 
 export function caveatsOf(view: BenchView, answer: Answer, requirements: Requirements): readonly string[] {
+  const { language } = view;
+  const words = answerWords[language];
   const { subjects } = view;
   const bestMs = answer.best?.meanMs ?? Infinity;
   const faster = subjects.filter(({ load }) => (load?.all.response.meanMs ?? Infinity) < bestMs);
@@ -18,41 +22,44 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
   const missing = subjects.filter(({ load }) => (load?.all.response.meanMs ?? null) === null).length;
   const caveats = [
     ...aboutBest(view, answer, requirements),
-    ...naming('Left out for violating the claimed guarantee', broken),
-    ...naming('Left out because operations failed without any fault', faster.filter(hasErrors)),
-    ...naming('Not enough evidence for', undecided),
-    ...naming(
-      'The seed picks the leader’s region, so compare several seeds for',
-      subjects.filter(isLedByChance),
-    ),
+    ...naming(words.leftOutBroken, broken, language),
+    ...naming(words.leftOutFailing, faster.filter(hasErrors), language),
+    ...naming(words.undecided, undecided, language),
+    ...naming(words.ledByChance, subjects.filter(isLedByChance), language),
   ];
-  if (missing > 0)
-    caveats.push(`${missing} of ${subjects.length} configurations were not measured or did not respond.`);
+  if (missing > 0) caveats.push(words.missing(missing, subjects.length));
   if (subjects.some(({ load }) => load?.runs.some(({ isDisturbed }) => isDisturbed)))
-    caveats.push('The machine was busy during the benchmark, so another run may give a different result.');
+    caveats.push(words.busy);
   return caveats;
 }
 
 function aboutBest(view: BenchView, { best, ties }: Answer, requirements: Requirements): readonly string[] {
+  const { language } = view;
+  const words = answerWords[language];
   const chosen = view.subjects.find(({ name }) => name === best?.name);
   if (best === undefined || chosen === undefined) return [];
   const { failed, results } = chosen;
   const notes: string[] = [];
-  if (results.claim.guarantees.length === 0) notes.push('It claims no guarantee.');
-  if (failed) notes.push(`${percent(failed.share, 1)} of its operations failed ${modeNames[failed.mode]}.`);
+  if (results.claim.guarantees.length === 0) notes.push(words.noClaim);
+  if (failed)
+    notes.push(words.failedShare(percent(failed.share, 1, language), modeNames[language][failed.mode]));
   // A slightly lower latency may not be worth more machines.
   const smaller = decisionOf(view).profiles.filter(({ nodes }) => nodes < best.nodes);
   for (const one of ranked(smaller, requirements, 1))
-    notes.push(`On fewer nodes, the best is ${one.name}: ${describeLatency(one, requirements)}.`);
+    notes.push(words.onFewerNodes(one.name, describeLatency(one, requirements, language)));
   return [
     ...notes,
-    ...naming('Within 5 % of its latency', ties),
-    ...naming('No significant difference from', indistinguishable(view, chosen)),
+    ...naming(words.ties, ties, language),
+    ...naming(words.indistinguishable, indistinguishable(view, chosen), language),
   ];
 }
 
-function naming(text: string, named: readonly { readonly name: string }[]): readonly string[] {
-  return named.length === 0 ? [] : [`${text}: ${listNames(named)}.`];
+function naming(
+  text: string,
+  named: readonly { readonly name: string }[],
+  language: Language,
+): readonly string[] {
+  return named.length === 0 ? [] : [`${text}: ${listNames(named, language)}.`];
 }
 
 /** Whether the runs leave it open if the subject is consistent enough. */

@@ -2,6 +2,8 @@
 import type { JSX } from 'preact';
 import { downtimeText } from '../../data/availability.ts';
 import { milliseconds, share } from '../../data/format.ts';
+import { useLanguage, useWords } from '../../page/language.ts';
+import { controlWords } from '../words/control.ts';
 import { answerOf, type DecisionData } from './answer.ts';
 import { AvailabilityChart } from './availabilityChart.tsx';
 import type { PricedProfile } from './ranking.ts';
@@ -11,8 +13,9 @@ export function Choice(props: {
   readonly data: DecisionData;
   readonly requirements: Requirements;
 }): JSX.Element {
+  const language = useLanguage();
   const { data, requirements } = props;
-  const { best, sentence, notes } = answerOf(data, requirements);
+  const { best, sentence, notes } = answerOf(data, language, requirements);
   return (
     <div class="columns">
       <article class={best ? 'answer found' : 'answer'} aria-live="polite">
@@ -36,13 +39,15 @@ function KeyMetrics(props: {
   readonly best: PricedProfile;
   readonly requirements: Requirements;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(controlWords);
   const { best, requirements } = props;
   const down = downOf(best, requirements);
   const metrics = [
-    ['mean latency', milliseconds(best.meanMs)],
-    ['fresh reads', share(best.freshAtOnce)],
-    ['down a year', down === null ? '–' : downtimeText(down)],
-    ['lost disks survived', best.tolerance?.lostDisks ?? '–'],
+    [words.meanLatency, milliseconds(best.meanMs, language)],
+    [words.freshReads, share(best.freshAtOnce, language)],
+    [words.downAYear, down === null ? '–' : downtimeText(down, language)],
+    [words.lostDisksSurvived, best.tolerance?.lostDisks ?? '–'],
   ] as const;
   return (
     <dl class="key-metrics">

@@ -6,6 +6,8 @@ import type { JSX } from 'preact';
 import type { Tolerance } from '../../../harness/contract/bench.ts';
 import { availabilityText, percentageOf } from '../../data/availability.ts';
 import type { BenchView } from '../view.ts';
+import { useLanguage, useWords } from '../../page/language.ts';
+import { controlWords } from '../words/control.ts';
 import type { DecisionData } from './answer.ts';
 import type { Requirements } from './requirements.ts';
 import { stalenesses } from './staleness.ts';
@@ -15,32 +17,33 @@ const readPercents = [5, 25, 50, 75, 95, 99];
 const nines = [0, 2, 3, 4, 5, 6];
 
 export function Controls(props: { readonly view: BenchView; readonly decision: DecisionData }): JSX.Element {
+  const words = useWords(controlWords);
   const { profiles, initial } = props.decision;
   const hasProbes = props.view.subjects.some(({ measured }) => measured?.staleness);
   const hasBothKinds = initial.readPercent % 100 !== 0;
   const tolerances = profiles.flatMap(({ tolerance }) => tolerance ?? []);
   return (
-    <Panel id="controls" title="Change the requirements">
+    <Panel id="controls" title={words.title}>
       <div id="requirements">
         <Control
           name="readPercent"
-          legend="Share of reads"
+          legend={words.shareOfReads}
           values={ascending([...(hasBothKinds ? readPercents : []), initial.readPercent])}
           initial={initial}
           label={(value) => `${value} %`}
         />
         <Control
           name="staleness"
-          legend="Tolerated staleness"
+          legend={words.toleratedStaleness}
           values={stalenesses.filter((staleness) => hasProbes || typeof staleness !== 'number')}
           initial={initial}
           label={(value) =>
-            typeof value === 'number' ? `${value} ms` : value === 'any' ? 'any' : 'none: linearizable'
+            typeof value === 'number' ? `${value} ms` : value === 'any' ? words.any : words.noneLinearizable
           }
         />
         <Control
           name="failures"
-          legend="Node failures to survive"
+          legend={words.failures}
           values={ascending([0, 1, initial.failures, ...profiles.map(({ failures }) => failures)])}
           initial={initial}
         />
@@ -48,16 +51,11 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
         <FlagControls initial={initial} />
       </div>
       <noscript>
-        <p class="warning">These controls need JavaScript.</p>
+        <p class="warning">{words.needScript}</p>
       </noscript>
       <p class="note">
-        {props.view.results.search &&
-          'These controls choose among the measured deployments. To search all placements for other requirements, run the benchmark with them as flags. '}
-        The mean latency combines the read and write latencies according to your share of reads. A staleness
-        of 10 ms means that 99.9 % of reads see a write that was acknowledged 10 ms earlier.{' '}
-        {tolerances.length > 0
-          ? 'Availability is that of reads or of writes, whichever is lower. It assumes that nodes fail independently, and leaves out the time for failovers.'
-          : 'Only failures that were measured count.'}
+        {props.view.results.search && words.aboutSearch}
+        {words.aboutLatency} {tolerances.length > 0 ? words.aboutAvailability : words.onlyMeasured}
       </p>
     </Panel>
   );
@@ -65,19 +63,26 @@ export function Controls(props: { readonly view: BenchView; readonly decision: D
 
 /** The requirements that only flags can set. Here they can be lifted. */
 function FlagControls({ initial }: { readonly initial: Requirements }): JSX.Element {
+  const words = useWords(controlWords);
   const { guarantee = 'none', latencyMs = 0 } = initial;
   return (
     <>
       {guarantee !== 'none' && (
-        <Control name="guarantee" legend="Guarantee" values={[guarantee, 'none']} initial={initial} />
+        <Control
+          name="guarantee"
+          legend={words.guarantee}
+          values={[guarantee, 'none']}
+          label={(value) => (value === 'none' ? words.none : guarantee)}
+          initial={initial}
+        />
       )}
       {latencyMs > 0 && (
         <Control
           name="latencyMs"
-          legend="Highest mean latency"
+          legend={words.highestMeanLatency}
           values={[latencyMs, 0]}
           initial={initial}
-          label={(value) => (value === 0 ? 'any' : `${value} ms`)}
+          label={(value) => (value === 0 ? words.any : `${value} ms`)}
         />
       )}
     </>
@@ -88,21 +93,23 @@ function ToleranceControls(props: {
   readonly tolerances: readonly Tolerance[];
   readonly initial: Requirements;
 }): JSX.Element {
+  const language = useLanguage();
+  const words = useWords(controlWords);
   const { tolerances, initial } = props;
   const disks = [initial, ...tolerances].map(({ lostDisks }) => lostDisks);
   return (
     <>
       <Control
         name="lostDisks"
-        legend="Lost disks to survive"
+        legend={words.lostDisks}
         values={['as-failures', ...ascending([0, 1, ...disks.filter((count) => count !== 'as-failures')])]}
         initial={initial}
-        label={(value) => (value === 'as-failures' ? 'those of the failed nodes' : String(value))}
+        label={(value) => (value === 'as-failures' ? words.asFailures : String(value))}
       />
       {tolerances.some(({ regions }) => regions) && (
         <Control
           name="lostRegions"
-          legend="Lost regions to survive"
+          legend={words.lostRegions}
           values={ascending([
             0,
             1,
@@ -114,13 +121,13 @@ function ToleranceControls(props: {
       )}
       <Control
         name="nines"
-        legend="Availability needed"
+        legend={words.availabilityNeeded}
         values={ascending([...nines, initial.nines])}
         initial={initial}
-        label={(value) => (value === 0 ? 'any' : availabilityText(10 ** -value))}
+        label={(value) => (value === 0 ? words.any : availabilityText(10 ** -value, language))}
       />
       <label class="choosing control">
-        <span>Each node is down</span>
+        <span>{words.eachNodeIsDown}</span>
         <input
           type="number"
           name="failurePercent"
@@ -130,7 +137,7 @@ function ToleranceControls(props: {
           required
           value={percentageOf(initial.failureProbability)}
         />
-        % of the time
+        {words.ofTheTime}
       </label>
     </>
   );

@@ -7,11 +7,13 @@ import type { DecisionData } from './answer.ts';
 import { copiesOf, profileOf, readPercentOf, type Profile } from './profile.ts';
 import { withDefaults } from './requirements.ts';
 
-export function decisionOf({ results, subjects }: BenchView): DecisionData {
+export function decisionOf({ results, subjects, language }: BenchView): DecisionData {
   const [load] = subjects.flatMap((subject) => subject.load ?? []);
   const profiles = subjects
     .filter((subject) => !subject.isBroken && !hasErrors(subject))
-    .flatMap(({ name, results, measured }) => (measured && profileOf(name, results, measured)) ?? [])
+    .flatMap(
+      ({ name, results, measured }) => (measured && profileOf(name, results, measured, language)) ?? [],
+    )
     .map(withVisibleText);
   const given = {
     ...results.requirements,

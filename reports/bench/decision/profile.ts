@@ -9,6 +9,7 @@ import type {
 import { toleratedFailures } from '../availability.ts';
 import { claims, isFresh, isLinearizable, keeps } from '../choice.ts';
 import { failuresSurvived, interruptionMs, stoppedBy, worstNodeDown } from '../findings.ts';
+import type { Language } from '../../../harness/contract/language.ts';
 import { stalenesses, type Staleness } from './staleness.ts';
 import { guarantees, type Guarantee } from '../../../harness/contract/guarantee.ts';
 import { percentageOf } from '../../data/availability.ts';
@@ -58,7 +59,12 @@ export function latenciesOf(results: SubjectResults, measured: Measured): Latenc
 }
 
 /** Null if no operation succeeded. */
-export function profileOf(name: string, results: SubjectResults, measured: Measured): Profile | null {
+export function profileOf(
+  name: string,
+  results: SubjectResults,
+  measured: Measured,
+  language: Language,
+): Profile | null {
   const latencies = latenciesOf(results, measured);
   if (latencies === null) return null;
   const down = worstNodeDown(measured);
@@ -66,7 +72,7 @@ export function profileOf(name: string, results: SubjectResults, measured: Measu
     name,
     nodes: results.subject.nodes,
     ...latencies,
-    geography: describeDeployment(results),
+    geography: describeDeployment(results, language),
     guarantees: guarantees.filter((level) => keeps(results, level) === true),
     staleness: stalenesses.find((level) => meetsLevel(results, level)) ?? 'any',
     staleBecause: claims(results, 'regular') ? null : results.claim.because,

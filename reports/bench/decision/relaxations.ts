@@ -1,51 +1,63 @@
 /** Says which requirements to relax if no configuration meets them all. */
+import type { Language } from '../../../harness/contract/language.ts';
+import { answerWords } from '../words/answer.ts';
 import type { Profile } from './profile.ts';
 import { relaxations } from './ranking.ts';
 import { downOf, meanMsOf, regionsSurvived, type Need, type Requirements } from './requirements.ts';
 import { availabilityText } from '../../data/availability.ts';
-import { listed, milliseconds, plural } from '../../data/format.ts';
+import { listed, milliseconds } from '../../data/format.ts';
 import { describeDurability } from './tradeOffs.ts';
 
 /** Completes `If you accept …`, for a profile that falls short. */
 type Concession = (profile: Profile, requirements: Requirements) => string;
 
-const concessions: Partial<Record<Need['name'], Concession>> = {
-  failures: ({ failures, isUntested, tolerance }) => {
-    if (isUntested) return 'that no node failure was tested';
-    if (failures === 0) return 'that one node failure stops it';
-    if (tolerance === null) return `that it was only seen to serve with ${plural(failures, 'node')} down`;
-    return `that ${failures + 1} node failures stop it`;
-  },
-  nines: (profile, requirements) => {
-    const down = downOf(profile, requirements);
-    return down === null ? 'an unknown availability' : `an availability of ${availabilityText(down)}`;
-  },
-  lostDisks: ({ tolerance }) => {
-    if (tolerance === null) return 'an unknown durability';
-    if (tolerance.crashLosesWrites) return 'that a crash can lose a write';
-    return `that ${plural(tolerance.lostDisks + 1, 'lost disk')} can lose a write`;
-  },
-  lostRegions: (profile) => {
-    if (profile.tolerance === null) return 'that it may depend on one region';
-    const regions = regionsSurvived(profile);
-    return regions === 0 ? 'depending on one region' : `surviving only ${plural(regions, 'lost region')}`;
-  },
-  latencyMs: (profile, { readPercent }) =>
-    `a mean latency of ${milliseconds(meanMsOf(profile, readPercent))}`,
-};
+function concessionsIn(language: Language): Partial<Record<Need['name'], Concession>> {
+  const words = answerWords[language];
+  return {
+    failures: ({ failures, isUntested, tolerance }) => {
+      if (isUntested) return words.acceptUntested;
+      if (failures === 0) return words.acceptOneFailure;
+      if (tolerance === null) return words.acceptMeasured(failures);
+      return words.acceptFailures(failures + 1);
+    },
+    nines: (profile, requirements) => {
+      const down = downOf(profile, requirements);
+      return down === null
+        ? words.acceptUnknownAvailability
+        : words.acceptAvailability(availabilityText(down, language));
+    },
+    lostDisks: ({ tolerance }) => {
+      if (tolerance === null) return words.acceptUnknownDurability;
+      if (tolerance.crashLosesWrites) return words.acceptCrash;
+      return words.acceptLostDisks(tolerance.lostDisks + 1);
+    },
+    lostRegions: (profile) => {
+      if (profile.tolerance === null) return words.acceptUnknownRegions;
+      const regions = regionsSurvived(profile);
+      return regions === 0 ? words.acceptOneRegion : words.acceptRegions(regions);
+    },
+    latencyMs: (profile, { readPercent }) =>
+      words.acceptLatency(milliseconds(meanMsOf(profile, readPercent), language)),
+  };
+}
 
 export function describeRelaxations(
   profiles: readonly Profile[],
   requirements: Requirements,
+  language: Language,
 ): readonly string[] {
   return relaxations(profiles, requirements).map(({ needs, profile }) => {
-    const accepted = needs.flatMap(({ name }) => concessions[name]?.(profile, requirements) ?? []);
+    const accepted = needs.flatMap(
+      ({ name }) => concessionsIn(language)[name]?.(profile, requirements) ?? [],
+    );
     const { name, tolerance } = profile;
     const relaxes = (wanted: Need['name']): boolean => needs.some((need) => need.name === wanted);
     return [
-      `If you accept ${listed(accepted)}, choose ${name}.`,
+      answerWords[language].ifYouAccept(listed(accepted, language), name),
       ...(profile.geography ?? []).slice(0, 1),
-      ...(tolerance?.lostDisks === 0 && !relaxes('lostDisks') ? [describeDurability(tolerance)] : []),
+      ...(tolerance?.lostDisks === 0 && !relaxes('lostDisks')
+        ? [describeDurability(tolerance, language)]
+        : []),
     ].join(' ');
   });
 }

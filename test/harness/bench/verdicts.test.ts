@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { checkProbes } from '../../../harness/bench/verdicts.ts';
 import { measured } from './plan/measured.ts';
+import { english } from '../../english.ts';
 
 describe('the verdict on a system', () => {
   const probed = (fresh: number) =>
@@ -22,7 +23,7 @@ describe('the verdict on a system', () => {
 
   it('is a violation after a single stale probe if linearizability is claimed', () => {
     const { verdict } = checkProbes(probed(3999 / 4000), ['linearizable']);
-    assert.deepEqual(verdict, {
+    assert.deepEqual(english(verdict), {
       valid: false,
       linearizable: false,
       runs: 1,

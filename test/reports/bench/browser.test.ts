@@ -50,6 +50,17 @@ describe('the benchmark page in a browser', () => {
     await page.locator('#requirements').waitFor();
   });
 
+  it('stays in Spanish when a control changes', async () => {
+    const { page } = await open(renderBench(bothGrids(), {}, { language: 'es' }));
+    await page.locator('label[for=staleness-0]').click();
+    assert.match(
+      await page.locator('.sentence').innerText(),
+      /^one-round r=2 w=2\ses la mejor configuración/,
+    );
+    await page.locator('[name=failurePercent]').fill('101');
+    assert.match(await page.getByRole('alert').innerText(), /^Introduce un porcentaje/);
+  });
+
   it('shows the selected metric, using only CSS', async () => {
     const { page } = await open(html);
     const seen = await page.evaluate<string>(choose);

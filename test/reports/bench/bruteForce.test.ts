@@ -55,7 +55,7 @@ function questionOf(seed: number) {
   const decide = () => {
     const profiles = prng.shuffle(all).map(({ profile }) => profile);
     const copies = profiles.map(({ nodes }) => nodes);
-    return answerOf({ profiles, initial: withDefaults(given, copies) });
+    return answerOf({ profiles, initial: withDefaults(given, copies) }, 'en');
   };
   return { qualifying, decide };
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { SubjectResults } from '../../../harness/contract/bench.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import { spreadLabels } from '../../../reports/bench/chart.tsx';
-import { metrics, describeLinearizability, shadeOf, shades } from '../../../reports/bench/metrics.ts';
+import { metricsIn, describeLinearizability, shadeOf, shades } from '../../../reports/bench/metrics.ts';
 import { share } from '../../../reports/data/format.ts';
 import { ninesOf } from '../../../reports/bench/percentiles.tsx';
 import { planesOf } from '../../../reports/bench/planes.ts';
@@ -106,17 +106,13 @@ describe('the data behind the benchmark page', () => {
   });
 
   it('never rounds up a share near 100 %', () =>
-    assert.deepEqual([0, 0.3312, 0.9989, 0.99999, 1, null].map(share), [
-      '0 %',
-      '33.1 %',
-      '99.89 %',
-      '99.99 %',
-      '100 %',
-      '–',
-    ]));
+    assert.deepEqual(
+      [0, 0.3312, 0.9989, 0.99999, 1, null].map((value) => share(value)),
+      ['0 %', '33.1 %', '99.89 %', '99.99 %', '100 %', '–'],
+    ));
 
   it('gives the best value the strongest colour, whether less or more is better', () => {
-    for (const figure of metrics) {
+    for (const figure of metricsIn('en')) {
       const values = subjects.flatMap((subject) => figure.of(subject) ?? []);
       const [least, most] = [Math.min(...values), Math.max(...values)];
       const [best, worst] = figure.better === 'less' ? [least, most] : [most, least];
@@ -149,6 +145,6 @@ describe('the data behind the benchmark page', () => {
     });
     const strict = viewOf({ ...results, subjects }, {}).subjects.find(({ name }) => name === 'r=2 w=2');
     assert(strict);
-    assert.equal(describeLinearizability(strict), '✗ not linearizable');
+    assert.equal(describeLinearizability(strict, 'en'), '✗ not linearizable');
   });
 });

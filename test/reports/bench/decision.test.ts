@@ -78,7 +78,7 @@ describe('choosing a configuration', () => {
     });
     assert.equal(best({ lostRegions: 1 }, [withRegion({})]), three.name);
     const textOf = (change: object) =>
-      describeRisks(withRegion(change), anything).join().split('a year. ').slice(1);
+      describeRisks(withRegion(change), anything, 'en').join().split('a year. ').slice(1);
     assert.deepEqual(textOf({}), ['It survives the loss of any region.']);
     assert.deepEqual(textOf({ write: false }), ['Losing london stops its reads or writes.']);
     assert.deepEqual(textOf({ keepsWrites: false }), ['Losing london can lose acknowledged writes.']);
@@ -89,11 +89,14 @@ describe('choosing a configuration', () => {
   it('believes a measured outage rather than the protocol', () => {
     const results = bothGrids().subjects.find(({ subject }) => subject.name === 'quorum r=2 w=2');
     assert.ok(results?.sim);
-    assert.equal(profileOf('', results, results.sim)?.failures, 1);
+    assert.equal(profileOf('', results, results.sim, 'en')?.failures, 1);
     const available = { read: 1, write: 0, all: 0.5 };
     const failures = [{ failure: 'node-down', goodput: 0.5, available, recoveredMs: null } as const];
-    const refuted = profileOf('', results, { ...results.sim, failures });
+    const refuted = profileOf('', results, { ...results.sim, failures }, 'en');
     assert.deepEqual([refuted?.failures, refuted?.tolerance], [0, null]);
+    const subjects = [{ ...results, sim: { ...results.sim, failures } }];
+    const [shown] = viewOf({ ...bothGrids(), subjects }, {}).subjects;
+    assert.deepEqual([shown?.down, shown?.tolerance], [null, null]);
   });
 
   it('starts with the configuration, and the name, of the first recommendation', () => {
@@ -108,7 +111,7 @@ describe('choosing a configuration', () => {
 describe('the trade-offs of a choice', () => {
   it('state the requirements, its risks, and what the next faster choice gives up', () => {
     const initial = { ...strict, failures: 2, lostDisks: 'as-failures' } as const;
-    assert.deepEqual(answerOf({ profiles: all, initial }).notes, [
+    assert.deepEqual(answerOf({ profiles: all, initial }, 'en').notes, [
       'Required: be linearizable and survive 2 node failures (keep serving, and lose no acknowledged write).',
       'It survives 2 node failures; 3 can stop it. It takes 3 lost disks to lose an acknowledged write. ' +
         'If each node is down 1 % of the time, it is available 99.99901 % of the time: down 5.2 min a year.',
@@ -118,24 +121,27 @@ describe('the trade-offs of a choice', () => {
 
   it('warn that w=1, or a write that is not synced, can be lost, and do not call that surviving', () => {
     assert.match(
-      describeRisks(loose, anything)[0]!,
+      describeRisks(loose, anything, 'en')[0]!,
       /^It keeps serving with 2 nodes down\. One lost disk can lose/,
     );
     const unsynced = { ...loose, tolerance: { ...toleranceOf(3, 1, 1, 1), crashLosesWrites: true } } as const;
-    assert.match(describeRisks(unsynced, anything)[0]!, /A crash can lose/);
+    assert.match(describeRisks(unsynced, anything, 'en')[0]!, /A crash can lose/);
   });
 
   it('ignore a difference in latency within 5 %', () => {
     const twin = { ...loose, name: 'twin', readMs: 9.6, writeMs: 20 };
-    assert.doesNotMatch(answerOf({ profiles: [three, twin], initial: strict }).notes.join(), /twin/);
+    assert.doesNotMatch(answerOf({ profiles: [three, twin], initial: strict }, 'en').notes.join(), /twin/);
   });
 
   it('mention a failover, and freshness that was only measured', () => {
-    assert.deepEqual(describeRisks({ ...loose, interruptionMs: 1200, freshAtOnce: 0.5 }, anything).slice(1), [
-      'A node failure interrupted it for 1.2 s.',
-      'Reads may be stale: r + w ≤ n. Without faults, 50 % saw a write at once.',
-    ]);
-    assert.deepEqual(describeRisks(three, anything).slice(1), []);
+    assert.deepEqual(
+      describeRisks({ ...loose, interruptionMs: 1200, freshAtOnce: 0.5 }, anything, 'en').slice(1),
+      [
+        'A node failure interrupted it for 1.2 s.',
+        'Reads may be stale: r + w ≤ n. Without faults, 50 % saw a write at once.',
+      ],
+    );
+    assert.deepEqual(describeRisks(three, anything, 'en').slice(1), []);
   });
 
   it('warn that the seed decides the region of a leader', () => {
@@ -165,7 +171,7 @@ describe('the trade-offs of a choice', () => {
 
 describe('if no configuration qualifies', () => {
   const advice = (wanted: Partial<Requirements>, profiles = all) =>
-    describeRelaxations(profiles, { ...strict, ...wanted });
+    describeRelaxations(profiles, { ...strict, ...wanted }, 'en');
 
   it('names each requirement that could be relaxed, by as little as possible', () => {
     assert.deepEqual(advice({ nines: 6 }, [five, three, loose]), [

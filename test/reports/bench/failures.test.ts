@@ -23,25 +23,14 @@ const summaryOf = (results: BenchResults): string => stripVTControlCharacters(be
 describe('availability for people', () => {
   it('has enough digits, and no nine too many', () => {
     const downs = [0, 1e-20, 1e-6, 9.85e-6, 1.004e-4, 2.98e-4, 0.01, 0.0297, 1];
-    assert.deepEqual(downs.map(availabilityText), [
-      '100 %',
-      '> 99.9999999999 %',
-      '99.9999 %',
-      '99.99901 %',
-      '99.989 %',
-      '99.97 %',
-      '99 %',
-      '97 %',
-      '0 %',
-    ]);
-    assert.deepEqual([0, 1e-20, 1e-6, 9.85e-6, 2.98e-4, 0.0297].map(downtimeText), [
-      '0 s',
-      '< 2 ms',
-      '32 s',
-      '5.2 min',
-      '2.6 h',
-      '11 days',
-    ]);
+    assert.deepEqual(
+      downs.map((value) => availabilityText(value)),
+      ['100 %', '> 99.9999999999 %', '99.9999 %', '99.99901 %', '99.989 %', '99.97 %', '99 %', '97 %', '0 %'],
+    );
+    assert.deepEqual(
+      [0, 1e-20, 1e-6, 9.85e-6, 2.98e-4, 0.0297].map((value) => downtimeText(value)),
+      ['0 s', '< 2 ms', '32 s', '5.2 min', '2.6 h', '11 days'],
+    );
   });
 
   it('takes a failure probability as a fraction or a percentage', () => {

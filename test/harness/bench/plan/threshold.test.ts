@@ -115,7 +115,7 @@ describe('a threshold', () => {
     p99: [/Quote the condition so that the shell does not treat > and < as redirections/, 3],
     'p99>': [/expected a number/, 4],
     'p99 > fast': [/expected a number/, 6],
-    'p99>5min': [/p99 is measured in ms or s/, 5],
+    'p99>5min': [/p99 is measured in ms, s, us or µs/, 5],
     'p99>0,5ms': [/numbers cannot contain commas: write 0\.5/, 5],
     'throughput<10,000': [/numbers cannot contain commas/, 13],
     'p99>5ms and p50>1ms': [/separate conditions with a comma/, 5],

@@ -108,7 +108,7 @@ describe('the summary of a benchmark', () => {
     const [one, other] = [subject('raft', { sim: measured() }), subject('crdt', { sim: measured() })];
     const known = subject('causal', { sim: measured({ capacity }) });
     const told = (...subjects: readonly ReturnType<typeof subject>[]): string =>
-      assessmentLines(assess(results(...subjects), [missing], null), subjects.length).join();
+      assessmentLines(assess(results(...subjects), [missing], null), subjects.length, 'en').join();
     assert.match(told(one, other, known), /for raft and crdt/);
     assert.match(told(one, other), /for all 2 configurations/);
   });

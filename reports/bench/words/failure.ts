@@ -1,0 +1,86 @@
+/** The words of the tables of availability and durability. */
+import type { ByLanguage } from '../../../harness/contract/language.ts';
+
+const english = {
+  serves: 'serves',
+  servesAfterS: (seconds: string) => `serves, after ${seconds} s`,
+  bothFail: 'both fail',
+  readsFail: 'reads fail',
+  writesFail: 'writes fail',
+  oneNodeDown: 'one node down',
+  leaderKilled: 'leader killed',
+  majoritySide: 'partition: majority side',
+  title: 'Availability and durability',
+  aboutComputed:
+    'These figures follow from each protocol. They assume that nodes fail independently and that clients can use any node, and do not include failovers or timeouts. A write survives if a copy of it remains after it was acknowledged: with 0 lost disks, it can die with its node.',
+  aFollowerDown: 'a follower down',
+  observed: 'Measured while a failure lasted',
+  aboutObserved:
+    'Each cell says how the system ended up, and after how long an interruption. The shares below are of all clients’ reads and writes during the whole failure, including the interruption.',
+  aboutLeader: ' The leader stays on the majority side. Without a leader, every node counts as a follower.',
+  minoritySide: 'minority side',
+  allClients: (shares: string) => `all clients: ${shares}`,
+  shares: (read: string, write: string) => `reads ${read}, writes ${write}`,
+  nodeTable: (percentage: string) =>
+    `nodes that may fail, availability if each is down ${percentage} % of the time, and lost disks that a write survives`,
+  reads: 'reads',
+  writes: 'writes',
+  available: 'available',
+  downAYear: 'down a year',
+  lostDisks: 'lost disks',
+  readFailures: 'reads: nodes that may fail',
+  readsAvailable: 'reads available',
+  readDowntime: 'reads down a year',
+  writeFailures: 'writes: nodes that may fail',
+  writesAvailable: 'writes available',
+  writeDowntime: 'writes down a year',
+  lostDisksSurvived: 'lost disks survived',
+  notEvenCrash: '0, nor a crash',
+  regionTable: 'the loss of a region (* acknowledged writes may be lost with it)',
+  noNodes: 'no nodes',
+  survives: 'survives',
+};
+
+export const failureWords: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    serves: 'atiende',
+    servesAfterS: (seconds) => `atiende, tras ${seconds} s`,
+    bothFail: 'fallan ambas',
+    readsFail: 'fallan las lecturas',
+    writesFail: 'fallan las escrituras',
+    oneNodeDown: 'un nodo caído',
+    leaderKilled: 'líder caído',
+    majoritySide: 'partición: lado mayoritario',
+    title: 'Disponibilidad y durabilidad',
+    aboutComputed:
+      'Estas cifras se deducen de cada protocolo. Suponen que los nodos fallan de forma independiente y que los clientes pueden usar cualquiera, y no incluyen cambios de líder ni tiempos de espera. Una escritura sobrevive si queda una copia tras confirmarse: con 0 discos perdidos, puede desaparecer con su nodo.',
+    aFollowerDown: 'un seguidor caído',
+    observed: 'Medido mientras duró un fallo',
+    aboutObserved:
+      'Cada celda dice cómo quedó el sistema, y tras cuánta interrupción. Los porcentajes son de las lecturas y escrituras de todos los clientes durante todo el fallo, incluida la interrupción.',
+    aboutLeader:
+      ' El líder queda en el lado mayoritario. Si no hay líder, todos los nodos cuentan como seguidores.',
+    minoritySide: 'lado minoritario',
+    allClients: (shares) => `todos los clientes: ${shares}`,
+    shares: (read, write) => `lecturas ${read}, escrituras ${write}`,
+    nodeTable: (percentage) =>
+      `nodos que pueden fallar, disponibilidad si cada uno está caído el ${percentage} % del tiempo, y discos perdidos a los que sobrevive una escritura`,
+    reads: 'lecturas',
+    writes: 'escrituras',
+    available: 'dispon.',
+    downAYear: 'inactividad anual',
+    lostDisks: 'discos perdidos',
+    readFailures: 'lecturas: nodos que pueden fallar',
+    readsAvailable: 'lecturas: disponibilidad',
+    readDowntime: 'lecturas: inactividad anual',
+    writeFailures: 'escrituras: nodos que pueden fallar',
+    writesAvailable: 'escrituras: disponibilidad',
+    writeDowntime: 'escrituras: inactividad anual',
+    lostDisksSurvived: 'discos perdidos que tolera',
+    notEvenCrash: '0, ni una caída',
+    regionTable: 'la pérdida de una región (* con ella pueden perderse escrituras confirmadas)',
+    noNodes: 'sin nodos',
+    survives: 'sobrevive',
+  },
+};

@@ -1,0 +1,111 @@
+/** The words of deployments and regions. */
+import type { ByLanguage } from '../../../harness/contract/language.ts';
+import { plural, pluralEs } from '../../data/format.ts';
+
+const english = {
+  inRegion: (nodes: number | string, region: string) => `${nodes} in ${region}`,
+  ledFrom: (leader: string) => `; led from ${leader}`,
+  stopsWithout: (region: string) => `Without ${region}, it stops.`,
+  takeUpTo: (time: string) => `take up to ${time}`,
+  take: (time: string) => `take ${time}`,
+  stop: 'stop',
+  without: (region: string, reads: string, writes: string) =>
+    `Without ${region}, reads ${reads} and writes ${writes}.`,
+  placement: (placement: string) => `Nodes: ${placement}.`,
+  pruned:
+    'The search was pruned, so a better placement may exist. Up to 7 nodes in 10 regions are searched in full.',
+  searched: (deployments: string, subjects: number) =>
+    `${deployments} deployments were ranked by formula, and ${subjects} chosen to be measured.`,
+  deployment: 'deployment',
+  nodes: 'nodes',
+  computedMean: 'computed mean',
+  measuredMean: 'measured mean',
+  availability: 'availability',
+  aRegionLost: 'a region lost',
+  guarantee: 'guarantee',
+  deployments: 'Deployments',
+  suitableFirst: (search: string) => `${search} Those that meet the requirements come first.`,
+  ownPlacement: ' Each cell of the grid below has its own best placement.',
+  noneIn: (regions: string) => `none in ${regions}`,
+  otherRegions: (number: number) => `the other ${number} regions`,
+  behindProxy: (proxies: string) => ` behind a proxy (${proxies})`,
+  cluster: (size: number, through: string, parts: string) => `${plural(size, 'node')}${through}: ${parts}.`,
+  clientsNextToNodes:
+    'The overall latencies assume that each client is next to the node that it uses, even a leader. Say where yours are with --clients-in.',
+  clientsEverywhere: (regions: number) =>
+    `Clients are in all ${regions} regions equally; --clients-in changes that.`,
+  clientsIn: (regions: string) => `The overall latencies are for clients in ${regions}.`,
+  ownPercentiles: 'your measured percentiles of the delay between nodes',
+  networkProfile: (name: string) => `the network profile ${name}`,
+  roundTripWithin: (region: string) => `your round trip within ${region}`,
+  roundTripsBetween: (regions: string) => `your round trips between ${regions}`,
+  regions: (number: number) => `${number} regions`,
+  noNodeHere: 'no node in this region: includes the round trip to the node that its clients use',
+  leaderHere: 'the leader was in this region, in at least one run',
+  byRegion: 'Latency for clients in each region',
+  aboutClients: (clients: string) =>
+    `A client uses the nearest node, or the leader where the protocol needs it. ${clients}`,
+  percentiles: (tail: string, mode: string) => `p50 / ${tail} in ms, ${mode}`,
+  read: 'read',
+  write: 'write',
+  mayStop: 'may stop',
+  noWrites: 'no writes',
+  noReads: 'no reads',
+  survives: 'survives',
+  losesData: 'loses data',
+};
+
+export const regionWords: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    inRegion: (nodes, region) => `${nodes} en ${region}`,
+    ledFrom: (leader) => `; líder en ${leader}`,
+    stopsWithout: (region) => `Sin ${region}, se detiene.`,
+    takeUpTo: (time) => `tardan hasta ${time}`,
+    take: (time) => `tardan ${time}`,
+    stop: 'se detienen',
+    without: (region, reads, writes) => `Sin ${region}, las lecturas ${reads} y las escrituras ${writes}.`,
+    placement: (placement) => `Nodos: ${placement}.`,
+    pruned:
+      'La búsqueda se recortó, así que puede haber una ubicación mejor. Es completa hasta 7 nodos en 10 regiones.',
+    searched: (deployments, subjects) =>
+      `Despliegues ordenados por fórmula: ${deployments}; elegidos para medirlos: ${subjects}.`,
+    deployment: 'despliegue',
+    nodes: 'nodos',
+    computedMean: 'media calculada',
+    measuredMean: 'media medida',
+    availability: 'disponibilidad',
+    aRegionLost: 'sin una región',
+    guarantee: 'garantía',
+    deployments: 'Despliegues',
+    suitableFirst: (search) => `${search} Primero van los que cumplen los requisitos.`,
+    ownPlacement: ' Cada celda de la cuadrícula de abajo tiene su propia ubicación óptima.',
+    noneIn: (regions) => `ninguno en ${regions}`,
+    otherRegions: (number) => `las otras ${number} regiones`,
+    behindProxy: (proxies) => ` tras un proxy (${proxies})`,
+    cluster: (size, through, parts) => `${pluralEs(size, 'nodo')}${through}: ${parts}.`,
+    clientsNextToNodes:
+      'Las latencias globales suponen que cada cliente está junto al nodo que usa, aunque sea un líder. Indica dónde están los tuyos con --clients-in.',
+    clientsEverywhere: (regions) =>
+      `Los clientes se reparten por igual entre las ${regions} regiones; --clients-in lo cambia.`,
+    clientsIn: (regions) => `Las latencias globales son para clientes en ${regions}.`,
+    ownPercentiles: 'tus percentiles medidos del retardo entre nodos',
+    networkProfile: (name) => `el perfil de red ${name}`,
+    roundTripWithin: (region) => `tu tiempo de ida y vuelta dentro de ${region}`,
+    roundTripsBetween: (regions) => `tus tiempos de ida y vuelta entre ${regions}`,
+    regions: (number) => `${number} regiones`,
+    noNodeHere: 'sin nodos en esta región: incluye la ida y vuelta al nodo que usan sus clientes',
+    leaderHere: 'el líder estuvo en esta región, al menos en una ejecución',
+    byRegion: 'Latencia para los clientes de cada región',
+    aboutClients: (clients) =>
+      `Un cliente usa el nodo más cercano, o el líder si el protocolo lo exige. ${clients}`,
+    percentiles: (tail, mode) => `p50 / ${tail} en ms, ${mode}`,
+    read: 'lect.',
+    write: 'escr.',
+    mayStop: 'puede pararse',
+    noWrites: 'no escribe',
+    noReads: 'no lee',
+    survives: 'sobrevive',
+    losesData: 'pierde datos',
+  },
+};
