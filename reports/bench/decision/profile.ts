@@ -31,6 +31,8 @@ export interface Profile {
   readonly staleness: Staleness;
   /** Why it may return stale reads although they were fresh in the benchmark; null if it guarantees fresh reads. */
   readonly staleBecause: string | null;
+  /** It orders writes by the nodes' clocks. */
+  readonly hasWallClocks?: boolean;
   /** The share of reads that saw a write at once, without faults. */
   readonly freshAtOnce?: number | undefined;
   /** How long one failure interrupts it, at worst. */
@@ -76,6 +78,7 @@ export function profileOf(
     guarantees: guarantees.filter((level) => keeps(results, level) === true),
     staleness: stalenesses.find((level) => meetsLevel(results, level)) ?? 'any',
     staleBecause: claims(results, 'regular') ? null : results.claim.because,
+    hasWallClocks: results.subject.options['timestamps'] === 'wall',
     freshAtOnce: measured.staleness?.fresh.find(({ afterMs }) => afterMs === 0)?.fresh,
     interruptionMs: down ? interruptionMs(down) : 0,
     ...survivalOf(results, measured),

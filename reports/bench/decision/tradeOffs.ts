@@ -25,6 +25,7 @@ export function describeRisks(
   const words = riskWords[language];
   const { geography = [], failures, interruptionMs, staleBecause, freshAtOnce } = best;
   const notes = [...geography, describeSurvival(best, requirements, language).join(' ')];
+  if (best.hasWallClocks) notes.push(words.wallClocks);
   if (failures > 0 && interruptionMs >= interruptionMinMs)
     notes.push(words.interrupted(milliseconds(interruptionMs, language)));
   if (staleBecause !== null) {

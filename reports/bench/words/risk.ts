@@ -3,6 +3,7 @@ import type { ByLanguage } from '../../../harness/contract/language.ts';
 import { plural, pluralEs } from '../../data/format.ts';
 
 const english = {
+  wallClocks: 'Even without a failure, its wall-clock timestamps can discard an acknowledged write.',
   interrupted: (time: string) => `A node failure interrupted it for ${time}.`,
   freshWithoutFaults: (share: string) => ` Without faults, ${share} saw a write at once.`,
   mayBeStale: (because: string, evidence: string) => `Reads may be stale: ${because}.${evidence}`,
@@ -49,6 +50,8 @@ const english = {
 export const riskWords: ByLanguage<typeof english> = {
   en: english,
   es: {
+    wallClocks:
+      'Incluso sin fallos, sus marcas de tiempo de reloj físico pueden descartar una escritura confirmada.',
     interrupted: (time) => `El fallo de un nodo la interrumpió durante ${time}.`,
     freshWithoutFaults: (share) => ` Sin fallos, el ${share} vio una escritura de inmediato.`,
     mayBeStale: (because, evidence) => `Las lecturas pueden estar desactualizadas: «${because}».${evidence}`,

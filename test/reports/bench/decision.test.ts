@@ -109,6 +109,13 @@ describe('choosing a configuration', () => {
 });
 
 describe('the trade-offs of a choice', () => {
+  it('warn that wall clocks lose writes, however many disks hold them', () => {
+    const warns = bothGrids().answers.map(({ tradeOffs }) =>
+      /can discard an acknowledged write/.test(String(tradeOffs)),
+    );
+    assert.deepEqual(warns, [false, true]);
+  });
+
   it('state the requirements, its risks, and what the next faster choice gives up', () => {
     const initial = { ...strict, failures: 2, lostDisks: 'as-failures' } as const;
     assert.deepEqual(answerOf({ profiles: all, initial }, 'en').notes, [
