@@ -123,6 +123,8 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 @media (max-width:640px){
 .sentence strong{font-size:1.6rem}
 .key-metrics{grid-template-columns:1fr 1fr}
+.answer-plot .scroll{padding-left:14px}
+.answer-plot svg.chart{overflow:visible}
 .answer,.answer-plot{padding-inline:12px}
 .plane{border-spacing:3px;width:100%;margin:0}
 .of-4,.of-5,.of-6,.of-7{width:40rem}
