@@ -141,7 +141,16 @@ function restore(copy: string, original: string): void {
   if (isFresh) return;
   const filter = (path: string): boolean => path === original || !isLeftOut(path);
   cpSync(original, copy, { recursive: true, preserveTimestamps: true, filter });
+  openFolders(copy);
   freshListings.set(copy, listingOf(copy));
+}
+
+/** As in a real run, a node may create files in its copy even if the original is read-only. Links are not followed. */
+function openFolders(path: string): void {
+  const found = lstatSync(path);
+  if (!found.isDirectory()) return;
+  chmodSync(path, found.mode | 0o700);
+  for (const name of readdirSync(path)) openFolders(join(path, name));
 }
 
 /** Any write changes it, because the copies keep the older times of their originals. */
