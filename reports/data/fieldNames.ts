@@ -74,6 +74,7 @@ const spanish = new Map(
     memoryGiB: 'memoria en GiB',
     loadAverage: 'carga media',
     date: 'fecha',
+    folder: 'carpeta',
 
     version: 'versión',
     model: 'modelo',
