@@ -4,7 +4,7 @@
  * unaffected.
  */
 import { renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { message } from '../../contract/messages/index.ts';
 import { clearFaketime } from './faketime.ts';
 import { postToHost } from './hostRequests.ts';
@@ -67,6 +67,11 @@ export class NodeClock {
       // A clock jump does not change file timestamps.
       NO_FAKE_STAT: '1',
     };
+  }
+
+  /** What changes in `environment` for a program that sees the clock's folder at another path. */
+  seenIn(folder: string): Readonly<Record<string, string>> {
+    return this.isPreloaded ? { FAKETIME_TIMESTAMP_FILE: join(folder, basename(this.file)) } : {};
   }
 
   /** Removes the shared memory that a dead process left behind. */

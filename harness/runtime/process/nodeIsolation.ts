@@ -27,6 +27,12 @@ export interface Sandbox {
   enter(program: SandboxedProgram): readonly string[];
 }
 
+/** The sandbox shows `store`, writable, at the path `folder`. */
+export interface MountedDisk {
+  readonly folder: string;
+  readonly store: string;
+}
+
 export interface SandboxedProgram {
   readonly command: readonly string[];
   /** Variables that are set only inside the sandbox. */
@@ -37,6 +43,7 @@ export interface SandboxedProgram {
   readonly readable: readonly string[];
   /** The folder that holds its temporary folders from one start to the next. Without it, they are in memory. */
   readonly temporary?: string;
+  readonly disk?: MountedDisk;
   /** It gets no network, instead of the caller's. */
   readonly isOffline?: boolean;
 }

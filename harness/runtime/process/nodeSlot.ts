@@ -14,6 +14,7 @@ import type { Damage, PowerLoss } from '../../contract/runtime.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { Disks } from '../power/disks.ts';
+import { coveredFolder, NodeDisk } from '../sandbox/nodeDisk.ts';
 import { removeKept } from '../sandbox/temporaryFolders.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
@@ -79,6 +80,7 @@ export class NodeSlot {
   private readonly supervisor: SupervisorClient;
   private readonly options: SlotOptions;
   private readonly clock: NodeClock;
+  private readonly disk: NodeDisk;
   private currentPlace: NodePlace;
   private wasReady = false;
   private isUp = false;
@@ -96,6 +98,7 @@ export class NodeSlot {
     this.currentPlace = place;
     this.options = options;
     this.clock = new NodeClock(options.folder);
+    this.disk = new NodeDisk(options.folder, join(this.temporary, 'disk'));
     mkdirSync(place.dataDirectory, { recursive: true });
   }
 
@@ -169,6 +172,7 @@ export class NodeSlot {
   /** Kills the node and deletes its data. */
   async discard(): Promise<void> {
     await this.kill();
+    this.disk.release();
     await rm(this.place.dataDirectory, { recursive: true, force: true });
     removeKept(this.temporary);
   }
@@ -240,6 +244,7 @@ export class NodeSlot {
   onClosed(): void {
     this.isClosed = true;
     this.clock.clear(this.group);
+    this.disk.release();
     removeKept(this.temporary);
     // A removed node keeps its port until now, so that a stale request cannot reach a different node.
     if (!this.options.isPortFixed) releasePort(this.place.port);
@@ -303,6 +308,7 @@ export class NodeSlot {
   private async launchOnce(signal: AbortSignal | undefined): Promise<HarnessError | null> {
     // The node may have exited on its own.
     await this.options.disks?.onDown(this.place.number);
+    this.disk.release();
     await this.options.prepare?.(this.place);
     const program = this.options.program({ ...this.place, clockOffsetMs: this.clock.offsetMs });
     this.exits.clear();
@@ -393,11 +399,12 @@ export class NodeSlot {
     const { node, number, port, dataDirectory } = this.place;
     const { sandbox, folder, disks } = this.options;
     const { command, workingDirectory = dataDirectory, reads = [], env = {} } = program;
-    const writable = [dataDirectory, workingDirectory];
-    const { temporary } = this;
-    const readable = [folder, ...reads];
-    const sandboxPrefix =
-      sandbox?.enter({ command, env, workingDirectory, writable, readable, temporary }) ?? [];
+    const { temporary, disk } = this;
+    const writable = sandbox === undefined ? [] : disk.gather([dataDirectory, workingDirectory]);
+    const clockEnv = this.clock.environment(program);
+    const folders = { workingDirectory, writable, readable: reads, temporary, disk };
+    const innerEnv = { ...this.clock.seenIn(coveredFolder), ...env };
+    const sandboxPrefix = sandbox?.enter({ command, env: innerEnv, ...folders }) ?? [];
     return {
       node,
       port,
@@ -414,7 +421,7 @@ export class NodeSlot {
         ...this.options.env,
         // Reference nodes have no children, so skip the slow search for escaped processes.
         ...(program.hasJournal === true ? {} : { [nodeVariable]: node }),
-        ...this.clock.environment(program),
+        ...clockEnv,
         // The commands that enter a sandbox run outside it, so the program must not choose their PATH or LD_PRELOAD.
         ...(sandbox === undefined && env),
       },

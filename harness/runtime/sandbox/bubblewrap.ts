@@ -7,8 +7,9 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Limits } from '../process/supervisor/limits.ts';
 import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
+import { diskMounts } from './nodeDisk.ts';
 import { inMemory, keptIn } from './temporaryFolders.ts';
-import { contains, packagesAbove, programFolders, toolFolders, type Machine } from './toolFolders.ts';
+import { contains, installationsFor, packagesAbove, type Machine } from './toolFolders.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
 export const nodeLimits: Limits = {
@@ -77,14 +78,17 @@ export function bubblewrapPrefix(
   program: SandboxedProgram,
   { machine, limits, files }: View,
 ): readonly string[] {
-  const { command, workingDirectory, writable, readable, temporary, env = {} } = program;
+  const { command, workingDirectory, writable, readable, temporary, disk, env = {} } = program;
   const { memoryMiB, fileMiB } = limits;
-  const tools = [...toolFolders(machine), ...programFolders(command[0] ?? '', machine)];
+  const tools = installationsFor(command[0] ?? '', machine);
   const packages = [workingDirectory, ...readable].flatMap(packagesAbove);
   const masked = maskedFolders(machine);
-  const reads = new Set(
-    [...tools, ...packages, ...readable].filter((path) => !isAlwaysExposed(path, masked)),
-  );
+  const wanted = [...tools, ...packages, ...readable].filter((path) => !isAlwaysExposed(path, masked));
+  // Inside a mounted installation, a path may be a link, on which nothing can be mounted.
+  const mountedTools = tools.filter((tool) => wanted.includes(tool));
+  const isInTool = (path: string): boolean => mountedTools.some((tool) => path.startsWith(`${tool}/`));
+  const reads = new Set(wanted.filter((path) => !isInTool(path)));
+  const mountPoints = [...reads, ...writable, ...(disk === undefined ? [] : [disk.folder])];
   return [
     ...firstOomVictim,
     ...['prlimit', `--fsize=${bytes(fileMiB)}`, '--core=0'],
@@ -93,10 +97,11 @@ export function bubblewrapPrefix(
     ...systemMounts(),
     ...masked.flatMap((folder) => ['--tmpfs', folder]),
     ...['--proc', '/proc', '--dev', '/dev'],
-    ...(temporary === undefined ? inMemory(bytes(memoryMiB)) : keptIn(temporary, [...reads, ...writable])),
+    ...(temporary === undefined ? inMemory(bytes(memoryMiB)) : keptIn(temporary, mountPoints)),
     ...files,
     ...[...reads].flatMap(readOnly),
     ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
+    ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),
     ...Object.entries(env).flatMap(([name, value]) => ['--setenv', name, value]),
     ...['--remount-ro', '/dev', '--remount-ro', '/', '--chdir', workingDirectory, '--'],

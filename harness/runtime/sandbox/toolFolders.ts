@@ -2,8 +2,9 @@
  * Finds tools outside the system folders: version managers, virtual environments and `pip install --user`
  * packages. A sandbox exposes them read-only, without the rest of the home folder.
  */
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
 import { userPackages } from './userPackages.ts';
 
 /** The user's environment. */
@@ -24,17 +25,49 @@ export function toolFolders(machine: Machine): readonly string[] {
   return exposable([...onPath, ...packages], machine);
 }
 
-/** The installation that a program belongs to, following symlinks. */
+/** What a script or a build may start, and version managers install as links. */
+const linkedCommands = ['python3', 'python', 'node', 'go', 'java', 'ruby'];
+
+/** All that a sandbox shows for a command that starts with `program`. A linked folder is listed under both of its paths. */
+export function installationsFor(program: string, machine: Machine): readonly string[] {
+  const linked = [program, ...linkedCommands].flatMap((name) => programFolders(name, machine));
+  const folders = [...new Set([...toolFolders(machine), ...linked])];
+  return [...new Set([...folders, ...folders.map(realPathOf)])];
+}
+
+/** The installations that a program needs: that of each link on the way to it, and the base of a virtual environment. */
 export function programFolders(program: string, machine: Machine): readonly string[] {
   const path = (machine.env['PATH'] ?? '').split(delimiter);
   const candidates = isAbsolute(program) ? [program] : path.map((folder) => join(folder, program));
   const found = candidates.find((place) => existsSync(place));
   if (found === undefined) return [];
-  const folders = [found, realpathSync(found)].map(dirname);
+  const folders = [...new Set([found, ...basePythonOf(found)].flatMap((one) => linksFrom(one)).map(dirname))];
   return exposable(
     folders.flatMap((folder) => toolOf(folder, machine)),
     machine,
   );
+}
+
+/** Every path by which an existing file is reached, from this one to the real one. */
+function linksFrom(path: string, earlier: readonly string[] = []): readonly string[] {
+  const folder = realPathOf(dirname(path));
+  const target = orElse(() => resolve(folder, readlinkSync(path)), undefined);
+  const paths = [...earlier, path, join(folder, basename(path))];
+  return target === undefined || paths.includes(target) ? paths : linksFrom(target, paths);
+}
+
+/** A virtual environment has no standard library, and its interpreter may be a copy. Empty for other programs. */
+function basePythonOf(program: string): readonly string[] {
+  const file = join(dirname(program), '..', 'pyvenv.cfg');
+  const settings = orElse(() => (statSync(file).isFile() ? readFileSync(file, 'utf8') : ''), '');
+  const [, home] = /^home *= *(.+)/m.exec(settings) ?? [];
+  if (home === undefined) return [];
+  const [, version = '3'] = /^version\w* *= *(\d+\.\d+)/m.exec(settings) ?? [];
+  return ['python3', `python${version}`].map((name) => join(home, name)).filter((path) => existsSync(path));
+}
+
+function realPathOf(path: string): string {
+  return orElse(() => realpathSync.native(path), path);
 }
 
 /** The existing node_modules folders that Node searches in the ancestors of `folder`. */
@@ -67,7 +100,8 @@ function exposable(folders: readonly string[], machine: Machine): readonly strin
 }
 
 function isPrivate(folder: string, { hidden }: Machine): boolean {
-  return hidden.some((place) => contains(folder, place));
+  const real = realPathOf(folder);
+  return hidden.some((place) => contains(folder, place) || contains(real, realPathOf(place)));
 }
 
 /** Whether `place` is `folder` or is inside it. */

@@ -1,4 +1,5 @@
 /** A submission in virtual time. */
+import { realpathSync } from 'node:fs';
 import type { Submission } from '../../contract/submission.ts';
 import { grpcProtocol } from '../../wire/grpcDecoding.ts';
 import { grpcDialect } from '../../guests/grpc/dialect.ts';
@@ -20,7 +21,8 @@ export function virtualSubmission(submission: Submission, isolation?: Isolation)
     ),
     ...virtualBuild(submission, isolation),
     ...virtualAdapter(submission),
-    folder,
+    // A sandbox lacks the links above the folder, and both sides of it must give a script the same path.
+    folder: realpathSync(folder),
     isolation,
     // Programs often hard-code a quorum size.
     isResizable: false,

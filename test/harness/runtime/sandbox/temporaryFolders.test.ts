@@ -9,11 +9,12 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
 import { needsSandbox } from './needsSandbox.ts';
 
-/** Counts its starts in each folder. A request for /fill makes it write until it is stopped. */
+/** Counts its starts in each folder, and renames from the temporary one. A request for /fill makes it write until it is stopped. */
 const source = `
 const fs = require('fs');
 const files = ['/tmp', '/var/tmp', '/dev/shm', process.env.HOME].map((folder) => folder + '/starts');
 for (const file of files) fs.appendFileSync(file, 'x');
+fs.renameSync(fs.mkdtempSync(require('os').tmpdir() + '/'), 'renamed');
 require('http').createServer(({ url }, response) => {
   if (url === '/fill') setInterval(() => fs.writeFileSync('/tmp/' + Date.now(), Buffer.alloc(1 << 20, 1)), 100);
   response.end(files.map((file) => fs.statSync(file).size).join(''));
