@@ -32,7 +32,23 @@ export interface Rubric extends ProgramRules {
   readonly seeds?: { readonly public?: readonly number[]; readonly hidden?: readonly number[] };
   /** Default: `process`. */
   readonly runtime?: RuntimeChoice;
+  /** The course's versions, such as `3.12`. Grading requires them, and a program that needs others is at fault. */
+  readonly toolchain?: Readonly<Partial<Record<ToolName, string>>>;
   readonly items: readonly RubricItem[];
+}
+
+const toolTitles = { python: 'Python', node: 'Node.js', go: 'Go', java: 'Java', rust: 'Rust' } as const;
+export type ToolName = keyof typeof toolTitles;
+
+/** An interpreter or a compiler. */
+export interface ToolVersion {
+  readonly name: ToolName;
+  readonly version: string;
+}
+
+/** As in `Python 3.12`. */
+export function toolLabel({ name, version }: ToolVersion): string {
+  return `${toolTitles[name]} ${version}`;
 }
 
 /** `process`: real processes. `sim`: virtual time. */
@@ -132,6 +148,8 @@ export interface GradedTrial extends Coded {
 /**
  * What has to be remedied before a withheld item can be graded.
  * - `missing`: the machine lacks the package, library or command `name`;
+ * - `toolchain`: the program may need the newer version `name` of its language;
+ * - `rename`: the sandbox refused a rename between two of its mounts;
  * - `disk`, `folder`: the folder `name` was full, or programs could not be written or run in it;
  * - `limit`, `network`, `sandbox`, `overload`: the machine ran out of something else, could not download, could not
  *   isolate the program, or was too busy;
@@ -143,6 +161,8 @@ export interface Cause {
   readonly kind:
     | 'missing'
     | 'import'
+    | 'toolchain'
+    | 'rename'
     | 'disk'
     | 'folder'
     | 'limit'
@@ -216,6 +236,8 @@ export interface SubmissionGrade {
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
+  /** What its programs were built and run with. Absent in older gradebooks. */
+  readonly toolchain?: readonly ToolVersion[];
   readonly score: number;
   readonly max: number;
   /** Whether any item is withheld. */

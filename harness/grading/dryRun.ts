@@ -4,10 +4,10 @@
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { orElse } from '../base/orElse.ts';
-import { textIn, type Reconciliation } from '../contract/grading.ts';
+import { textIn, type Reconciliation, type ToolVersion } from '../contract/grading.ts';
 import { localized } from '../contract/messages/index.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
+import { declaredDoubt } from './blame/versions.ts';
 import { holdsTeachersGrade } from './exports/entries.ts';
 import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
 import { labelOf } from './exports/roster.ts';
@@ -18,8 +18,7 @@ import { reconcile } from './scoring/reconcile.ts';
 import { executesOwnFile, type GradableSubmission } from './submissions/assignRubrics.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
 import { missingPackages, type MissingPackage } from './submissions/missingPackages.ts';
-import { programOf } from './submissions/program.ts';
-import { rulesFor } from './trials/plan.ts';
+import { versionsOf, type EquippedSubmission } from './toolchain/toolchain.ts';
 import type { TrialOptions } from './trials/trialOptions.ts';
 
 /** What `grade --dry-run --json` prints. */
@@ -47,6 +46,9 @@ export interface SubmissionPreview {
   /** The items whose result is certain without a trial, grouped by its reason. */
   readonly problems: readonly Obstacle[];
   readonly missingPackages: readonly MissingPackage[];
+  readonly toolchain: readonly ToolVersion[];
+  /** The newer versions that it declares, in sentences. Any points that it lost would be withheld. */
+  readonly unmetVersions: readonly string[];
 }
 
 export interface Obstacle {
@@ -106,29 +108,26 @@ function scratchNear(out: string): string {
 }
 
 function previewOf(
-  submission: GradableSubmission,
+  submission: EquippedSubmission,
   { selected, roster }: Survey,
   isolation: TrialOptions,
   language: string,
 ): SubmissionPreview {
-  const { name, folder, rubric, teacher, problem, withheld } = submission;
+  const { name, folder, rubric } = submission;
   const source = selected.find((one) => one.name === name)!;
-  // A submission that was rejected is not read any further.
-  const items = (problem ?? withheld) === undefined ? rubric.items : [];
-  const programs = [...new Map(items.map((item) => [item.program, item])).values()].flatMap((item) => {
-    const program = orElse(() => programOf(folder, rubric, item, teacher?.folder), undefined);
-    return program === undefined
-      ? []
-      : [{ ...program, manifest: { ...program.manifest, ...rulesFor(rubric, item) } }];
-  });
+  const programs = [...submission.programs.values()];
   return {
     name,
     files: filesOf(source),
     students: studentsOf(source, roster),
-    programs: programs.map((program) => relative(folder, program.folder) || '.'),
+    programs: programs.map(({ program }) => relative(folder, program.folder) || '.'),
     max: rubric.items.reduce((sum, { points }) => sum + 100 * points, 0) / 100,
     problems: obstaclesOf(submission, isolation, language),
-    missingPackages: programs.flatMap((program) => missingPackages(program.folder, program.manifest)),
+    missingPackages: programs.flatMap(({ program }) => missingPackages(program.folder, program.commands)),
+    toolchain: versionsOf(submission),
+    unmetVersions: programs
+      .flatMap((one) => declaredDoubt(one) ?? [])
+      .map(({ why }) => textIn(why, language)),
   };
 }
 

@@ -41,6 +41,7 @@ import { isFolder, namesIn } from './submissions/folders.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
 import { withSubmitters } from './submissions/gradescopeExport.ts';
 import { layoutFor } from './submissions/program.ts';
+import { Toolchain, type EquippedSubmission } from './toolchain/toolchain.ts';
 import { Journal } from './trials/journal.ts';
 import type { TrialContext } from './trials/runTrial.ts';
 import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
@@ -94,6 +95,7 @@ export interface Survey {
   readonly stored: Gradebook | undefined;
   readonly roster: MatchedRoster | undefined;
   readonly teacher: TeacherFiles | undefined;
+  readonly toolchain: Toolchain;
 }
 
 /** The second step. Reads `out`, and writes only to `scratch`. Throws UsageError. */
@@ -103,6 +105,8 @@ export async function surveyClass(
   options: GradeOptions,
 ): Promise<Survey> {
   const { only, shard, forGradescope = false, onProgress } = options;
+  const toolchain = new Toolchain(rubric, options.unsafeNoSandbox !== true);
+  toolchain.requireStated();
   const layout = layoutFor(rubric);
   const found = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
   const { submissions } = found;
@@ -129,7 +133,7 @@ export async function surveyClass(
 
   const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), scratch));
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
-  return { found, selected, stored, roster, teacher };
+  return { found, selected, stored, roster, teacher, toolchain };
 }
 
 function nothingToGrade({ leftOver }: FoundClass): UsageError {
@@ -143,12 +147,12 @@ function nothingToGrade({ leftOver }: FoundClass): UsageError {
 
 /** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
 export async function prepareClass(
-  { found: { submissions }, selected, teacher }: Survey,
+  { found: { submissions }, selected, teacher, toolchain }: Survey,
   scratch: string,
   rubric: Rubric | undefined,
   isolation: TrialOptions,
   options: GradeOptions,
-): Promise<Record<'all' | 'pending', readonly GradableSubmission[]>> {
+): Promise<{ readonly all: readonly GradableSubmission[]; readonly pending: readonly EquippedSubmission[] }> {
   // Default rubrics and the budget are computed from the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
   const prepared: PreparedSubmission[] = [];
@@ -157,7 +161,7 @@ export async function prepareClass(
     prepared.push(await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions));
   const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
   const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
-  return { all, pending };
+  return { all, pending: pending.map((one) => toolchain.equip(one)) };
 }
 
 async function gradeInto(
@@ -225,7 +229,7 @@ export function estimateFor(submissions: readonly GradableSubmission[], capacity
 }
 
 async function gradeAll(
-  submissions: readonly GradableSubmission[],
+  submissions: readonly EquippedSubmission[],
   { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
   isolation: TrialOptions,
   { jobs, rerunFailed = false, language = 'en', signal, onProgress }: GradeOptions,

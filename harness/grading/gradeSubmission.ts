@@ -15,6 +15,7 @@ import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { OwnAdapter } from '../targets/submission/trust.ts';
 import { causeOfError } from './blame/blame.ts';
+import { withholdDoubtful } from './blame/lostPoints.ts';
 import { waitForSpace } from '../runtime/process/diskSpace.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
@@ -22,6 +23,7 @@ import { withoutCrashes } from './rubrics/requirements.ts';
 import { brokenItem, unimplementedItem, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';
+import { keyWordsOf, versionsOf, type EquippedSubmission } from './toolchain/toolchain.ts';
 import { rulesFor, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { runItems, type ItemsContext } from './trials/runItems.ts';
@@ -35,7 +37,7 @@ type Context = Pick<
 
 /** Returns undefined if interrupted; the finished trials are in the journal. */
 export async function gradeSubmission(
-  submission: GradableSubmission,
+  submission: EquippedSubmission,
   isolation: TrialOptions,
   context: Context,
 ): Promise<SubmissionGrade | undefined> {
@@ -58,20 +60,26 @@ export async function gradeSubmission(
     const { studentOptions, language } = plan;
     const subfolder = relative(folder, plan.program.submission ?? folder);
     const portable = { ...studentOptions, ...isolation, submission: subfolder };
+    const tools = submission.programs.get(item.program)?.tools ?? [];
     return {
+      tools,
       trials: trialsOf(rubric, plan.item, crashes ? item : withoutCrashes(item)),
       program: { ...plan.program, ...isolation },
       studentOptions,
       language,
-      identity: [hash, submission.teacher?.hash ?? '', ...flagsOf(portable)],
+      identity: [hash, submission.teacher?.hash ?? '', ...keyWordsOf(tools), ...flagsOf(portable)],
       buildCache: join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8)),
     };
   };
 
-  const items = await runItems(rubric, { ...context, name, runs, plan: planOf });
-  if (items === undefined) return undefined;
+  const tried = await runItems(rubric, { ...context, name, runs, plan: planOf });
+  if (tried === undefined) return undefined;
+  const items = withholdDoubtful(tried, submission, {
+    out: context.out,
+    isSandboxed: isolation.sandbox === true,
+  });
   rmSync(builds, { recursive: true, force: true });
-  const graded = items.filter(({ status }) => status !== 'blocked');
+  const graded = tried.filter(({ status }) => status !== 'blocked');
   const omitted = [...(submission.omitted ?? []), ...graded.flatMap(({ id }) => omissions.get(id) ?? [])];
   const cause =
     problem === undefined ? commonCause(items) : withCoded({ kind: 'start', explanation: problem });
@@ -79,6 +87,7 @@ export async function gradeSubmission(
     name,
     hash,
     rubric: rubricName(rubric),
+    toolchain: versionsOf(submission),
     score: sumOf(items, 'points'),
     max: sumOf(items, 'max'),
     needsPerson: items.some(({ status }) => status === 'withheld'),

@@ -8,6 +8,7 @@ import {
   decidingTrial,
   sumOf,
   textIn,
+  toolLabel,
   type Gradebook,
   type ItemGrade,
   type SubmissionGrade,
@@ -341,7 +342,7 @@ function Row({ label, text }: { readonly label: string; readonly text: string })
 }
 
 function Method({
-  grade: { rubric, hash, items },
+  grade: { rubric, hash, items, toolchain = [] },
   book,
   words,
   language,
@@ -353,6 +354,7 @@ function Method({
     [facts.rubric, textIn(rubric.title, language)],
     [facts.seeds, rubric.seeds.join(', ')],
     [facts.sandbox, words.sandboxes.get(book.sandbox) ?? book.sandbox],
+    ...toolchain.map((tool) => [facts.toolchain, toolLabel(tool)] as const),
     ...whyNative(disclosed).map((why) => [evidence.native, why] as const),
     ...whyNotSimulated(disclosed).map((why) => [evidence.notSimulated, why] as const),
     [facts.release, book.release],

@@ -41,6 +41,19 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Si el curso permite ese paquete o esa versión, instálalo y vuelve a calificar. Si no, pon tú la nota',
     },
   },
+  toolchain: {
+    because: (name) => ({ en: `the program may need ${name}`, es: `el programa puede necesitar ${name}` }),
+    remedy: {
+      en: 'Put that version or a later one first on the PATH, or state the versions of the course in the "toolchain" of the rubric. Then grade again',
+      es: 'Pon esa versión o una posterior al principio del PATH, o indica las versiones del curso en el campo "toolchain" de la rúbrica. Después vuelve a calificar',
+    },
+  },
+  rename: {
+    remedy: {
+      en: 'Read the program. If you trust it, grade it with --only and --unsafe-no-sandbox',
+      es: 'Lee el programa. Si confías en él, califícalo con --only y --unsafe-no-sandbox',
+    },
+  },
   disk: {
     because: (name) => ({
       en: name === '' ? 'a disk was full' : `the disk of ${name} was full`,

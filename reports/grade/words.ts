@@ -29,7 +29,9 @@ export interface GradeWords {
   readonly earned: string;
   readonly notTested: string;
   readonly method: string;
-  readonly facts: Readonly<Record<'release' | 'sandbox' | 'seeds' | 'files' | 'rubric', string>>;
+  readonly facts: Readonly<
+    Record<'release' | 'sandbox' | 'toolchain' | 'seeds' | 'files' | 'rubric', string>
+  >;
   readonly pure: string;
   readonly evidence: Readonly<
     Record<
@@ -105,6 +107,7 @@ const english: GradeWords = {
   facts: {
     release: 'Ordeal',
     sandbox: 'sandbox',
+    toolchain: 'toolchain',
     seeds: 'seeds',
     files: 'files (SHA-256)',
     rubric: 'rubric',
@@ -186,6 +189,7 @@ const spanish: GradeWords = {
   facts: {
     release: 'Ordeal',
     sandbox: 'aislamiento',
+    toolchain: 'herramientas',
     seeds: 'semillas',
     files: 'archivos (SHA-256)',
     rubric: 'rúbrica',

@@ -3,6 +3,7 @@ import { plural } from '../../../reports/data/format.ts';
 import { headline, truncated } from '../../../reports/data/text.ts';
 import { accountOf } from '../../../reports/grade/reconciliation.ts';
 import { scaleText } from '../../../reports/grade/rosterWords.ts';
+import { toolLabel } from '../../contract/grading.ts';
 import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
 import { formatSeconds } from '../workProgress.ts';
 import { widthOf } from '../wrap.ts';
@@ -18,6 +19,8 @@ const english = {
   program: 'program in',
   withheld: 'would be withheld',
   zero: 'would earn nothing',
+  toolchain: 'Toolchain',
+  unmet: 'would have any lost points withheld',
   lacks: 'Missing on this machine:',
   nothingLacks: 'No missing packages were found.',
   kinds: { tool: 'command', python: 'Python package', npm: 'npm package' },
@@ -35,6 +38,8 @@ const spanish: typeof english = {
   program: 'programa en',
   withheld: 'quedaría pendiente',
   zero: 'no puntuaría',
+  toolchain: 'Herramientas',
+  unmet: 'tendría pendientes los puntos que perdiera',
   lacks: 'Falta en esta máquina:',
   nothingLacks: 'No se encontró ningún paquete que falte.',
   kinds: { tool: 'comando', python: 'paquete de Python', npm: 'paquete de npm' },
@@ -55,6 +60,7 @@ export function dryRunSummary(run: DryRun, language: string): string {
   const sections = [
     ownerLines(run, language),
     run.submissions.flatMap((one) => problemLines(one, language)),
+    toolchainLines(run, language),
     packageLines(run, language),
     accountLines(run, language),
     [...wrapped(words.time(formatSeconds(run.estimatedSeconds), run.jobs)), words.title],
@@ -90,6 +96,16 @@ function problemLines({ name, problems, programs }: SubmissionPreview, language:
     const reason = truncated(headline(why), reasonLengthMax);
     return wrapped(`${subject} ${isWithheld ? words.withheld : words.zero}: ${reason}`);
   });
+}
+
+function toolchainLines({ submissions }: DryRun, language: string): readonly string[] {
+  const words = wordsIn(language);
+  const labels = new Set(submissions.flatMap(({ toolchain }) => toolchain.map(toolLabel)));
+  if (labels.size === 0) return [];
+  const unmet = submissions.flatMap(({ name, unmetVersions }) =>
+    unmetVersions.flatMap((why) => wrapped(`${name} ${words.unmet}: ${why}`, '  ')),
+  );
+  return [...wrapped(`${words.toolchain}: ${[...labels].sort().join(', ')}`), ...unmet];
 }
 
 function packageLines({ submissions }: DryRun, language: string): readonly string[] {

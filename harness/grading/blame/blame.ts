@@ -5,6 +5,7 @@
  */
 import { message, quotationsIn, type Phrase } from '../../contract/messages/index.ts';
 import { errorLineIn } from '../../text/errorLine.ts';
+import type { Tool } from '../toolchain/tools.ts';
 import {
   absentMember,
   absentModule,
@@ -20,11 +21,12 @@ import type { FailedProgram } from './failedProgram.ts';
 import type { StagedFailure } from './failure.ts';
 import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
 import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
-import { versionDoubt } from './versions.ts';
+import { exceedsStated, packageDoubt } from './versions.ts';
 
 /** What is known about a failure besides its ending and output. What is unknown refutes nothing. */
 export interface Circumstances {
   readonly program?: FailedProgram | undefined;
+  readonly tools?: readonly Tool[] | undefined;
   /** What a probe of the machine found wrong. */
   readonly machineFault?: Withholding | undefined;
   /** The failure is no passing accident: this was the second attempt, or a simulated one. */
@@ -40,7 +42,7 @@ export function outsideCauseOf(
   failure: StagedFailure,
   circumstances: Circumstances = {},
 ): Withholding | undefined {
-  const { program, machineFault, sharesPorts = false } = circumstances;
+  const { program, tools = [], machineFault, sharesPorts = false } = circumstances;
   if (machineFault !== undefined) return machineFault;
   const { stage, output, takenPort } = failure;
   if (sharesPorts && takenPort !== undefined)
@@ -57,6 +59,7 @@ export function outsideCauseOf(
   if (ended !== undefined) return ended;
 
   if (program === undefined) return undefined;
+  if (exceedsStated(output, complaints, { program, tools })) return undefined;
   const doubt = complaints
     .map((complaint) => doubtAbout(complaint, program))
     .find((one) => one !== undefined);
@@ -66,7 +69,7 @@ export function outsideCauseOf(
   const unmet = unmetDeclaration(program, complaints, stage === 'build');
   // A script whose interpreter is missing is reported as if it were missing itself.
   if (unmet?.startsWith('/') === true) return notInstalled(unmet);
-  const version = versionDoubt(output, program);
+  const version = packageDoubt(output, program);
   if (version !== undefined) return version;
   if (isCertainMistake(failure, program)) return undefined;
   if (unmet !== undefined) return notInstalled(unmet);

@@ -1,6 +1,8 @@
 /** The reasons for withholding a grade that lie outside the submission, in words. */
-import type { Cause, Text } from '../../contract/grading.ts';
+import { toolLabel, type Cause, type Text, type ToolVersion } from '../../contract/grading.ts';
 import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
+import type { Declaration } from '../toolchain/declared.ts';
+import type { Feature } from '../toolchain/newerNames.ts';
 
 export interface Withholding {
   /** What happened to this submission. */
@@ -47,7 +49,7 @@ export function absentMember(name: string): Withholding {
   return { why, cause: { kind: 'import', name } };
 }
 
-/** `name` includes the version, as in `Python 3.12`. */
+/** `name` includes the version, as in `flask 2.0`. */
 export function otherVersion(name: string): Withholding {
   const why = {
     en: `the program may need ${name}, and the grading machine has another version`,
@@ -55,6 +57,35 @@ export function otherVersion(name: string): Withholding {
   };
   return { why, cause: { kind: 'import', name } };
 }
+
+export function declaresNewer(tool: ToolVersion, { version, file }: Declaration): Withholding {
+  const name = toolLabel({ ...tool, version });
+  const why = {
+    en: `${file} asks for ${name}, and the grading machine has ${tool.version}`,
+    es: `${file} pide ${name}, y la máquina de evaluación tiene ${tool.version}`,
+  };
+  return { why, cause: { kind: 'toolchain', name } };
+}
+
+export function usesNewer(
+  tool: ToolVersion,
+  { name: feature, version = `> ${tool.version}` }: Feature,
+): Withholding {
+  const name = toolLabel({ ...tool, version });
+  const why = {
+    en: `the program fails on a feature of ${name} (${feature}), and the grading machine has ${tool.version}`,
+    es: `el programa falla por una característica de ${name} (${feature}), y la máquina de evaluación tiene ${tool.version}`,
+  };
+  return { why, cause: { kind: 'toolchain', name } };
+}
+
+export const renameAcrossMounts: Withholding = {
+  why: {
+    en: 'the program renames a file between folders that the sandbox keeps on different file systems, such as /tmp and its own',
+    es: 'el programa renombra un archivo entre carpetas que el aislamiento tiene en sistemas de archivos distintos, como /tmp y la suya',
+  },
+  cause: { kind: 'rename' },
+};
 
 export function diskFull(folder: string): Withholding {
   const why = {

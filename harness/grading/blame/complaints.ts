@@ -35,12 +35,7 @@ const patterns: readonly Pattern[] = [
   ['limit', /can(?:no|')t fork|fork: (?:retry: )?Resource temporarily unavailable/gi],
   ['limit', /can't start new thread|pthread_create(?: failed|: )|Failed to reserve virtual memory/g],
   ['machine', /Input\/output error|failed to map segment from shared object/gi],
-  [
-    'machine',
-    /\bUnsupportedClassVersionError\b|go\.mod requires go >= [\d.]+|externally-managed-environment/g,
-  ],
-  // The machine's Node is older than the program's.
-  ['machine', /No such built-in module: node:sqlite|\bnode: bad option: --experimental-[\w-]+/g],
+  ['machine', /externally-managed-environment/g],
   [
     'network',
     /(?<=npm (?:ERR!|error) code )(?:EAI_AGAIN|ENOTFOUND|ENOTCACHED|ETIMEDOUT|ENETUNREACH|ECONN\w+)/g,

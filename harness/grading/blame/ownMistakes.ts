@@ -1,6 +1,7 @@
 /** Finds evidence, in the ending and output of a failed build or start, that the fault is inside the submission. */
 import { basename } from 'node:path';
 import type { FailedProgram } from './failedProgram.ts';
+import type { StagedFailure } from './failure.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
 
 const certainMistakes: readonly RegExp[] = [
@@ -14,11 +15,13 @@ const certainMistakes: readonly RegExp[] = [
 ];
 
 /** Whether the submission would fail like this on any machine. */
-export function isCertainMistake({ ending, output }: ProcessFailure, program: FailedProgram): boolean {
+export function isCertainMistake({ stage, ending, output }: StagedFailure, program: FailedProgram): boolean {
   // The limits of the sandbox are the same on every machine.
   if (ending.kind === 'limit' || ending.kind === 'not-compiled') return true;
   const isSyntaxError = /\bSyntaxError\b/.test(output) && pointsToOwnLine(output, program);
-  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(output));
+  // A node outlived what it logged before its traceback, such as a file that it has yet to write.
+  const fatal = stage === 'build' ? output : output.split('Traceback (most recent call last):').at(-1)!;
+  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(fatal));
 }
 
 /** Whether a failed build blames a line of the submission, or says nothing but what the submission told it to. */

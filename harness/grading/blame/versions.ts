@@ -2,30 +2,57 @@
 import { spawnSync } from 'node:child_process';
 import { interpreterOf } from '../submissions/missingPackages.ts';
 import { ownText } from '../submissions/ownFiles.ts';
-import { otherVersion, type Withholding } from './causes.ts';
+import { declarationsOf } from '../toolchain/declared.ts';
+import { newerNameIn, type Feature } from '../toolchain/newerNames.ts';
+import { newerSyntaxIn } from '../toolchain/newerSyntax.ts';
+import { isNewer, isReleaseOf, type EquippedProgram, type Tool } from '../toolchain/tools.ts';
+import { declaresNewer, otherVersion, usesNewer, type Withholding } from './causes.ts';
+import type { Complaint } from './complaints.ts';
 import type { FailedProgram } from './failedProgram.ts';
-
-/** How earlier versions reject the f-strings of PEP 701 and the type parameters of PEP 695. */
-const python312Syntax: readonly RegExp[] = [
-  /: f-string(?:: unmatched '[[(]'|: expecting '\}'| expression part cannot include)/,
-  /^ *(?:type \w+ *[=[]|(?:class|(?:async )?def) \w+\[).*\n[ ^]*\n *SyntaxError/m,
-];
-
-/** How earlier versions reject TypeScript, `require` of an ES module, and new functions. */
-const node22Features: readonly RegExp[] = [
-  /Unknown file extension "\.[cm]?ts"|\.ts:\d+\n.*\n[\s^]*SyntaxError/,
-  /\bERR_REQUIRE_ESM\b/,
-  /\b(?:Promise\.withResolvers|(?:Object|Map)\.groupBy|Array\.fromAsync) is not a function/,
-];
 
 const timeoutMs = 20_000;
 
-export function versionDoubt(output: string, program: FailedProgram): Withholding | undefined {
-  const shows = (patterns: readonly RegExp[]): boolean => patterns.some((pattern) => pattern.test(output));
-  if (shows(python312Syntax) && askPython(program, 'print(sys.version_info >= (3, 12))') !== 'True')
-    return otherVersion('Python 3.12');
-  const [, nodeMajor] = /^ *Node\.js v(\d+)/m.exec(output) ?? [];
-  if (Number(nodeMajor) < 22 && shows(node22Features)) return otherVersion('Node.js 22');
+/** Set if the program declares a newer version than this machine's, unless the rubric states the machine's. */
+export function declaredDoubt({ program, tools }: EquippedProgram): Withholding | undefined {
+  for (const tool of tools.filter(({ isStated }) => !isStated)) {
+    const unmet = declarationsOf(tool.name, program).find(({ version }) => isNewer(version, tool.version));
+    if (unmet !== undefined) return declaresNewer(tool, unmet);
+  }
+  return undefined;
+}
+
+/** Likewise if its output shows that it failed on a newer feature. */
+export function featureDoubt(output: string, { program, tools }: EquippedProgram): Withholding | undefined {
+  for (const tool of tools.filter(({ isStated }) => !isStated)) {
+    const feature = newerFeatureIn(output, tool, program);
+    if (feature !== undefined) return usesNewer(tool, feature);
+  }
+  return undefined;
+}
+
+/** Whether the program failed on something that the versions in the rubric lack. */
+export function exceedsStated(
+  output: string,
+  complaints: readonly Complaint[],
+  { program, tools }: EquippedProgram,
+): boolean {
+  const isStandardMember = ({ kind, words }: Complaint): boolean =>
+    kind === 'member' &&
+    askPython(program, `print("${words.split('.')[0]}" in sys.stdlib_module_names)`) === 'True';
+  return tools
+    .filter(({ isStated }) => isStated)
+    .some(
+      (tool) =>
+        newerFeatureIn(output, tool, program) !== undefined ||
+        (tool.name === 'python' && complaints.some(isStandardMember)),
+    );
+}
+
+function newerFeatureIn(output: string, tool: Tool, program: FailedProgram): Feature | undefined {
+  return newerNameIn(output, tool, program) ?? newerSyntaxIn(output, tool, program);
+}
+
+export function packageDoubt(output: string, program: FailedProgram): Withholding | undefined {
   // These are the errors of an API that has changed.
   const pin = /\b(?:Attribute|Import|Type)Error: /.test(output) ? unmetPin(output, program) : undefined;
   return pin === undefined ? undefined : otherVersion(pin);
@@ -38,7 +65,7 @@ function unmetPin(output: string, program: FailedProgram): string | undefined {
   for (const [, name = '', release = ''] of pins) {
     if (!words.delete(name.toLowerCase().replaceAll('-', '_'))) continue;
     const installed = askPython(program, `from importlib.metadata import version; print(version("${name}"))`);
-    if (installed !== undefined && !`${installed}.`.startsWith(`${release}.`)) return `${name} ${release}`;
+    if (installed !== undefined && !isReleaseOf(installed, release)) return `${name} ${release}`;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 /** The files of a hand-out besides the starter node: submission.json, the public rubric and a README. */
 import { stringify } from 'yaml';
-import type { ProgramRules, Rubric } from '../../contract/grading.ts';
+import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.ts';
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { readme } from './readme.ts';
@@ -10,6 +10,8 @@ export interface HandoutSpec {
   readonly model: string;
   readonly template: Template;
   readonly language: string;
+  /** The versions that the rubric states, or else those of the teacher's machine. */
+  readonly tools?: readonly ToolVersion[];
 }
 
 /** The interpreter and file extension of each starter node. */
@@ -38,7 +40,7 @@ export function starterOf({ rubric, model, template }: HandoutSpec): Starter | u
 }
 
 export function handoutFiles(spec: HandoutSpec): Files {
-  const { rubric, model, template, language } = spec;
+  const { rubric, model, template, language, tools = [] } = spec;
   const { program, ending } = templates[template];
   const published = publicPart(rubric);
   const { options = {}, ...rules }: ProgramRules = rulesFor(rubric, {});
@@ -55,7 +57,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,
     ...manifestFiles(rubric),
     'rubric.yaml': stringify(published, { lineWidth: 120, aliasDuplicateObjects: false }),
-    'README.md': readme({ rubric: published, model, starter: starterOf(spec), language }),
+    'README.md': readme({ rubric: published, model, starter: starterOf(spec), language, tools }),
   };
 }
 

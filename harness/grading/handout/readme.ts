@@ -1,5 +1,5 @@
 /** The README of a hand-out, in English and Spanish. */
-import { textIn, type Rubric } from '../../contract/grading.ts';
+import { textIn, toolLabel, type Rubric, type ToolVersion } from '../../contract/grading.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { programsOf } from '../trials/plan.ts';
 
@@ -8,6 +8,7 @@ interface ReadmeSpec {
   readonly model: string;
   readonly starter: { readonly name: string; readonly program: string } | undefined;
   readonly language: string;
+  readonly tools: readonly ToolVersion[];
 }
 
 const raftState = '{"role": "leader", "term": 3, "votedFor": 2, "commit": 2, "log": [1, 1, 3]}';
@@ -41,6 +42,12 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
     'Speed does not count: the tests adapt to your timeouts, as long as no step takes your program more than 30 s.',
   speedLimit: (seconds: number) =>
     `Speed counts: with one node down, your cluster must serve each request within ${seconds} s, including any election.`,
+  statedTools: (
+    tools: string,
+  ) => `Your program is graded with ${tools}, and loses points if it needs another version.
+\`grade\` requires the same versions of you, unless you remove \`toolchain\` from \`rubric.yaml\`.`,
+  foundTools: (tools: string) =>
+    `Your instructor's machine has ${tools}. Ask before you use features of a newer version.`,
   test: 'Test your node',
   steps: [
     'run a single node',
@@ -83,6 +90,10 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
     'La velocidad no cuenta: las pruebas se adaptan a tus tiempos de espera, siempre que ningún paso le lleve a tu programa más de 30 s.',
   speedLimit: (seconds) =>
     `La velocidad cuenta: con un nodo caído, tu clúster debe atender cada solicitud en un máximo de ${seconds} s, incluida cualquier elección.`,
+  statedTools: (tools) => `Tu programa se evalúa con ${tools}, y pierde puntos si necesita otra versión.
+\`grade\` te exige las mismas versiones, salvo que quites \`toolchain\` de \`rubric.yaml\`.`,
+  foundTools: (tools) =>
+    `La máquina de tu docente tiene ${tools}. Pregunta antes de usar características de una versión posterior.`,
   test: 'Prueba tu nodo',
   steps: [
     'ejecutar un solo nodo',
@@ -96,7 +107,7 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
   items: ['Criterio', 'Puntos'],
 };
 
-export function readme({ rubric, model, starter, language }: ReadmeSpec): string {
+export function readme({ rubric, model, starter, language, tools }: ReadmeSpec): string {
   const words = language === 'es' ? spanish : english;
   const hasLeader = ['raft', 'leader-follower'].includes(model);
   const commands = [
@@ -105,10 +116,12 @@ export function readme({ rubric, model, starter, language }: ReadmeSpec): string
     commandIn('npx ordeal jepsen .', language),
     commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
+  const aboutTools = rubric.toolchain === undefined ? words.foundTools : words.statedTools;
   const paragraphs = [
     `# ${textIn(rubric.title, language)}`,
     starter && words.starter(starter.name),
     rubric.run === undefined ? words.ownManifest : words.fixedManifest,
+    tools.length > 0 && aboutTools(tools.map(toolLabel).join(', ')),
     rubric.client && words.adapter(rubric.client),
     ...(starter
       ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]

@@ -8,6 +8,7 @@ import { UsageError } from '../../contract/exit.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { loadRubric } from '../rubrics/select.ts';
 import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
+import { Toolchain } from '../toolchain/toolchain.ts';
 import { handoutFiles, starterOf, type Template } from './handout.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
@@ -32,7 +33,8 @@ export function writeHandout(options: HandoutOptions): string {
     throw new UsageError(message('rubric.other-model', { expected: given.model, model }));
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
-  const spec = { rubric: given ?? assignmentFor(model), model, template, language };
+  const tools = new Toolchain(given, false).announced();
+  const spec = { rubric: given ?? assignmentFor(model), model, template, language, tools };
   const support = supportFiles(spec.rubric, dirname(options.rubric ?? ''));
   const folder = makeGradeFolder(out);
   const starter = starterOf(spec);

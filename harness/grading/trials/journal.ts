@@ -14,7 +14,7 @@ interface Entry {
   readonly trial: GradedTrial;
 }
 
-/** Hashes everything that determines an outcome: the identity of Ordeal's code, the program and the flags. */
+/** Hashes everything that determines an outcome: the identity of Ordeal's code, the program, its toolchain and the flags. */
 export function trialKey(code: string, words: readonly string[]): string {
   return createHash('sha256')
     .update(JSON.stringify([code, words]))

@@ -43,6 +43,7 @@ export const startTests: readonly string[] = ['write-and-read', 'count-and-read'
 const scoringFields: readonly string[] = [
   'version',
   'title',
+  'toolchain',
   'programs',
   'seeds',
   'runtime',

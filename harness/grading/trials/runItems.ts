@@ -17,7 +17,7 @@ import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './ru
 /** What an item runs. */
 export interface ItemTrials extends Pick<
   ItemContext,
-  'program' | 'studentOptions' | 'identity' | 'buildCache' | 'language'
+  'program' | 'studentOptions' | 'identity' | 'buildCache' | 'language' | 'tools'
 > {
   readonly trials: readonly PlannedTrial[];
 }

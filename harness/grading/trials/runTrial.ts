@@ -34,6 +34,7 @@ import { failedProgramOf } from '../blame/failedProgram.ts';
 import { failureOf } from '../blame/failure.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
+import type { Tool } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
 import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -43,6 +44,8 @@ import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 export interface TrialContext {
   /** The options that select the program and its sandbox. */
   readonly program: TrialOptions;
+  /** What the program is built and run with. */
+  readonly tools?: readonly Tool[];
   /** The grading output folder. */
   readonly out: string;
   /** The parent of this program's run folders. */
@@ -141,9 +144,13 @@ function withoutFacts({ failure: _, ...problem }: Problem): Problem {
 }
 
 /** Examines the machine and the program's files after a failed build or start. */
-export function circumstancesOf(failure: ProcessFailure, { program, out }: TrialContext): Circumstances {
+export function circumstancesOf(
+  failure: ProcessFailure,
+  { program, tools, out }: TrialContext,
+): Circumstances {
   return {
     program: failedProgramOf(program),
+    tools,
     machineFault: machineFaultAfter(failure, out),
     sharesPorts: program.network !== 'netns',
   };

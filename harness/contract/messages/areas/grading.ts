@@ -237,6 +237,24 @@ export const gradingMessages = {
     en: () => 'name another temporary folder in TMPDIR',
     es: () => 'indica otra carpeta temporal en TMPDIR',
   }),
+  'toolchain-differs': entry<Texts<'command' | 'outside' | 'inside'>>({
+    en: ({ command, outside, inside }) =>
+      `programs would not get your ${command}. Here it says "${outside}", but where they run it says "${inside}". Put the bin folder of its installation first on the PATH`,
+    es: ({ command, outside, inside }) =>
+      `los programas no usarían tu ${command}. Aquí dice "${outside}", pero donde se ejecutan dice "${inside}". Pon la carpeta bin de su instalación al principio del PATH`,
+  }),
+  'toolchain-absent': entry<Texts<'wanted' | 'command'>>({
+    en: ({ wanted, command }) =>
+      `the rubric's toolchain has ${wanted}, but ${command} does not run on this machine. Install that version`,
+    es: ({ wanted, command }) =>
+      `el campo toolchain de la rúbrica indica ${wanted}, pero ${command} no funciona en esta máquina. Instala esa versión`,
+  }),
+  'toolchain-unmet': entry<Texts<'wanted' | 'command' | 'found'>>({
+    en: ({ wanted, command, found }) =>
+      `the rubric's toolchain has ${wanted}, but ${command} is ${found} on this machine. Put ${wanted} first on the PATH, or change the rubric`,
+    es: ({ wanted, command, found }) =>
+      `el campo toolchain de la rúbrica indica ${wanted}, pero en esta máquina ${command} es ${found}. Pon ${wanted} al principio del PATH o cambia la rúbrica`,
+  }),
   'disk-full': entry<Texts<'folder' | 'free' | 'needed' | 'another'>>({
     en: ({ folder, free, needed, another }) =>
       `the disk of ${folder} is full: ${free} can be written, and grading needs at least ${needed}. Free some space, or ${another}`,

@@ -26,7 +26,6 @@ const noName = (name: string, module: string): string =>
 const noGem = (name: string): string =>
   `node.rb:1:in 'require': cannot load such file -- ${name} (LoadError)`;
 const noFile = (name: string): string => `FileNotFoundError: [Errno 2] No such file or directory: '${name}'`;
-const badTypeScript = 'a.ts:1\nconst a: number;\n      ^\n\nSyntaxError: Missing initializer';
 const ruby = ['env', 'ruby', 'node.rb'] as const;
 const noSpace = 'OSError: [Errno 28] No space left on device';
 const declared = { 'requirements.txt': 'absent-helpers>=1' };
@@ -123,16 +122,6 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     { files: {}, printed: './run.sh: 2: exec: /usr/bin/absent3.12: not found' },
   ],
   [
-    'a module of a later Node',
-    'machine',
-    {
-      files: { 'node.mjs': "import 'node:sqlite';" },
-      run: node,
-      printed: 'Error [ERR_UNKNOWN_BUILTIN_MODULE]: No such built-in module: node:sqlite',
-      isRepeatable: true,
-    },
-  ],
-  [
     'the interpreter of a script',
     'missing /absent/ruby',
     {
@@ -189,6 +178,14 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'a module that is a package or a forgotten file',
     'import helpers',
     { files: { 'node.py': 'import helpers' }, printed: `import helpers\n${noModule('helpers')}` },
+  ],
+  [
+    'a module, after a routine line of log',
+    'import helpers',
+    {
+      files: { 'node.py': 'import helpers' },
+      printed: `state.json: not found\nTraceback (most recent call last):\n${noModule('helpers')}`,
+    },
   ],
   [
     'a module that resembles a file in use',
@@ -258,29 +255,6 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
       files: { 'node.py': 'import itertools' },
       printed: "AttributeError: module 'itertools' has no attribute 'batched'",
     },
-  ],
-  [
-    'an f-string of a later Python',
-    'import Python 3.12',
-    {
-      files: { 'node.py': '' },
-      run: ['./venv/bin/python', 'node.py'],
-      printed: `File "node.py", line 2\nSyntaxError: f-string: unmatched '['`,
-    },
-  ],
-  [
-    'a type alias of a later Python',
-    'import Python 3.12',
-    {
-      files: {},
-      run: ['./venv/bin/python', 'node.py'],
-      printed: 'type Term = int\n     ^^^^\nSyntaxError: invalid syntax',
-    },
-  ],
-  [
-    'TypeScript under an earlier Node',
-    'import Node.js 22',
-    { files: { 'a.ts': '' }, run: node, printed: `${badTypeScript}\nNode.js v20.19.0` },
   ],
   [
     'a tool that Python starts',
@@ -456,8 +430,12 @@ const broken: readonly (readonly [what: string, Failure])[] = [
     },
   ],
   [
-    'a syntax error under a Node that runs TypeScript',
-    { files: { 'a.ts': '' }, run: node, printed: `${badTypeScript}\nNode.js v24.1.0` },
+    'a name that the Python of the course lacks',
+    {
+      files: { 'node.py': 'from typing import override' },
+      printed: noName('override', 'typing'),
+      tools: [{ name: 'python', version: '3.11.2', description: '', isStated: true }],
+    },
   ],
   ['a file that Python does not find', { files: {}, printed: noFile('peers') }],
   [
