@@ -26,8 +26,8 @@ export type ProgramRules = Partial<Omit<Manifest, 'name'>>;
 export interface Rubric extends ProgramRules {
   readonly version?: 1;
   readonly title: Text;
-  /** For submissions with several programs: the rules of each, by folder name or model. */
-  readonly programs?: Readonly<Record<string, ProgramRules>>;
+  /** For submissions with several programs: the rules of each, by folder name or model, and the title of its items. */
+  readonly programs?: Readonly<Record<string, ProgramRules & { readonly title?: Text }>>;
   /** Seeds for random runs, the same for all submissions. Hand-outs omit the hidden ones. */
   readonly seeds?: { readonly public?: readonly number[]; readonly hidden?: readonly number[] };
   /** Default: `process`. */
@@ -207,9 +207,17 @@ export function decidingTrial(trials: readonly GradedTrial[], isWithheld: boolea
  */
 export type ItemStatus = 'passed' | 'failed' | 'vacuous' | 'broken' | 'blocked' | 'withheld';
 
+/** One of a rubric's `programs`, such as a unit of the course. Without a title of its own, it has its id. */
+export interface ItemUnit {
+  readonly id: string;
+  readonly title: Text;
+}
+
 export interface ItemGrade extends Coded {
   readonly id: string;
   readonly title: Text;
+  /** Absent if the rubric has a single program, and in older gradebooks. */
+  readonly unit?: ItemUnit;
   readonly status: ItemStatus;
   readonly points: number;
   readonly max: number;

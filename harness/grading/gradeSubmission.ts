@@ -7,6 +7,7 @@ import {
   sumOf,
   type ItemGrade,
   type Omission,
+  type Rubric,
   type RubricItem,
   type SubmissionGrade,
 } from '../contract/grading.ts';
@@ -91,11 +92,16 @@ export async function gradeSubmission(
     score: sumOf(items, 'points'),
     max: sumOf(items, 'max'),
     needsPerson: items.some(({ status }) => status === 'withheld'),
-    items,
+    items: items.map((item) => withUnit(item, rubric)),
     ...(omitted.length > 0 && { omitted }),
     ...(cause && { problem: cause }),
     seconds: secondsSince(startedMs),
   };
+}
+
+function withUnit(grade: ItemGrade, { items, programs }: Rubric): ItemGrade {
+  const id = items.find((item) => item.id === grade.id)?.program;
+  return id === undefined ? grade : { ...grade, unit: { id, title: programs?.[id]?.title ?? id } };
 }
 
 /** The item's plan, or its grade if that is certain without a trial. Runs no code and writes nothing. */

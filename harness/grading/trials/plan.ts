@@ -60,7 +60,7 @@ export function rulesFor(rubric: Rubric, { program }: Pick<RubricItem, 'program'
   const common: ProgramRules = Object.fromEntries(
     Object.entries(rubric).filter(([name]) => !scoringFields.includes(name)),
   );
-  const programRules = program === undefined ? {} : (rubric.programs?.[program] ?? {});
+  const { title: _, ...programRules } = program === undefined ? {} : (rubric.programs?.[program] ?? {});
   return { ...common, ...programRules, options: { ...common.options, ...programRules.options } };
 }
 
