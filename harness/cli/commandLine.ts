@@ -13,7 +13,8 @@ import { noticeRepeats } from './droppedFlags.ts';
 import { correctedLine } from './forgottenDashes.ts';
 import { release } from '../build/release.ts';
 import { hasWatchedHooks } from '../runtime/watch/processWatch.ts';
-import { languageIn } from './language.ts';
+import { rewriteHelp, translated, translatedPage } from './help/translate.ts';
+import { commandFirst, languageIn } from './language.ts';
 import { spelled } from './spelling.ts';
 import { print, printNote } from './terminal.ts';
 import { sharedWords } from './words.ts';
@@ -47,18 +48,18 @@ function isSystemError(error: unknown): error is Error {
 }
 
 function prepare(command: Command, commands: Commands, language: Language): void {
+  const shown = (page: string): string => spelled(translatedPage(page, language));
   command
     .exitOverride()
     .showSuggestionAfterError(true)
     .configureOutput({
-      writeOut: (text) => print(spelled(text)),
+      writeOut: (text) => print(shown(text)),
       outputError: (text) =>
-        printNote(legible(spelled(withHint(withExcess(text, command), command, commands)))),
+        printNote(legible(shown(withHint(withExcess(text, command), command, commands)))),
     })
-    .showHelpAfterError('(--help shows all options, with examples)');
+    .showHelpAfterError(shown('(--help shows all options, with examples)'));
   noticeRepeats(command, language);
-  // Rewrite descriptions before commander wraps them.
-  for (const option of command.options) option.description = spelled(option.description);
+  rewriteHelp(command, (text) => spelled(translated(text, language)));
   for (const child of command.commands) prepare(child, commands, language);
 }
 
@@ -94,10 +95,11 @@ export interface Commands {
   readonly intendedFlag?: (typed: string, command: Command) => string | undefined;
 }
 
-async function run(commands: Commands, name: string | undefined, args: readonly string[]): Promise<void> {
-  const { commandNamed, overview } = commands;
-  const [topic] = args;
-  if (name === 'help' && topic !== undefined) return run(commands, topic, ['--help']);
+async function run(commands: Commands, words: readonly string[], language: Language): Promise<void> {
+  const [name, ...args] = commandFirst(words);
+  const overview = async (): Promise<string> => translatedPage(await commands.overview(), language);
+  const [topic] = commandFirst(args);
+  if (name === 'help' && topic !== undefined) return run(commands, [topic, '--help'], language);
   if (['--version', '-V', '-v'].includes(name ?? '')) return void process.stdout.write(`${release()}\n`);
   if (['--help', '-h', 'help'].includes(name ?? '')) return print(spelled(await overview()));
   if (name === undefined) {
@@ -105,9 +107,10 @@ async function run(commands: Commands, name: string | undefined, args: readonly 
     process.exitCode = exitCodes.usage;
     return;
   }
-  if (name.startsWith('-')) throw new UsageError(`a command is missing.\n\n${await overview()}`);
-  const command = await commandNamed(name, args);
-  prepare(command, commands, languageIn(args));
+  if (name.startsWith('-'))
+    throw new UsageError(`${translated('a command is missing.', language)}\n\n${await overview()}`);
+  const command = await commands.commandNamed(name, args);
+  prepare(command, commands, language);
   const script = command.name();
   const corrected = correctedLine(script, command.options, args, process.env);
   command.name(spelled(`npm run ${script} --`));
@@ -117,14 +120,14 @@ async function run(commands: Commands, name: string | undefined, args: readonly 
 
 /** Runs the command in this process's arguments. */
 export function runCommandLine(commands: Commands): void {
-  const [, , name, ...args] = process.argv;
-  const language = languageIn(args);
+  const words = process.argv.slice(2);
+  const language = languageIn(words);
   // By default Node would exit with 1, which means that a violation was found.
   process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
     // The reader closed the pipe, as `head` does, so there is no point in printing an error.
     process.exit(error.code === 'EPIPE' ? exitCodes.harness : report(error, language));
   });
-  void run(commands, name, args)
+  void run(commands, words, language)
     .catch((error: unknown) => {
       process.exitCode = report(error, language);
     })

@@ -4,6 +4,7 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { unknownName } from '../text/choice.ts';
 import { intendedCommands } from './guesses.ts';
+import { withLanguage } from './language.ts';
 
 /** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
@@ -37,7 +38,7 @@ export const commandNames = Object.keys(loaders).filter((name) => !name.startsWi
 /** Also accepts the names of npm scripts, such as bench:harness. Throws UsageError for an unknown name. */
 export async function commandNamed(name: string, args: readonly string[] = []): Promise<Command> {
   const load = new Map(Object.entries(loaders)).get(name.replace(':', '-'));
-  if (load) return load();
+  if (load) return withLanguage(await load());
   const intended = intendedCommands(name, args);
   if (intended.length === 0) throw unknownName('command', commandNames, name);
   const commands = intended.map((line) => `  ${line}`).join('\n');

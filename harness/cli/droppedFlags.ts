@@ -8,7 +8,7 @@ import { printNote } from './terminal.ts';
 import { sharedWords, warningLine } from './words.ts';
 
 /** They change nothing about what is tested or graded. */
-const harmless = ['jobs', 'json', 'out', 'shrink', 'language', 'sandbox', 'unsafeNoSandbox'];
+const harmless = ['jobs', 'json', 'out', 'shrink', 'sandbox', 'unsafeNoSandbox'];
 /** A user may expect their values to add up. */
 const seeminglyRepeatable = [
   'bug',

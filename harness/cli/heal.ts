@@ -4,7 +4,6 @@ import { exitCodes } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
 import { phraseIn, message, type Phrase } from '../contract/messages/index.ts';
 import { healHostsOf, type Healing } from '../engine/heal.ts';
-import { languageFlag } from './language.ts';
 import { flag } from './sharedFlags.ts';
 import { clearStatus, print, showStatus } from './terminal.ts';
 
@@ -28,7 +27,6 @@ export function healCommand(): Command {
     .description("Undo any fault that remains on a test's hosts")
     .argument('<file>', 'a test with hosts')
     .addOption(flag('set', { help: 'an option of the test, if its hosts depend on it' }))
-    .addOption(languageFlag())
     .addHelpText('after', epilogue)
     .action(heal);
 }

@@ -10,7 +10,6 @@ import type { ByLanguage, Language } from '../contract/language.ts';
 import { message } from '../contract/messages/index.ts';
 import { listRuns } from '../engine/runIndex.ts';
 import { runPaths } from '../store/runFolder.ts';
-import { languageFlag } from './language.ts';
 import { print, printNote } from './terminal.ts';
 
 /** A browser that still runs after this long has started. */
@@ -33,7 +32,6 @@ export function openCommand(): Command {
   return new Command('open')
     .description('Show a report in the browser, by default the latest')
     .argument('[run]', 'the folder of a run, a benchmark or a grading, or a folder of runs')
-    .addOption(languageFlag())
     .addHelpText('after', examples)
     .action(async (run: string | undefined, { language }: { readonly language: Language }) => {
       const url = pathToFileURL(reportOf(run)).href;

@@ -6,7 +6,6 @@ import { jsonLine, truncated } from '../../reports/data/text.ts';
 import { timeLabel, verdictLabel, type RunSummary } from '../../reports/runIndex.tsx';
 import type { ByLanguage, Language } from '../contract/language.ts';
 import { listRuns, writeRunIndex } from '../engine/runIndex.ts';
-import { languageFlag } from './language.ts';
 import { flag } from './sharedFlags.ts';
 import { columnsOf, print } from './terminal.ts';
 import { clipped, widthOf } from './wrap.ts';
@@ -36,7 +35,6 @@ export function runsCommand(): Command {
   return new Command('runs')
     .description('List past runs, and write a sortable index.html next to them')
     .argument('[folder]', 'the folder that holds the runs', 'runs')
-    .addOption(languageFlag())
     .addOption(flag('json', { help: 'print all runs as JSON, newest first' }))
     .action(
       (folder: string, { json, language }: { readonly json?: boolean; readonly language: Language }) => {

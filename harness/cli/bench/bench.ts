@@ -30,7 +30,6 @@ import { benchSuites } from './suites.ts';
 import { assessmentLines } from './summary.ts';
 import { outcomeText } from './outcome.ts';
 import { localized } from '../../contract/messages/index.ts';
-import { languageFlag } from '../language.ts';
 import { warningLine } from '../words.ts';
 import { benchWords } from './words.ts';
 
@@ -93,7 +92,6 @@ export function benchCommand(): Command {
       flag('out', { byDefault: 'runs' }),
       new Option('--resume', 'resume the latest benchmark, or the one in --out'),
       new Option('--verbose', 'print all tables'),
-      languageFlag(),
       reporterFlag(),
       flag('json', { help: 'print bench.json' }),
     ],

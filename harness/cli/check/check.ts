@@ -15,7 +15,6 @@ import { defaultBudgetSeconds, type CheckFileOptions } from '../../check/options
 import { validMapping, type Mapping } from '../../history/tables/mapping.ts';
 import { roleNamed, roles, type Columns } from '../../history/tables/roles.ts';
 import { shellQuote } from '../../text/shellQuote.ts';
-import { languageFlag } from '../language.ts';
 import { reporterFlag, reportTo, type OutputFlags } from '../reporters.ts';
 import { commonFlags, flag } from '../sharedFlags.ts';
 import { warningLine } from '../words.ts';
@@ -61,7 +60,6 @@ export function checkCommand(streams: Streams = unbuffered): Command {
     )
     .option('--brief', 'print only the verdicts, which is faster')
     .option('--report <file>', 'also write an HTML report')
-    .addOption(languageFlag())
     .optionsGroup('How to read the files:')
     .option(
       '--initial <value>',

@@ -18,7 +18,6 @@ import { mergeGrades } from '../../grading/merge.ts';
 import { rubrics } from '../../grading/rubrics/builtin/index.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { secondsWithUnit, wholeNumber } from '../flagValues.ts';
-import { languageFlag } from '../language.ts';
 import { reporterFlag } from '../reporters.ts';
 import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
@@ -61,7 +60,6 @@ export function gradeCommand(): Command {
         '--dry-run',
         'only show whose each file is, the grade column, missing packages and the estimated time',
       ),
-      languageFlag(),
       flag('out').default('grades'),
     ],
     'What to grade:': [
@@ -132,7 +130,6 @@ function mergeCommand(): Command {
     .addOption(columnOption())
     .addOption(outOfOption())
     .addOption(replaceOption())
-    .addOption(languageFlag())
     .addOption(reporterFlag())
     .addOption(flag('json'))
     .action(async (folders: readonly string[], flags: GradeOutput) =>
@@ -204,7 +201,6 @@ function initCommand(): Command {
         .default('python'),
     )
     .addOption(flag('rubric', { help: 'rubric to hand out', byDefault: "the model's built-in rubric" }))
-    .addOption(languageFlag())
     .addOption(flag('out', { help: 'output folder; must be new or empty' }).default('handout'))
     .action((flags: HandoutOptions & Pick<GradeOutput, 'language'>) => {
       const folder = writeHandout(flags);
@@ -220,7 +216,6 @@ function exportCommand(): Command {
     .addOption(
       flag('rubric', { help: 'rubric to grade by', byDefault: "the one for each submission's model" }),
     )
-    .addOption(languageFlag())
     .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', secondsWithUnit)
     .addOption(flag('out', { value: 'file', help: 'output file' }).default('autograder.zip'))
     .action(async (flags: AutograderOptions & Pick<GradeOutput, 'language'>) => {

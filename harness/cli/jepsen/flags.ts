@@ -9,7 +9,6 @@ import {
 import { faultsDefault } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
 import { wholeNumber } from '../flagValues.ts';
-import { languageFlag } from '../language.ts';
 import { modelFlags } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
 import { reporterFlag } from '../reporters.ts';
@@ -42,7 +41,6 @@ export function addRunFlags(command: Command): Command {
       flag('time-limit', { byDefault: `${timeLimitSeconds}s` }),
       flag('seed'),
       flag('seeds', { help: 'try n seeds, and stop at the first violation' }),
-      languageFlag(),
     ],
     'System under test:': [
       flag('submission', { byDefault: 'the nearest submission.json' }),

@@ -12,7 +12,6 @@ import { simProfiles } from '../../campaign/trials/profiles.ts';
 import { effectiveOptions } from '../../campaign/userOptions.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { seconds, wholeNumber } from '../flagValues.ts';
-import { languageFlag } from '../language.ts';
 import { modelFlags, noteUnrevealedBug } from '../modelFlags.ts';
 import { argumentSettings } from '../pathArgument.ts';
 import { reporterFlag, type OutputFlags } from '../reporters.ts';
@@ -54,7 +53,6 @@ function addSimFlags(command: Command): Command {
         '--replay <path>',
         'test the current code against a run folder, a scenario file or a folder of runs',
       ),
-      languageFlag(),
     ],
     'System under test:': [
       flag('submission'),
@@ -151,7 +149,6 @@ function mergeCommand(): Command {
   return new Command('merge')
     .description('Combine the results of several shards')
     .argument('<files...>', 'the --json output of each shard')
-    .addOption(languageFlag())
     .addOption(reporterFlag())
     .addOption(flag('json'))
     .action((files: readonly string[], output: OutputFlags) =>

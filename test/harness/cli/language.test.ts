@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { Command } from 'commander';
+import { commandNamed, commandNames } from '../../../harness/cli/commands.ts';
+import { rewriteHelp, translated, translatedPage } from '../../../harness/cli/help/translate.ts';
+import { commandFirst, withLanguage } from '../../../harness/cli/language.ts';
+
+const familyOf = (command: Command): Command[] => [command, ...command.commands.flatMap(familyOf)];
+
+/** Commands to type, sample data, paths and lists of names are the same in every language. */
+const literal = /^(.*npm run .*|Manual: \S+|\S+ \[?@?[A-Z]{3}.*|(\S+, )*\S*(?<!:))$/;
+
+/** The texts of a command's help that have no Spanish. */
+function untranslatedIn(command: Command): readonly string[] {
+  const missing: string[] = [];
+  const note = (text: string): void => void missing.push(text);
+  const pages: string[] = [];
+  rewriteHelp(command, (text) => translated(text, 'es', note));
+  command.configureOutput({ writeOut: (page) => pages.push(page) }).outputHelp();
+  for (const closingNotes of pages.slice(1)) translatedPage(closingNotes, 'es', note);
+  return missing.filter((text) => !literal.test(text));
+}
+
+describe('--language', () => {
+  for (const name of commandNames)
+    it(`is a flag of ${name}, whose help has Spanish for every text`, async () => {
+      for (const command of familyOf(await commandNamed(name))) {
+        assert(command.options.some(({ long }) => long === '--language'));
+        assert.deepEqual(untranslatedIn(command), [], 'add these to the tables in harness/cli/help');
+      }
+    });
+
+  it('misses the Spanish of a new flag, default or note', () => {
+    const command = new Command('x')
+      .option('--a', 'a flag (default: a value)')
+      .addHelpText('after', 'A note');
+    assert.deepEqual(untranslatedIn(command), ['a flag', 'a value', 'A note']);
+  });
+
+  for (const line of [
+    '--language es a b c',
+    '--language=es a b c',
+    'a b --language es c',
+    'a b c --language es',
+  ])
+    it(`reaches the subcommand in: ${line}`, () => {
+      const last = new Command('c');
+      const first = new Command('a').enablePositionalOptions().addCommand(new Command('b').addCommand(last));
+      withLanguage(first).parse(commandFirst(line.split(' ')).slice(1), { from: 'user' });
+      assert.equal(last.getOptionValue('language'), 'es');
+    });
+
+  it("translates the parser's complaint, but not what was typed", async () => {
+    let complaint = '';
+    const command = (await commandNamed('init')).exitOverride();
+    command.configureOutput({ outputError: (text) => (complaint = translatedPage(text, 'es')) });
+    assert.throws(() => command.parse(['--nodes', 'none'], { from: 'user' }));
+    assert.match(complaint, /no admite el valor 'none'\. Se esperaba un número entero entre 1 y \d+\.\n$/);
+  });
+});
