@@ -18,16 +18,17 @@ export function failoverSightings({ run, events }: RunScene): readonly Sighting[
   const report = failoverReport(run, events);
   if (report === undefined) return [];
   if (report.untested === 'kept' && heldBypassedLinks(run, events))
-    return missed(failoverDueMin, message('leader-not-cut-off'));
+    return missed(failoverDueMin, message('leader-not-cut-off'), ['partition']);
   if (report.untested === undefined || holdOutcomeIn(events) !== undefined) return [{ seen: 1, due: 1 }];
   if (report.untested !== 'too-short') return [];
-  return run.config.schedule.some(isHeld)
-    ? missed(failoverDueMin, message('leader-not-removed'))
+  const held = run.config.schedule.filter(isHeld).map(({ fault }) => fault);
+  return held.length > 0
+    ? missed(failoverDueMin, message('leader-not-removed'), held)
     : missed(1, message('faults-too-short', { seconds: holdLimitSeconds }));
 }
 
-function missed(due: number, text: Phrase): readonly Sighting[] {
-  const otherwise: Gap = withCoded({ code: 'no-situation', text });
+function missed(due: number, text: Phrase, faults?: readonly string[]): readonly Sighting[] {
+  const otherwise: Gap = withCoded({ code: 'no-situation', text, ...(faults && { faults }) });
   return [{ seen: 0, due, otherwise }];
 }
 

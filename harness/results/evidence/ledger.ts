@@ -43,6 +43,12 @@ function bySubject(sightings: readonly Sighting[]): readonly Sighting[] {
 
 function added(one: Sighting, other: Sighting): Sighting {
   const gaps = [one.otherwise, other.otherwise].filter((gap) => gap !== undefined);
-  const [otherwise] = gaps.sort((a, b) => (a.text < b.text ? -1 : 1));
+  const [otherwise] = gaps.sort(mostSpecificFirst);
   return { ...one, seen: one.seen + other.seen, due: one.due + other.due, ...(otherwise && { otherwise }) };
+}
+
+/** A gap that names faults says more than one that does not. The text only makes the choice independent of the order. */
+function mostSpecificFirst(one: Gap, other: Gap): number {
+  if ((one.faults === undefined) !== (other.faults === undefined)) return one.faults === undefined ? 1 : -1;
+  return one.text < other.text ? -1 : 1;
 }

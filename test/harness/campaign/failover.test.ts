@@ -17,6 +17,7 @@ import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import type { DeclaredFault } from '../../../harness/contract/schedule.ts';
 import { planRun } from '../../../harness/engine/plan.ts';
 import { isHeld, leaderRemovals } from '../../../harness/faults/heldFault.ts';
+import { sumOf } from '../../../harness/results/evidence/ledger.ts';
 import { reproLine } from '../../../harness/results/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
 
@@ -73,6 +74,12 @@ describe('failover', function () {
         ?.failover?.[0];
     assert.equal(sightingWith(1)?.seen, 1);
     assert.match(sightingWith(0)!.otherwise!.text, /cut nothing.*--faults kill/);
+
+    const brief = recordSeed(campaignOf(waiting(300, { profile: 'partition' })), 1).plan;
+    const tooShort = judgeTrial(brief, simulatePlan(brief)).ledger!;
+    assert.match(tooShort.failover![0]!.otherwise!.text, /--profile failover/);
+    const sum = sumOf(tooShort, { failover: [sightingWith(0)!] });
+    assert.match(sum.failover![0]!.otherwise!.text, /--faults kill/);
   });
 
   it('holds no fault that has already caused one', () => {

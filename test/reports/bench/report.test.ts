@@ -16,7 +16,10 @@ const page = renderBench(quorum, environment);
 
 /** What a reader sees: the text between tags. */
 const textOf = (html: string): string =>
-  decoded(html.slice(html.indexOf('<body>')).replace(/<[^>]*>/g, ' ')).replace(/\s+/g, ' ');
+  decoded(html.slice(html.indexOf('<body>')).replace(/<script\b[^]*?<\/script>|<[^>]*>/g, ' ')).replace(
+    /\s+/g,
+    ' ',
+  );
 
 /** The results with the named subject changed. */
 function changed(

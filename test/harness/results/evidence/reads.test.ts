@@ -60,7 +60,9 @@ describe('convergence', () => {
   it('is not reported with an unread replica, even if it does not decide the verdict', () => {
     const reported = (last: Step): readonly unknown[] => {
       // The stale read keeps any stronger level from implying convergence.
-      const { valid, guarantee, figures } = resultsOf(run(read(null), last), { claim: { ...claim, guarantees: ['monotonic-reads'] } });
+      const { valid, guarantee, figures } = resultsOf(run(read(null), last), {
+        claim: { ...claim, guarantees: ['monotonic-reads'] },
+      });
       return [valid, guarantee.held.includes('convergence'), figures?.convergedMs !== null];
     };
     assert.deepEqual(reported(served), [true, true, true]);
