@@ -42,6 +42,7 @@ export interface CampaignOptions {
   readonly timeLimit: number;
   readonly faults?: string;
   readonly faultInterval?: number;
+  readonly tornWrites?: boolean;
   readonly schedule?: string;
   readonly latency?: string;
   readonly guarantee?: string;
@@ -83,6 +84,7 @@ const optionNames = [
     'rate',
     'faults',
     'faultInterval',
+    'tornWrites',
     'schedule',
     'latency',
     'guarantee',
@@ -171,7 +173,7 @@ export function simReproLine(
     ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
     ...(['test', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
-    ...(['faults', 'faultInterval', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+    ...(['faults', 'faultInterval', 'tornWrites', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
   ]);
   return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

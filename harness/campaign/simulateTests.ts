@@ -49,6 +49,7 @@ export async function simulateTests(
     'concurrency',
     'timeLimit',
     'faultInterval',
+    'tornWrites',
     'replay',
   ]);
   if (unused !== undefined || options.shard !== undefined)

@@ -34,6 +34,7 @@ const plainOptions = [
   'timeLimit',
   'faults',
   'faultInterval',
+  'tornWrites',
   'schedule',
   'latency',
 ] as const;

@@ -44,6 +44,7 @@ const definitions = {
     help: 'mean time between faults',
     parse: seconds(runLimits.faultInterval),
   },
+  'torn-writes': { help: 'a disk fault keeps some unsynced sectors and loses others' },
   schedule: { value: 'file', help: "a fault schedule file, or a past run's config.json" },
   latency: { value: 'network', help: 'delay between nodes, such as 5ms, wan or a file' },
 

@@ -36,6 +36,4 @@ export interface RuntimeAbilities {
   whyNotInjectable(kind: FaultKind, placement: Placement): Phrase | undefined;
   /** Why this machine cannot inject them all the same, such as a missing package. */
   whyNotHere(kind: FaultKind, placement: Placement): Phrase | undefined;
-  /** Whether a power loss only drops unsynced writes, unless the user asks for torn ones. Default: false. */
-  tearsOnlyIfAsked?(placement: Placement): boolean;
 }

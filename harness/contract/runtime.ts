@@ -13,6 +13,7 @@ import type { Trap, TrapReport } from './trap.ts';
 import type { InternalFailure } from './results.ts';
 import type { SampledStates } from './state.ts';
 import type { Watcher } from './watcher.ts';
+import type { BrokenFile } from './brokenFile.ts';
 
 /** How a link treats messages from one node to another. The default delivers everything immediately. */
 export interface LinkRule {
@@ -57,6 +58,8 @@ export interface PowerLoss {
   readonly what: string;
   /** How many unsynced bytes a black-box program lost, which may be 0. Other nodes report only actual damage. */
   readonly bytes?: number | undefined;
+  /** The first, if there are several. */
+  readonly broken?: BrokenFile | undefined;
 }
 
 /** What became of the writes that a real node made to files while it was ready. The counts cover all its lives so far. */

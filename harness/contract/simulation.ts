@@ -15,6 +15,7 @@ export const sharedOptionNames = [
   'rate',
   'faults',
   'faultInterval',
+  'tornWrites',
   'schedule',
   'latency',
   'out',

@@ -221,7 +221,7 @@ function planFaults(
     ...{ nodes: members, faults, faultIntervalSeconds, timeLimitSeconds },
     customFaults: model.customFaults,
     hasFixedNodes: model.memberHooks !== undefined,
-    damages: damagesOf(settings, runtime.tearsOnlyIfAsked?.(target) === true, faults),
+    damages: damagesOf(settings, target.access.isHosted !== true, faults),
     duplicates: target.toleratesDuplicates === true,
     exchangeMs: model.claim(options).converges?.intervalMs,
   };
@@ -248,13 +248,15 @@ function planFaults(
   };
 }
 
-/** Few programs claim to survive torn writes, so real ones get them only on request. Throws UsageError. */
+/** Few programs claim to survive torn writes, so they get them only on request. Throws UsageError. */
 function damagesOf(
-  { tornWrites = false }: RunSettings,
+  { tornWrites = false, mix }: SeededSettings,
   onlyIfAsked: boolean,
   faults: readonly string[],
 ): ScheduleOptions['damages'] {
-  if (tornWrites && !losesPower(faults)) throw new UsageError('--torn-writes needs --faults disk');
+  // A seed may draw only some of its campaign's faults.
+  if (tornWrites && mix === undefined && !losesPower(faults))
+    throw new UsageError('--torn-writes needs --faults disk');
   if (tornWrites) return ['tear'];
   return onlyIfAsked ? ['cut'] : undefined;
 }

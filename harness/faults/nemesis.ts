@@ -32,7 +32,7 @@ import { aimedEffect, type LeaderKnowledge } from './leaderAim.ts';
 import { MembershipTracker, type DueChange, type MemberStatus } from './membershipTracker.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { ActiveFault } from '../contract/runView.ts';
-import type { ClusterAction, Held } from '../contract/runtime.ts';
+import type { ClusterAction, Held, PowerLoss } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { NemesisEvent } from '../contract/event.ts';
 
@@ -283,11 +283,15 @@ export class Nemesis {
   }
 
   /** Reports that a power loss damaged unsynced data on this node, or with 0 `bytes`, that it found none. */
-  damaged(node: NodeId, what: string, bytes?: number): void {
+  damaged(node: NodeId, { what, bytes, broken }: PowerLoss): void {
     const entry = this.actives.find(({ effect }) => damagedBy(effect).includes(node))?.entry;
     const cause = { fault: entry?.fault ?? null, entry: entry?.id ?? null };
     if (bytes === 0) this.pending.push({ f: 'disk-intact', value: { node, ...cause } });
-    else this.pending.push({ f: 'disk-damaged', value: { node, what, ...(bytes && { bytes }), ...cause } });
+    else
+      this.pending.push({
+        f: 'disk-damaged',
+        value: { node, what, ...(bytes && { bytes }), ...broken, ...cause },
+      });
   }
 
   /** Reports that a node exited on its own. */

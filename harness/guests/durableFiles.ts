@@ -1,7 +1,4 @@
-/**
- * Power loss for real files, with the rules of files.ts: each file reverts to its content at its last fsync, and creating,
- * renaming and deleting are durable at once.
- */
+/** Remembers what a node has synced of its real files, for powerCut.ts. Creating, renaming and deleting are durable at once. */
 import {
   closeSync,
   fstatSync,
@@ -16,7 +13,9 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import { cutPower, type FileAtRisk, type PowerCut } from './powerCut.ts';
 
 /** Finds an offset from which an open file holds only zeros. A database reserves far more for its log than it writes in a run. */
 export type EndOfData = (descriptor: number, size: number) => number;
@@ -36,6 +35,9 @@ export class DurableFiles {
   private readonly endOfData: EndOfData;
   /** By inode. */
   private readonly synced = new Map<string, Content>();
+  /** By inode: the smallest size since its last sync, if it has been truncated. */
+  private readonly smallestSizes = new Map<string, number>();
+  private readonly syncedByProgram = new Set<string>();
   private readonly alwaysSynced = new Set<string>();
 
   /** The files under `root` start out durable. */
@@ -48,13 +50,23 @@ export class DurableFiles {
     this.sync(null);
   }
 
-  /** Null stands for all files. O(files + data of those synced). */
+  /** Null stands for all files. O(data of those synced), plus O(files) unless this one was synced before. */
   sync(wanted: string | null): void {
-    for (const [inode, path] of filesUnder(this.root)) {
-      if (wanted !== null && inode !== wanted) continue;
-      if (!this.synced.has(inode)) linkSync(path, join(this.pins, inode));
-      this.synced.set(inode, this.contentOf(path));
-    }
+    if (wanted !== null && this.isPinned(wanted)) return this.remember(wanted, join(this.pins, wanted));
+    for (const [inode, path] of filesUnder(this.root))
+      if (wanted === null || inode === wanted) this.remember(inode, path);
+  }
+
+  /** For a sync that the program asks for. */
+  fsync(wanted: string | null): void {
+    this.sync(wanted);
+    if (wanted !== null && this.isPinned(wanted)) this.syncedByProgram.add(wanted);
+  }
+
+  /** Reports the size that a file has after a call that may have shrunk it. */
+  resized(inode: string, size: number): void {
+    const smallest = this.smallestSizes.get(inode) ?? this.synced.get(inode)?.size ?? 0;
+    if (size < smallest) this.smallestSizes.set(inode, size);
   }
 
   /** Whether one of the file's links is in `pins`. */
@@ -67,17 +79,41 @@ export class DurableFiles {
     for (const path of paths) this.alwaysSynced.add(path);
   }
 
-  /** Returns how many files lost data. */
-  losePower(): number {
-    let lost = 0;
+  losePower(cut: PowerCut): DiskLoss {
+    return cutPower(this.filesAtRisk(), cut);
+  }
+
+  private *filesAtRisk(): Iterable<FileAtRisk> {
     for (const [inode, path] of filesUnder(this.root)) {
-      const durable = this.synced.get(inode) ?? empty;
-      if (this.alwaysSynced.has(path) || areEqual(this.contentOf(path), durable)) continue;
-      writeFileSync(path, durable.head);
-      truncateSync(path, durable.size);
-      lost++;
+      if (this.alwaysSynced.has(path)) continue;
+      const [synced, current] = [this.synced.get(inode) ?? empty, this.contentOf(path)];
+      const smallestSize = this.smallestSizes.get(inode) ?? synced.size;
+      // The zeros at the end of a reserved file take no part, so they need no memory.
+      const hasSameSize = smallestSize === synced.size && current.size === synced.size;
+      const skipped = hasSameSize ? synced.size - Math.max(synced.head.length, current.head.length) : 0;
+      const [before, now] = [bytesOf(synced, skipped), bytesOf(current, skipped)];
+      if (hasSameSize && before.equals(now)) continue;
+      yield {
+        name: basename(path),
+        synced: before,
+        current: now,
+        smallestSize,
+        isSyncedByProgram: this.syncedByProgram.has(inode),
+        settle: (content) => {
+          if (!content.equals(now)) {
+            writeFileSync(path, content);
+            truncateSync(path, content.length + skipped);
+          }
+          if (content.length > 0 || this.isPinned(inode)) this.remember(inode, path);
+        },
+      };
     }
-    return lost;
+  }
+
+  private remember(inode: string, path: string): void {
+    if (!this.isPinned(inode)) linkSync(path, join(this.pins, inode));
+    this.synced.set(inode, this.contentOf(path));
+    this.smallestSizes.delete(inode);
   }
 
   private contentOf(path: string): Content {
@@ -92,10 +128,13 @@ export class DurableFiles {
   }
 }
 
-function areEqual(one: Content, other: Content): boolean {
-  if (one.size !== other.size) return false;
-  const length = Math.max(one.head.length, other.head.length);
-  return Buffer.concat([one.head], length).equals(Buffer.concat([other.head], length));
+/** Without the last `skipped` zeros. */
+function bytesOf({ head, size }: Content, skipped: number): Buffer {
+  if (head.length === size - skipped) return head;
+  // Unlike `concat`, this touches no page of the zeros.
+  const bytes = Buffer.alloc(size - skipped);
+  head.copy(bytes);
+  return bytes;
 }
 
 function* filesUnder(folder: string): Iterable<readonly [inode: string, path: string]> {

@@ -2,18 +2,23 @@
  * The file system of one simulated node: an overlay on the program's own files on the real disk, which is never
  * written.
  *
- * A kill loses nothing, as on a real machine. A power loss reverts each file to its content at its last fsync.
+ * A kill loses nothing, as on a real machine. What a power loss leaves of each file is decided in powerCut.ts.
  * Creating, renaming and deleting are durable at once: POSIX does not promise that, but a program is not blamed for
  * relying on it.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, sep } from 'node:path';
 import { orElse } from '../base/orElse.ts';
+import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import { cutPower, type FileAtRisk, type PowerCut } from './powerCut.ts';
 
 export class VirtualFile {
   /** Its permissions, unless they are the default ones. */
   mode: number | undefined;
+  private isSyncedByProgram = false;
   private size: number;
+  /** Since the last sync. */
+  private smallestSize: number;
   private bytes: Buffer;
   /**
    * The durable content is the first `syncedSize` bytes. Before any of them changes, they are copied to
@@ -24,7 +29,7 @@ export class VirtualFile {
 
   constructor(content: Buffer = Buffer.alloc(0)) {
     this.bytes = content;
-    this.size = this.syncedSize = content.length;
+    this.size = this.syncedSize = this.smallestSize = content.length;
   }
 
   /** A view, valid until the next change. */
@@ -44,20 +49,33 @@ export class VirtualFile {
     if (size > this.bytes.length) this.bytes = Buffer.concat([this.content], 2 * size);
     if (size > this.size) this.bytes.fill(0, this.size, size);
     this.size = size;
+    this.smallestSize = Math.min(this.smallestSize, size);
   }
 
   sync(): void {
-    this.syncedSize = this.size;
+    this.syncedSize = this.smallestSize = this.size;
     this.overwritten = null;
   }
 
-  /** Returns whether anything was lost. */
-  losePower(): boolean {
-    const isLost = this.overwritten !== null || this.size !== this.syncedSize;
-    this.bytes = this.overwritten ?? this.bytes;
-    this.size = this.syncedSize;
-    this.overwritten = null;
-    return isLost;
+  /** For a sync that the program asks for. */
+  fsync(): void {
+    this.isSyncedByProgram = true;
+    this.sync();
+  }
+
+  atRisk(name: string): FileAtRisk {
+    return {
+      name,
+      synced: this.overwritten ?? this.bytes.subarray(0, this.syncedSize),
+      current: this.content,
+      smallestSize: this.smallestSize,
+      isSyncedByProgram: this.isSyncedByProgram,
+      settle: (content) => {
+        this.bytes = content;
+        this.size = content.length;
+        this.sync();
+      },
+    };
   }
 
   private changeFrom(position: number): void {
@@ -125,10 +143,13 @@ export class VirtualFiles {
     for (const entry of this.entries.values()) if (entry instanceof VirtualFile) entry.sync();
   }
 
-  /** Returns how many files lost data. */
-  losePower(): number {
-    return [...this.entries.values()].filter((entry) => entry instanceof VirtualFile && entry.losePower())
-      .length;
+  losePower(cut: PowerCut): DiskLoss {
+    return cutPower(this.filesAtRisk(), cut);
+  }
+
+  private *filesAtRisk(): Iterable<FileAtRisk> {
+    for (const [path, entry] of this.entries)
+      if (entry instanceof VirtualFile) yield entry.atRisk(basename(path));
   }
 
   private isExposed(path: string): boolean {

@@ -1,6 +1,6 @@
 /** A node whose every start is preceded and followed by a hook, which runs in the client's process. */
 import type { Damage } from '../contract/runtime.ts';
-import type { VirtualNode } from '../simulator/virtualCluster.ts';
+import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import { message } from '../contract/messages/index.ts';
 import type { ClientProcess } from './clientProcess.ts';
 import type { VirtualProcess } from './virtualProcess.ts';
@@ -43,7 +43,7 @@ export class HookedNode implements VirtualNode {
     });
   }
 
-  kill(damage?: Damage): number {
+  kill(damage?: Damage): DiskLoss {
     this.ends++;
     return this.process.kill(damage);
   }

@@ -8,6 +8,8 @@ import type { Peek } from './nodeFolders.ts';
 import type { Sockets } from './sockets/sockets.ts';
 import type { WatchdogReport } from './watchdog.ts';
 import type { SourceNote } from './source/notes.ts';
+import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import type { PowerCut } from './powerCut.ts';
 
 export interface Language {
   /**
@@ -67,8 +69,8 @@ export interface Guest {
   terminate(): boolean;
   /** The process has ended, or the run is over. Releases whatever the guest holds outside the simulator. */
   ended?(): void;
-  /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. Returns how many files lost data. */
-  losePower?(): number;
+  /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. */
+  losePower?(cut: PowerCut): DiskLoss;
   /** For a guest that keeps its files itself, and is not remote: makes all of them durable. */
   syncDisk?(): void;
   /** For a guest that keeps its files itself. It also works after `ended`. */
@@ -111,6 +113,8 @@ export interface Machine extends Launch {
   readonly prng: Prng;
   /** Throws once the process has ended. */
   files(): VirtualFiles;
+  /** Asked before each sync or rename. If true, the call must not take effect or return, and an `exit` is no failure. */
+  losesPowerAtCall(): boolean;
   /** Shared by all nodes, and not reset by a restart. */
   monotonicUs(): number;
   /** The wall clock, since the Unix epoch. */

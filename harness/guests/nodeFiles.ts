@@ -19,6 +19,8 @@ import type { Machine } from './machine.ts';
 import { peekOnDisk, type Peek } from './nodeFolders.ts';
 import { dataDirectory } from './virtualProcess.ts';
 import { DurableFiles, type EndOfData } from './durableFiles.ts';
+import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import type { PowerCut } from './powerCut.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
@@ -40,7 +42,8 @@ export class NodeFiles {
   readonly root: string;
   /** For the effects that ordeal_guest/syncs.py emits. */
   readonly effects: EffectHandlers = {
-    sync: (inode: string | null) => this.durable?.sync(inode),
+    sync: (inode: string | null) => this.durable?.fsync(inode),
+    resized: (inode: string, size: number) => this.durable?.resized(inode, size),
     keepSynced: (paths: readonly string[]) => this.durable?.keepSynced(paths),
   };
   /** Present if this run has a power loss. */
@@ -96,9 +99,9 @@ export class NodeFiles {
 
   readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);
 
-  /** Returns how many files lost data. The process must have ended. */
-  losePower(): number {
-    return this.durable?.losePower() ?? 0;
+  /** The process must have ended. */
+  losePower(cut: PowerCut): DiskLoss {
+    return this.durable?.losePower(cut) ?? { count: 0 };
   }
 }
 

@@ -24,6 +24,7 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import { faultNamed } from '../faults/index.ts';
 import { Executed } from './source/executed.ts';
 import { OwnFiles } from './source/ownFiles.ts';
+import { timePowerLoss } from './fileCallTrap.ts';
 
 /**
  * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
@@ -94,7 +95,8 @@ export class ProgramSimulator {
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
-      const world = { preempts: personality.preempts === true, losesPower, sharedFolder, executed };
+      const { preempts = false, revertsFiles } = personality;
+      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
       );
@@ -211,6 +213,18 @@ function isPowerLoss({ fault }: ScheduleEntry): boolean {
   return faultNamed(fault)?.kind === 'disks';
 }
 
+function lookUpIn(
+  processes: readonly VirtualProcess[],
+  hooks: ClientProcess | undefined,
+): (id: NodeId) => VirtualNode {
+  const byName = new Map(processes.map((one) => [one.node, hooks ? new HookedNode(one, hooks) : one]));
+  return (id) => {
+    const found = byName.get(id);
+    if (found === undefined) throw new RangeError(`there is no node ${id}`);
+    return found;
+  };
+}
+
 function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
@@ -220,12 +234,7 @@ function clusterOf(
   const { scheduler } = simulation;
   const { network } = transport;
   const { readyMs, hasDurableSetup } = program;
-  const byName = new Map(processes.map((one) => [one.node, hooks ? new HookedNode(one, hooks) : one]));
-  const nodeOf = (id: NodeId): VirtualNode => {
-    const found = byName.get(id);
-    if (found === undefined) throw new RangeError(`there is no node ${id}`);
-    return found;
-  };
+  const nodeOf = lookUpIn(processes, hooks);
   const actions = new ClusterActions({
     scheduler,
     network,
@@ -270,7 +279,9 @@ function clusterOf(
         for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
         done(problems);
       };
-      actions.perform(list, onDone, damaged);
+      const strike = (): void => actions.perform(list, onDone, damaged);
+      if (personality.revertsFiles === true) strike();
+      else timePowerLoss(list, processes, { scheduler, prng }, strike);
     },
     ask,
     startAll(start) {

@@ -1,12 +1,12 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../base/ids.ts';
-import type { Prng } from '../base/prng.ts';
+import { seedOf, type Prng } from '../base/prng.ts';
 import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import type { Damage } from '../contract/runtime.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
-import type { VirtualNode } from '../simulator/virtualCluster.ts';
+import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
@@ -14,6 +14,7 @@ import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolde
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
+import type { PowerCut } from './powerCut.ts';
 
 export interface ProcessSetup
   extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
@@ -23,6 +24,8 @@ export interface ProcessSetup
   readonly hasFallback?: boolean;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
+  /** As in `Personality`. */
+  readonly revertsFiles?: boolean | undefined;
   readonly prng: Prng;
   readonly simulation: Simulation;
   readonly transport: GuestTransport;
@@ -62,6 +65,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   clockOffsetMs = 0;
   /** When it last ran any code. */
   ranUs = -1;
+  /** Set while a power loss waits for a file call. It returns whether this is the one. */
+  fileCallTrap: (() => boolean) | undefined;
   /** The route by which its state is being sampled. */
   private observedAt: string | null = null;
   private readonly setup: ProcessSetup;
@@ -133,9 +138,20 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     transport.started(this, ready);
   }
 
-  kill(damage?: Damage): number {
+  kill(damage?: Damage): DiskLoss {
     this.end();
-    return damage === undefined ? 0 : (this.lastGuest?.losePower?.() ?? this.files.losePower());
+    if (damage === undefined) return { count: 0 };
+    const cut: PowerCut = {
+      damage: this.setup.revertsFiles === true ? 'revert' : damage,
+      seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)),
+    };
+    return this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
+  }
+
+  private losesPowerAtCall(instance: Instance): boolean {
+    if (this.instance !== instance || this.fileCallTrap?.() !== true) return false;
+    instance.isTerminating = true;
+    return true;
   }
 
   syncDisk(): void {
@@ -247,6 +263,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
           turns.unsupported(message('shared-folder-in-javascript'), this.setup.hasFallback);
         return this.files;
       },
+      losesPowerAtCall: () => this.losesPowerAtCall(instance),
       monotonicUs: () => scheduler.nowUs,
       wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,
       schedule: whileAlive((delayUs, run) => this.schedule(delayUs, run)),

@@ -12,7 +12,7 @@ import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { Op } from '../contract/event.ts';
 import type { ProcessFailure } from '../contract/processFailure.ts';
 import type { Roles } from '../contract/roster.ts';
-import type { DiskWrites, Held } from '../contract/runtime.ts';
+import type { DiskWrites, Held, PowerLoss } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
@@ -188,8 +188,8 @@ export class FaultInjection implements DirectedFaults {
     this.batches.onPerformed(id, { problems, down });
   }
 
-  onDamaged(node: NodeId, what: string, bytes?: number): void {
-    this.nemesis.damaged(node, what, bytes);
+  onDamaged(node: NodeId, loss: PowerLoss): void {
+    this.nemesis.damaged(node, loss);
   }
 
   onWrites(node: NodeId, writes: DiskWrites): void {

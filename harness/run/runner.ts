@@ -270,7 +270,7 @@ export class Runner implements Run {
       case 'performed':
         return this.faults.onPerformed(report.id, report.problems, report.down);
       case 'damaged':
-        return this.faults.onDamaged(report.node, report.what, report.bytes);
+        return this.faults.onDamaged(report.node, report);
       case 'writes':
         return this.faults.onWrites(report.node, report.writes);
       case 'held':

@@ -15,6 +15,7 @@ import { type Latency, sampleUs } from './latency.ts';
 import type { Scheduler } from './scheduler.ts';
 import { SimTimers } from './timers.ts';
 import type { VirtualNode } from './virtualCluster.ts';
+import type { DiskLoss } from './virtualCluster.ts';
 
 export interface HostSetup {
   readonly id: NodeId;
@@ -174,14 +175,14 @@ export class SimHost implements VirtualNode {
    * SIGKILL combined with a power loss: the disk keeps at least the synced records. With `damage`, returns the number
    * of unsynced records, otherwise 0.
    */
-  kill(damage?: Damage): number {
+  kill(damage?: Damage): DiskLoss {
     this.endInstance();
     const { crashKeeps, flaw } = this.setup;
     let damaged = 0;
     if (damage !== undefined) damaged = this.disk.damage(this.diskPrng, flaw === 'reads-past-damage');
     else this.disk.crash(crashKeeps === 'prefix' ? this.diskPrng : null);
     if (flaw === 'lossy-disk') this.disk.corrupt(0);
-    return damaged;
+    return { count: damaged };
   }
 
   /** Ends the node and wipes its disk. */

@@ -20,6 +20,8 @@ export interface Personality {
   readonly hasLenientSockets?: boolean;
   /** For scenarios that were stored before any program had `hasDurableSetup`. */
   readonly hasVolatileSetup?: boolean;
+  /** For scenarios that were stored when a power loss struck on time, and returned each file to its last synced content. */
+  readonly revertsFiles?: boolean;
 }
 
 /** A quiet local network and a typical disk. */

@@ -74,8 +74,8 @@ export class SimDriver {
           (problems) => {
             this.report({ kind: 'performed', id, problems });
           },
-          (node, what) => {
-            this.report({ kind: 'damaged', node, what });
+          (node, loss) => {
+            this.report({ kind: 'damaged', node, ...loss });
           },
         );
         return;

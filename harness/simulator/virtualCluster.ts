@@ -5,10 +5,11 @@ import type { Prng } from '../base/prng.ts';
 import { EffectCounter } from '../contract/effects.ts';
 import { message } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
-import type { ClusterAction, Damage, WireOutcome } from '../contract/runtime.ts';
+import type { ClusterAction, Damage, PowerLoss, WireOutcome } from '../contract/runtime.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import type { SimNetwork } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
+import type { BrokenFile } from '../contract/brokenFile.ts';
 
 export interface VirtualCluster {
   readonly network: SimNetwork;
@@ -22,8 +23,14 @@ export interface VirtualCluster {
   perform(
     actions: readonly ClusterAction[],
     done: (problems: readonly string[]) => void,
-    damaged: (node: NodeId, what: string) => void,
+    damaged: (node: NodeId, loss: PowerLoss) => void,
   ): void;
+}
+
+export interface DiskLoss {
+  /** How many records of a reference node, or files of a program, lost unsynced data. */
+  readonly count: number;
+  readonly broken?: BrokenFile | undefined;
 }
 
 export interface VirtualNode {
@@ -33,8 +40,8 @@ export interface VirtualNode {
   readonly isRunning: boolean;
   /** Does nothing but call `ready` if the node is up. `ready` receives the problem if it does not come up. */
   start(ready: (problem: string | null) => void): void;
-  /** With `damage`, the node also loses power. Returns how many unsynced records were damaged. */
-  kill(damage?: Damage): number;
+  /** With `damage`, the node also loses power. */
+  kill(damage?: Damage): DiskLoss;
   stop(): void;
   /** Ends it, and erases its data. */
   discard(): void;
@@ -96,7 +103,7 @@ export class ClusterActions {
 
   private apply(
     action: Exclude<ClusterAction, { kind: 'start' | 'create' }>,
-    damaged: (node: NodeId, what: string) => void,
+    damaged: (node: NodeId, loss: PowerLoss) => void,
   ): void {
     const { network, scheduler, nodeOf } = this.parts;
     if (action.kind === 'custom') throw new Error('custom faults cannot be simulated');
@@ -106,12 +113,10 @@ export class ClusterActions {
       case 'kill': {
         this.starts.delete(action.node);
         if (action.erases === true) return node.discard();
-        const records = node.kill(action.damage);
+        const { count, broken } = node.kill(action.damage);
+        const what = `${action.damage}: ${count} records were not synced`;
         // Reported later, because the run is still issuing commands.
-        if (records > 0)
-          scheduler.after(0, () =>
-            damaged(action.node, `${action.damage}: ${records} records were not synced`),
-          );
+        if (count > 0) scheduler.after(0, () => damaged(action.node, { what, broken }));
         return;
       }
       case 'stop':

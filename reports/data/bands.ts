@@ -10,6 +10,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { aimInWords, losesMemory } from '../../harness/faults/faultReports.ts';
 import { aimIn } from './faultNames.ts';
 import { visible, visibleJson } from './text.ts';
+import { brokenFileIn, type BrokenFile } from '../../harness/contract/brokenFile.ts';
 
 export interface Band {
   readonly fault: string;
@@ -27,6 +28,8 @@ export interface Band {
   readonly cutOff: readonly string[];
   /** The nodes that lost unsynced data in this power loss. */
   readonly unsynced?: readonly string[];
+  /** The files that it left truncated or torn. */
+  readonly broken?: readonly (BrokenFile & { readonly node: string })[];
   /** The leader when the fault started, if known. */
   readonly leader: string | undefined;
   /** The start event, as the nemesis recorded it. */
@@ -74,8 +77,11 @@ function extendCrash(bands: Band[], { value, timeNs }: Op): void {
 function noteDamage(open: Map<string, OpenBand>, fields: JsonObject): void {
   const id = identityOf('disk', fields);
   const [band, node] = [open.get(id), fields['node']];
-  if (band && typeof node === 'string')
-    open.set(id, { ...band, unsynced: [...(band.unsynced ?? []), visible(node, 30)] });
+  if (band === undefined || typeof node !== 'string') return;
+  const name = visible(node, 30);
+  const file = brokenFileIn(fields);
+  const broken = file && [...(band.broken ?? []), { ...file, node: name }];
+  open.set(id, { ...band, unsynced: [...(band.unsynced ?? []), name], ...(broken && { broken }) });
 }
 
 /** The bands that overlap an interval. */

@@ -15,6 +15,8 @@ export const causes = [
   'waits-for-all',
   'deposed-leader',
   'local-read',
+  'truncated-file',
+  'torn-file',
   'unsynced-write',
   'volatile-state',
   'lost-in-failover',

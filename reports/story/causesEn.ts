@@ -92,6 +92,14 @@ export const causesEn: Sentences['causes'] = {
       quorum: 'wait for R replicas, return the newest version, and fail the read if fewer respond',
     },
   },
+  'truncated-file': {
+    cause: 'a node truncated a file with synced data, and lost power before the new content was on disk',
+    fix: 'never truncate the only copy: save to a new file, and rename it over the old one once it is on disk',
+  },
+  'torn-file': {
+    cause: 'a power loss left only part of a write in a file',
+    fix: 'if replies already wait for the disk: replace the file by renaming a new one, or append records with checksums and remove a damaged end at startup',
+  },
   'unsynced-write': {
     cause: 'a node acknowledges a write before syncing it to disk',
     fix: 'call fsync after writing to the file, and reply only when it has returned',

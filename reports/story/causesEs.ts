@@ -95,6 +95,15 @@ export const causesEs: Sentences['causes'] = {
       quorum: 'espera a R réplicas, devuelve la versión más reciente, y devuelve un error si responden menos',
     },
   },
+  'truncated-file': {
+    cause:
+      'un nodo truncó un archivo con datos sincronizados, y se quedó sin energía antes de que el contenido nuevo llegara al disco',
+    fix: 'no trunques la única copia: guarda en un archivo nuevo, y renómbralo sobre el anterior cuando ya esté en el disco',
+  },
+  'torn-file': {
+    cause: 'un corte de energía dejó solo parte de una escritura en un archivo',
+    fix: 'si las respuestas ya esperan al disco: sustituye el archivo renombrando uno nuevo, o añade registros con suma de comprobación y elimina al arrancar el final dañado',
+  },
   'unsynced-write': {
     cause: 'un nodo confirma una escritura antes de sincronizarla con el disco',
     fix: 'llama a fsync después de escribir en el archivo, y responde solo cuando haya terminado',

@@ -13,6 +13,7 @@ import { overlappingFaults } from './overlap.ts';
 import { isCrash, relevantFaultOf, type RelevantFault } from './relevantFault.ts';
 import { suspectsOf } from './suspects.ts';
 import { observationsOf, type Loss, type Witness } from './witness.ts';
+import { brokenFileBehind } from './brokenFiles.ts';
 
 export interface Diagnosis {
   readonly witness: Witness;
@@ -25,6 +26,8 @@ export interface Diagnosis {
   /** What the message log shows. Only a run's first violation is looked up there. */
   readonly finding?: Finding | undefined;
   readonly cause: Cause | undefined;
+  /** The file that the cause is about. */
+  readonly file?: string;
   /** The cause that the symptom suggests. It is never shown, and only selects the violation to look up. */
   readonly suspected?: Cause | undefined;
   readonly architecture: Architecture;
@@ -55,6 +58,7 @@ export function diagnose(
       cause === 'no-messages' || (witness.kind === 'outcome' && witness.expected === 'repair');
     const fault = isIncidental || (suspect && isCleared(suspect, witness, finding)) ? undefined : suspect;
     const overlapping = overlappingFaults(witness, proof, loss, bands);
+    const broken = brokenFileBehind(cause, loss, bands);
     return {
       witness,
       fault,
@@ -62,7 +66,8 @@ export function diagnose(
       loss,
       breakpoint,
       finding,
-      cause,
+      cause: broken === undefined ? cause : `${broken.how}-file`,
+      ...(broken && { file: broken.file }),
       suspected: suspicion?.cause,
       architecture,
     };

@@ -69,7 +69,8 @@ export function explainFirst(
         run.mistake && phraseIn(run.mistake, language),
       ),
     });
-  if (advice) rows.push({ label: labels.cause, text: forArchitecture(advice.cause) });
+  const file = diagnosis.file === undefined ? '' : `: ${visible(diagnosis.file, 80)}`;
+  if (advice) rows.push({ label: labels.cause, text: forArchitecture(advice.cause) + file });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));

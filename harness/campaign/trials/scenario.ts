@@ -4,6 +4,7 @@ import { choose } from '../../text/choice.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { losesPower } from '../../faults/disk.ts';
 import { asTriggered } from '../../faults/triggered.ts';
 import type { Invocation } from '../../generator/generator.ts';
 import { exhausted } from '../../generator/leaves.ts';
@@ -44,6 +45,8 @@ export interface Scenario {
   readonly hasStrictSockets?: boolean;
   /** Whether the disks of a `--system` are synced once it is ready. Absent in scenarios from before they were. */
   readonly hasDurableSetup?: boolean;
+  /** Whether a power loss can leave a program's file truncated or torn. Absent in scenarios from before it could. */
+  readonly breaksFiles?: boolean;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
@@ -93,6 +96,7 @@ export function recordSeed<Model extends System>(
       sparesKeys: true,
       hasStrictSockets: true,
       ...(config.system !== undefined && { hasDurableSetup: true }),
+      ...(losesPower(config.faults) && { breaksFiles: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.script && {
         rounds: plan.script.rounds,
@@ -112,6 +116,7 @@ export function planScenario<Model extends System>(
     ...plan.personality,
     hasLenientSockets: scenario.hasStrictSockets !== true,
     hasVolatileSetup: scenario.hasDurableSetup !== true,
+    revertsFiles: scenario.breaksFiles !== true,
   };
   return { ...plan, personality };
 }

@@ -60,7 +60,7 @@ export function addRunFlags(command: Command): Command {
     ],
     'Faults and network:': [
       flag('fault-interval', { byDefault: `${faultIntervalSeconds}s` }),
-      new Option('--torn-writes', 'a disk fault keeps some unsynced sectors and loses others'),
+      flag('torn-writes'),
       new Option('--host-faults', 'allow faults on the hosts that your test lists'),
       flag('schedule'),
       flag('latency'),

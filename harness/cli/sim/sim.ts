@@ -81,6 +81,7 @@ function addSimFlags(command: Command): Command {
       new Option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`),
       flag('faults', { byDefault: 'random' }),
       flag('fault-interval', { byDefault: 'random' }),
+      flag('torn-writes'),
       flag('schedule'),
       flag('latency', { byDefault: 'random' }),
     ],

@@ -15,6 +15,8 @@ import type { Watchdog } from '../watchdog.ts';
 import { HostedSockets } from './hostedSockets.ts';
 import type { Call, CallEnd, MachineFacts } from './protocol.ts';
 import type { WorkerLine } from './workerLine.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
 
 export interface HostParts {
   readonly line: WorkerLine;
@@ -62,7 +64,7 @@ export class HostedNode {
       if (kind === 'create') this.result = this.create(first as MachineFacts);
       else if (latest?.guest === undefined) return;
       else if (kind === 'ended') end(latest);
-      else if (kind === 'losePower') this.result = latest.guest.losePower?.() ?? latest.files.losePower();
+      else if (kind === 'losePower') this.result = losePower(latest, first as PowerCut);
       else if (kind === 'peek') this.result = peek(latest, first as FolderName, second as string);
       else {
         const { guest } = latest;
@@ -129,6 +131,7 @@ export class HostedNode {
         if (facts.sharedFolder !== null) unsupported('a shared folder in JavaScript');
         return incarnation.files;
       },
+      losesPowerAtCall: () => facts.losesPower && incarnation.isAlive && line.ask('fileCall') === true,
       monotonicUs: () => this.nowUs,
       wallMs: () => this.wallMs,
       schedule: (delayUs, run) => {
@@ -177,6 +180,10 @@ function end(incarnation: Incarnation): void {
   incarnation.isAlive = false;
   incarnation.timers.clear();
   incarnation.guest?.ended?.();
+}
+
+function losePower({ guest, files }: Incarnation, cut: PowerCut): DiskLoss {
+  return guest?.losePower?.(cut) ?? files.losePower(cut);
 }
 
 function peek({ guest, files, facts }: Incarnation, folder: FolderName, rest: string): unknown {

@@ -8,6 +8,10 @@ import type { WatchdogReport } from '../watchdog.ts';
 import { Overran, type Host } from './host.ts';
 import type { MachineFacts } from './protocol.ts';
 import type { SourceNote } from '../source/notes.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
+import { fieldsOf } from '../../base/json.ts';
+import { brokenFileIn } from '../../contract/brokenFile.ts';
 
 const sharedFolders = new WeakMap<object, number>();
 let lastSharedFolder = 0;
@@ -32,6 +36,7 @@ export class RemoteGuest implements Guest {
       schedule: (id: number, delayUs: number) => machine.schedule(delayUs, () => this.call(['timer', id])),
       output: (stream: OutputStream, text: string) => machine.write(stream, text),
       note: (note: SourceNote) => machine.note(note),
+      fileCall: () => machine.losesPowerAtCall(),
       calls: (count: number) => machine.countCalls(count),
       exit: (why: string) => {
         this.hasEnded = true;
@@ -64,9 +69,12 @@ export class RemoteGuest implements Guest {
     this.call(['ended']);
   }
 
-  losePower(): number {
-    const lost = this.call(['losePower']);
-    return Number.isSafeInteger(lost) ? Math.max(0, lost as number) : 0;
+  losePower(cut: PowerCut): DiskLoss {
+    const { count, broken } = fieldsOf(this.call(['losePower', cut]));
+    return {
+      count: Number.isSafeInteger(count) ? Math.max(0, count as number) : 0,
+      broken: brokenFileIn(broken),
+    };
   }
 
   readonly peek: Peek = (folder, rest) => {

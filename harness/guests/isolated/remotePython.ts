@@ -11,6 +11,8 @@ import type { Host } from './host.ts';
 import { RemoteGuest } from './remoteGuest.ts';
 import { asLifePaths, asLifeReply } from './replies.ts';
 import { StepBudget } from './stepBudget.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
 
 export class RemotePython implements PythonProcess {
   readonly isRemote = true;
@@ -75,8 +77,8 @@ export class RemotePython implements PythonProcess {
 
   readonly peek: Peek = (folder, rest) => this.hosted.peek(folder, rest);
 
-  losePower(): number {
-    return this.hosted.losePower();
+  losePower(cut: PowerCut): DiskLoss {
+    return this.hosted.losePower(cut);
   }
 
   private guard<T>(wait: () => T): T | undefined {

@@ -26,6 +26,7 @@ const isTuple =
 
 const commonEffects: EffectDetails = {
   flush: [],
+  fileCall: [],
   output: [isOneOf('stdout', 'stderr'), isText],
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],
@@ -62,6 +63,7 @@ const lifeEffects: EffectDetails = {
   preempted: [isOneOf(1, -1)],
   // The worker only passes these on to the host.
   sync: [(inode) => inode === null || isName(inode)],
+  resized: [isName, isCount],
   keepSynced: [areNames],
 };
 

@@ -108,7 +108,7 @@ export class SyncFs {
     const at = open.flags & O_APPEND ? file.content.length : (position ?? open.position);
     file.write(buffer, at);
     if (position === null) open.position = at + buffer.length;
-    if (open.flags & (O_SYNC | O_DSYNC)) file.sync();
+    if (open.flags & (O_SYNC | O_DSYNC)) this.fsync(fd);
     return buffer.length;
   }
 
@@ -117,7 +117,8 @@ export class SyncFs {
   }
 
   fsync(fd: number): void {
-    if (this.#open.get(fd)?.entry !== 'directory') this.#file(fd, 'fsync')[1].sync();
+    this.#requirePower();
+    if (this.#open.get(fd)?.entry !== 'directory') this.#file(fd, 'fsync')[1].fsync();
   }
 
   fdatasync(fd: number): void {
@@ -221,6 +222,7 @@ export class SyncFs {
   }
 
   rename(from: Path, to: Path): void {
+    this.#requirePower();
     const [path, entry] = this.#existing(from, 'rename');
     if (entry === 'directory') this.#machine.unsupported(message('rename-directory').text);
     if (this.#resolve(to) === path) return;
@@ -265,6 +267,13 @@ export class SyncFs {
     const files = this.#machine.files();
     if (files.get(dirname(path)) !== 'directory') fail('ENOENT', syscall, path);
     files.set(path, entry);
+  }
+
+  #requirePower(): void {
+    if (!this.#machine.losesPowerAtCall()) return;
+    this.#machine.exit('lost power');
+    // Unwinds the guest's stack. Whatever still runs has no effect.
+    throw new Error('the process has exited');
   }
 
   #file(fd: number, syscall: string): readonly [OpenFile, VirtualFile] {

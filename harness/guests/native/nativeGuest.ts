@@ -17,6 +17,8 @@ import { ThreadScheduler } from './kernel/threadScheduler.ts';
 import { LastWords } from './lastWords.ts';
 import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped, type Start } from './spawn.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
 
 export interface NativeSettings extends DiskSettings {
   readonly vdso: Buffer;
@@ -110,8 +112,8 @@ export class NativeGuest implements Guest {
     this.kernel.disk.files.durable?.sync(null);
   }
 
-  losePower(): number {
-    return this.kernel.disk.files.losePower();
+  losePower(cut: PowerCut): DiskLoss {
+    return this.kernel.disk.files.losePower(cut);
   }
 
   /** The program's own errors stay in its processes, so this is a refusal or an error of Ordeal's. */

@@ -11,6 +11,8 @@ import { dataDirectory } from '../virtualProcess.ts';
 import type { LifeSettings } from './protocol.ts';
 import type { Exchange, LifePaths, PythonProcess } from './pythonProcess.ts';
 import type { SourceNote } from '../source/notes.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
 
 /** How much of stderr explains an exit code. */
 const tail = { characters: 2000, lines: 3 };
@@ -46,6 +48,8 @@ export class PythonGuest implements Guest {
     this.effects = {
       ...socketEffects(machine, (event) => this.step(event), onTaken),
       sync: (inode: string | null) => this.process.onDisk(['sync', inode]),
+      resized: (inode: string, size: number) => this.process.onDisk(['resized', inode, size]),
+      fileCall: () => machine.losesPowerAtCall(),
       keepSynced: (files: readonly string[]) => this.process.onDisk(['keepSynced', files]),
       flush: () => undefined,
       preempted: (change: number) => (this.preempted += change),
@@ -107,8 +111,8 @@ export class PythonGuest implements Guest {
     this.process.syncDisk?.();
   }
 
-  losePower(): number {
-    return this.process.losePower();
+  losePower(cut: PowerCut): DiskLoss {
+    return this.process.losePower(cut);
   }
 
   /** The program's own errors stay in its process, so this one is Ordeal's. */

@@ -8,6 +8,8 @@ import { PipePair } from '../pipePair.ts';
 import { explainDeath } from './death.ts';
 import type { ForkServer, Life, Remains } from './forkServer.ts';
 import type { LifeReply } from './protocol.ts';
+import type { DiskLoss } from '../../simulator/virtualCluster.ts';
+import type { PowerCut } from '../powerCut.ts';
 
 /** Real paths, as the process sees them. */
 export interface LifePaths {
@@ -37,7 +39,7 @@ export interface PythonProcess {
   end(): void;
   /** As in `Guest`. */
   readonly peek: Peek;
-  losePower(): number;
+  losePower(cut: PowerCut): DiskLoss;
   syncDisk?(): void;
 }
 
@@ -103,8 +105,8 @@ export class ForkedProcess implements PythonProcess {
 
   readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);
 
-  losePower(): number {
-    return this.files.losePower();
+  losePower(cut: PowerCut): DiskLoss {
+    return this.files.losePower(cut);
   }
 
   syncDisk(): void {

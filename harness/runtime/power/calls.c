@@ -143,7 +143,10 @@ static void let_survive(const struct stat *status) {
 static void on_synced(const struct stat *status) {
   for (Disk *disk = disks; disk < disks + disk_count; disk++) {
     const File *file = find_file(disk, status);
-    if (file != NULL) disk->synced += file->writes;
+    if (file != NULL) {
+      disk->synced += file->writes;
+      note_synced(disk, file);
+    }
     on_stray_synced(disk, status);
   }
   let_survive(status);

@@ -2,12 +2,14 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
+import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Damage, DiskWrites, PowerLoss } from '../../contract/runtime.ts';
 import { compileUnplug } from './unplug.ts';
+import { brokenFileIn } from '../../contract/brokenFile.ts';
 
-/** Why a power loss left a disk alone, by the last word of the watcher's answer. */
+/** Why a power loss left a disk alone, by the third word of the watcher's answer. */
 const obstacles: Readonly<Record<string, string>> = {
   shared: 'another node writes to its folder',
   hidden: 'Ordeal may not inspect its processes, or they are 32-bit programs',
@@ -98,12 +100,15 @@ export class Disks {
 
   /** Damages what a dead node had not synced. Throws if it is unknown what that is. */
   async losePower(disk: number, damage: Damage, seed: number): Promise<PowerLoss> {
-    const [lost, files, sight = ''] = (await this.ask(`lose ${disk} ${damage} ${seed}`)).split(' ');
+    const answer = await this.ask(`lose ${disk} ${damage} ${seed}`);
+    const [lost, files, sight = '', how = '', hexPath = ''] = answer.split(' ');
     const [bytes, obstacle] = [Number(lost), obstacles[sight]];
     if (bytes === 0 && obstacle !== undefined)
       throw new Error(`the disk was left unchanged, because ${obstacle}`);
     const where = files === '1' ? '1 file' : `${files} files`;
-    return { bytes, what: `${damage}: ${bytes} unsynced bytes were lost, in ${where}` };
+    const what = `${damage}: ${bytes} unsynced bytes were lost, in ${where}`;
+    const broken = brokenFileIn({ file: basename(Buffer.from(hexPath, 'hex').toString()), how });
+    return { bytes, what, ...(broken && { broken }) };
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,7 @@
 /*
  * Applies a power loss to the files of a dead node. Only two kinds of bytes are touched: those beyond the kept size, and
- * those that differ from their saved page. Neither can have been synced.
+ * those that differ from their saved page. Neither can have been synced. The rule is that of survival.ts, down to the
+ * order of the random choices, so that a test can compare the two.
  */
 #include "unplug.h"
 
@@ -11,7 +12,14 @@ enum { SECTOR_BYTES = 512 };
 
 static off_t smaller(off_t one, off_t other) { return one < other ? one : other; }
 
-static off_t random_below(off_t limit) { return (((off_t)random() << 31) | random()) % limit; }
+/* Park and Miller's generator, which unlike `random` is the same in every C library. */
+enum { RANDOM_FACTOR = 48271, RANDOM_MODULUS = 2147483647 };
+static long long random_state;
+
+static off_t random_below(off_t limit) {
+  random_state = random_state * RANDOM_FACTOR % RANDOM_MODULUS;
+  return random_state % limit;
+}
 
 static void flip_bit(int fd, off_t at) {
   char byte;
@@ -20,15 +28,17 @@ static void flip_bit(int fd, off_t at) {
   must(pwrite(fd, &byte, 1, at), "write");
 }
 
-/* Returns the number of bytes that were lost. */
-static long undo_sector(int fd, off_t at, const char *old, off_t length, Damage damage) {
+/* Returns the number of bytes that were lost. Sets `is_torn` if the sector is not left as it was. */
+static long undo_sector(int fd, off_t at, const char *old, off_t length, Damage damage, bool *is_torn) {
   char now[SECTOR_BYTES];
-  if (damage != CUT && random_below(2) == 0) return 0;
   length = must(pread(fd, now, length, at), "read");
   long changed = 0, last = 0;
   for (long i = 0; i < length; i++)
     if (now[i] != old[i]) changed++, last = i;
   if (changed == 0) return 0;
+  bool survives = damage != CUT && random_below(2) == 0;
+  *is_torn |= survives || damage == FLIP;
+  if (survives) return 0;
   if (damage == FLIP) {
     flip_bit(fd, at + last);
     return 1;
@@ -37,56 +47,62 @@ static long undo_sector(int fd, off_t at, const char *old, off_t length, Damage 
   return changed;
 }
 
-static long long undo_overwrites(int fd, const File *file, off_t kept_size, Damage damage) {
+static long long undo_overwrites(int fd, const File *file, off_t kept_size, Damage damage, bool *is_torn) {
   long long lost = 0;
   for (const Page *page = file->pages; page < file->pages + file->page_count; page++)
     for (off_t at = page->at; at < smaller(page->at + PAGE_BYTES, kept_size); at += SECTOR_BYTES)
-      lost += undo_sector(fd, at, page->bytes + (at - page->at), smaller(SECTOR_BYTES, kept_size - at), damage);
+      lost += undo_sector(fd, at, page->bytes + (at - page->at), smaller(SECTOR_BYTES, kept_size - at), damage, is_torn);
   return lost;
 }
 
 /* A torn file ends anywhere in its new part, in which sectors that never arrived read as zeros. */
-static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage) {
+static long long undo_growth(int fd, off_t kept_size, off_t size, Damage damage, bool *is_torn) {
   static const char zeros[SECTOR_BYTES];
   if (size == kept_size) return 0;
   if (damage == FLIP) {
     flip_bit(fd, kept_size + random_below(size - kept_size));
+    *is_torn = true;
     return 1;
   }
   off_t end = kept_size + (damage == TEAR ? random_below(smaller(size - kept_size, TORN_BYTES_MAX) + 1) : 0);
   must(ftruncate(fd, end), "truncate");
+  *is_torn |= end > kept_size;
   long long lost = size - end;
   for (off_t at = kept_size, next; at < end; at = next) {
     next = smaller(at - at % SECTOR_BYTES + SECTOR_BYTES, end);
-    lost += undo_sector(fd, at, zeros, next - at, TEAR);
+    lost += undo_sector(fd, at, zeros, next - at, TEAR, is_torn);
   }
   return lost;
 }
 
-static long long undo_file(const File *file, Damage damage) {
+static void undo_file(Disk *disk, const File *file, Damage damage, Loss *loss) {
   char path[32];
   sprintf(path, "/proc/self/fd/%d", file->fd);
   /* Opening through the program's own mount allows no more than its sandbox did. A read-only file survives. */
   int fd = open(path, O_RDWR);
-  if (fd < 0) return 0;
+  if (fd < 0) return;
   off_t size = must(lseek(fd, 0, SEEK_END), "seek"), kept_size = smaller(file->kept_size, size);
-  long long lost = undo_overwrites(fd, file, kept_size, damage);
-  lost += undo_growth(fd, kept_size, size, damage);
+  bool is_torn = false;
+  long long lost = undo_overwrites(fd, file, kept_size, damage, &is_torn);
+  lost += undo_growth(fd, kept_size, size, damage, &is_torn);
   close(fd);
-  return lost;
+  loss->bytes += lost;
+  loss->files += lost > 0;
+
+  const Synced *synced = find_synced(disk, file);
+  if (lost == 0 || synced == NULL || loss->how != NULL) return;
+  bool is_truncated = kept_size < synced->size;
+  if ((is_truncated || is_torn) && readlink(path, loss->path, sizeof loss->path - 1) > 0)
+    loss->how = is_truncated ? "truncated" : "torn";
 }
 
 /* What is left afterwards is on the disk for good. */
 Loss lose_power(Disk *disk, Damage damage, unsigned seed) {
-  Loss loss = {0, 0};
-  srandom(seed);
+  Loss loss = {0};
+  random_state = seed % (RANDOM_MODULUS - 1) + 1;
   forget_deleted(disk);
   spare_strays(disk);
-  for (int i = 0; i < disk->file_count && !disk->is_shared; i++) {
-    long long bytes = undo_file(disk->files[i], damage);
-    loss.bytes += bytes;
-    loss.files += bytes > 0;
-  }
+  for (int i = 0; i < disk->file_count && !disk->is_shared; i++) undo_file(disk, disk->files[i], damage, &loss);
   forget_all(disk);
   return loss;
 }

@@ -59,6 +59,16 @@ typedef struct {
   bool is_outside;
 } File;
 
+/* A file that the program has synced. It serves only to explain a loss. */
+typedef struct {
+  dev_t device;
+  ino_t inode;
+  /* Tells it from a later file with the same inode. 0 on a file system that has none. */
+  long birth_ns;
+  /* How much of it is on the disk for good. */
+  off_t size;
+} Synced;
+
 /* Whether a power loss can undo a write, or why not. */
 typedef enum {
   FOLLOWED,
@@ -101,6 +111,9 @@ typedef struct {
   /* Oldest first. */
   File *files[FILES_MAX];
   int file_count, page_count;
+  /* A ring of the latest. */
+  Synced synced_files[FILES_MAX];
+  int next_synced;
   bool is_down;
   /* `fsync` and `fdatasync` count, but return without waiting for the real disk. */
   bool is_instant;
@@ -132,6 +145,9 @@ typedef enum { CUT, TEAR, FLIP } Damage;
 typedef struct {
   long long bytes;
   int files;
+  /* As in ../../contract/brokenFile.ts; NULL if no file is broken. */
+  const char *how;
+  char path[PATH_MAX];
 } Loss;
 
 /* unplug.c */
@@ -154,6 +170,8 @@ extern int disk_count;
 File *find_file(Disk *disk, const struct stat *status);
 File *add_file(Disk *disk, const char *path, const struct stat *status);
 void save_range(Disk *disk, File *file, off_t at, off_t length);
+Synced *find_synced(Disk *disk, const File *file);
+void note_synced(Disk *disk, const File *file);
 void forget_file(Disk *disk, File *file);
 void forget_all(Disk *disk);
 void forget_deleted(Disk *disk);

@@ -91,9 +91,31 @@ void save_range(Disk *disk, File *file, off_t at, off_t length) {
   if (!is_saved) forget_file(disk, file);
 }
 
+static long birth_ns_of(const File *file) {
+  struct statx status;
+  if (statx(file->fd, "", AT_EMPTY_PATH, STATX_BTIME, &status) < 0 || !(status.stx_mask & STATX_BTIME)) return 0;
+  return status.stx_btime.tv_sec * 1000000000L + status.stx_btime.tv_nsec;
+}
+
+Synced *find_synced(Disk *disk, const File *file) {
+  long birth_ns = birth_ns_of(file);
+  for (Synced *one = disk->synced_files; one < disk->synced_files + FILES_MAX; one++)
+    if (one->inode == file->inode && one->device == file->device && one->birth_ns == birth_ns) return one;
+  return NULL;
+}
+
+/* Its size is set when the file is forgotten. */
+void note_synced(Disk *disk, const File *file) {
+  if (find_synced(disk, file) != NULL) return;
+  disk->synced_files[disk->next_synced] = (Synced){file->device, file->inode, birth_ns_of(file), 0};
+  disk->next_synced = (disk->next_synced + 1) % FILES_MAX;
+}
+
 /* Does nothing for NULL. */
 void forget_file(Disk *disk, File *file) {
   if (file == NULL) return;
+  Synced *synced = find_synced(disk, file);
+  if (synced != NULL) synced->size = lseek(file->fd, 0, SEEK_END);
   int index = 0;
   while (disk->files[index] != file) index++;
   memmove(disk->files + index, disk->files + index + 1, (--disk->file_count - index) * sizeof file);

@@ -90,7 +90,13 @@ static void answer_loss(Disk *disk, const char *damage, unsigned seed) {
   await_threads(disk);
   on_up(disk);
   Loss loss = lose_power(disk, strcmp(damage, "tear") == 0 ? TEAR : strcmp(damage, "flip") == 0 ? FLIP : CUT, seed);
-  dprintf(STDOUT_FILENO, "%lld %d %s\n", loss.bytes, loss.files, disk->is_shared ? "shared" : disk->is_hidden ? "hidden" : "seen");
+  printf("%lld %d %s", loss.bytes, loss.files, disk->is_shared ? "shared" : disk->is_hidden ? "hidden" : "seen");
+  if (loss.how != NULL) {
+    printf(" %s ", loss.how);
+    for (const char *byte = loss.path; *byte != 0; byte++) printf("%02x", (unsigned char)*byte);
+  }
+  printf("\n");
+  fflush(stdout);
   disk->is_hidden = false;
   on_down(disk);
 }

@@ -20,7 +20,6 @@ export const processRuntime: RuntimeAbilities = {
     if (kind === 'disks') return ifMissing(message('power-loss-needs'), missingForPowerLoss());
     return kind === 'clocks' ? ifMissing(message('clocks-need'), missingForFaketime()) : undefined;
   },
-  tearsOnlyIfAsked: ({ access }) => access.isHosted !== true,
 };
 
 function ifMissing(needs: Phrase, missing: readonly string[]): Phrase | undefined {

@@ -327,7 +327,7 @@ export class ProcessCluster implements DrivenCluster {
 
   private async losePower(node: NodeId, damage: Damage): Promise<void> {
     const loss = await this.slot(node).losePower(damage, this.diskPrng);
-    if (loss !== null) this.watchers.forEach((watcher) => watcher.onDamaged?.(node, loss.what, loss.bytes));
+    if (loss !== null) this.watchers.forEach((watcher) => watcher.onDamaged?.(node, loss));
     await this.reportWrites(node);
   }
 

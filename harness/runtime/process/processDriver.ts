@@ -7,7 +7,15 @@ import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
-import type { ClusterAction, Command, DiskWrites, Held, Report, Run } from '../../contract/runtime.ts';
+import type {
+  ClusterAction,
+  Command,
+  DiskWrites,
+  Held,
+  Report,
+  Run,
+  PowerLoss,
+} from '../../contract/runtime.ts';
 import type { ClientCapture } from './capture/clientCapture.ts';
 import { PreciseTimer } from './preciseTimer.ts';
 import { awaitFirstWrite } from './firstWriteWait.ts';
@@ -34,7 +42,7 @@ export interface ClusterWatcher {
   readonly onExited: (node: NodeId, why: string, failure?: ProcessFailure) => void;
   readonly onNotStarted?: (node: NodeId, failure: ProcessFailure) => void;
   /** Called when a kill has damaged unsynced data. */
-  readonly onDamaged?: (node: NodeId, what: string, bytes?: number) => void;
+  readonly onDamaged?: (node: NodeId, loss: PowerLoss) => void;
   readonly onWrites?: (node: NodeId, writes: DiskWrites) => void;
   readonly onHeld?: (held: Held) => void;
   readonly onLeaseLost?: (node: NodeId, why: string) => void;
@@ -127,7 +135,7 @@ class ProcessDriver {
       onExited: (node, why, failure) =>
         this.report({ kind: 'exited', node, why, ...(failure && { failure }) }),
       onNotStarted: (node, failure) => this.report({ kind: 'not-started', node, failure }),
-      onDamaged: (node, what, bytes) => this.report({ kind: 'damaged', node, what, bytes }),
+      onDamaged: (node, loss) => this.report({ kind: 'damaged', node, ...loss }),
       onWrites: (node, writes) => this.report({ kind: 'writes', node, writes }),
       onHeld: (held) => this.report({ kind: 'held', ...held }),
       onLeaseLost: (node, why) => this.report({ kind: 'lease-lost', node, why }),

@@ -109,7 +109,7 @@ describe('the real and the simulated plan', () => {
     assert.deepEqual(planRun(target, { faults: 'slow' }, simRuntime).config.faults, ['slow']);
   });
 
-  it('differ in that a real program gets torn writes only on request', async function () {
+  it('agree that a program gets torn writes only on request', async function () {
     needs(this, missingForPowerLoss());
     const target = await fixedPorts({ seed: 1 });
     const settings = { faults: 'disk', faultInterval: 1, seed: 1 };
@@ -117,7 +117,11 @@ describe('the real and the simulated plan', () => {
       new Set(config.schedule.map(({ params }) => params['damage']));
     assert.deepEqual(damagesOf(planRun(target, settings)), new Set(['cut']));
     assert.deepEqual(damagesOf(planRun(target, { ...settings, tornWrites: true })), new Set(['tear']));
-    assert.deepEqual(damagesOf(planRun(target, settings, simRuntime)), new Set(['cut', 'tear', 'flip']));
+    assert.deepEqual(damagesOf(planRun(target, settings, simRuntime)), new Set(['cut']));
+    assert.deepEqual(
+      damagesOf(planRun(target, { ...settings, tornWrites: true }, simRuntime)),
+      new Set(['tear']),
+    );
     assert.throws(() => planRun(target, { tornWrites: true }), /--torn-writes needs --faults disk/);
     assert.ok(!planRun(target, { faults: 'all' }).config.faults.includes('disk'));
   });

@@ -84,7 +84,7 @@ describe('the nemesis and disks', () => {
       { kind: 'kill', node: n1, damage: 'tear' },
       { kind: 'kill', node: n2, damage: 'tear' },
     ]);
-    for (const node of found) nemesis.damaged(node, 'tear: 3 records were not synced');
+    for (const node of found) nemesis.damaged(node, { what: 'tear: 3 records were not synced' });
     return nemesis.performed([]).events;
   }
 

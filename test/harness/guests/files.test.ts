@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { VirtualFile } from '../../../harness/guests/files.ts';
+import { cutPower } from '../../../harness/guests/powerCut.ts';
 
 const step = fc.oneof(
   fc.record({
@@ -13,7 +14,7 @@ const step = fc.oneof(
 );
 
 describe('a virtual file', () => {
-  it('behaves like a list of bytes that is copied at every sync', () => {
+  it('behaves like a list of bytes that is copied at every sync, and whose copy a truncation cuts too', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
         const file = new VirtualFile();
@@ -28,8 +29,10 @@ describe('a virtual file', () => {
           } else if (one.kind === 'truncate') {
             file.truncate(one.size);
             content = resized(one.size);
+            durable = durable?.slice(0, one.size);
           } else {
-            file[one.kind]();
+            if (one.kind === 'sync') file.sync();
+            else cutPower([file.atRisk('f')], { damage: 'cut', seed: '1' });
             content = durable = one.kind === 'sync' ? content : durable;
           }
           assert.deepEqual([...file.content], content);

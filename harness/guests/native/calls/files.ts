@@ -34,6 +34,7 @@ import {
   performWithPaths,
   requireOwn,
   unlessFull,
+  untilPowerFails,
 } from './locations.ts';
 
 const RWF = { DSYNC: 2, SYNC: 4, APPEND: 16 } as const;
@@ -71,6 +72,7 @@ function reopen(caller: Caller, fd: number, { location, inode, listing }: DiskFi
   file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
   file.listing = listing && { entries: [], position: 0 };
   const result = performWithPaths(caller, 'openat', AT.FDCWD, `/proc/self/fd/${fd}`, flags & ~O.DIRECT, 0);
+  if (result >= 0 && has(flags, O.TRUNC)) noteSize(caller, file, 0);
   return caller.process.descriptors.set(result, file);
 }
 
@@ -96,15 +98,21 @@ function openOnDisk(caller: Caller, location: Location, flags: number, mode: num
   else if (has(flags, O.TRUNC)) noteModified(caller, real);
   const file = new DiskFile(location, kernel.disk.inodeOf(before ?? statsOfDescriptor(process.pid, fd)));
   file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  if (has(flags, O.TRUNC)) noteSize(caller, file, 0);
   if (before?.isDirectory() === true) file.listing = { entries: [], position: 0 };
   return process.descriptors.set(fd, file);
+}
+
+function noteSize({ kernel }: Caller, { location, inode }: DiskFile, size: number): void {
+  if (location.origin === 'own') kernel.disk.files.durable?.resized(inode.realNumber, size);
 }
 
 /** Takes time, so that other threads run and the power can fail before it is done. Null stands for all files. */
 function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
   if (file !== null && isSink(file.location)) return -errno.EINVAL;
+  if (kernel.machine.losesPowerAtCall()) return untilPowerFails;
   return kernel.after(kernel.machine.prng.int(syncNs.shortest, syncNs.longest), () => {
-    kernel.disk.files.durable?.sync(file && file.inode.realNumber);
+    kernel.disk.files.durable?.fsync(file && file.inode.realNumber);
     return result;
   });
 }
@@ -168,13 +176,20 @@ export const fileCalls: Calls = {
         : refuseCall('pwritev2');
     },
   ),
-  ftruncate: call([diskFile], changeFile),
+  ftruncate: call([diskFile, long], (caller, file, length) => {
+    const outcome = changeFile(caller, file);
+    const hasFailed = typeof outcome === 'number' && outcome < 0;
+    if (!hasFailed) noteSize(caller, file, length);
+    return outcome;
+  }),
   fallocate: call([diskFile, int, long, long], allocate),
   truncate: call([text, long], (caller, path, length) => {
     const location = locate(caller, AT.FDCWD, path);
     requireOwn(location);
     noteModified(caller, location.real);
-    return performWithPaths(caller, 'truncate', location.real, length);
+    const result = performWithPaths(caller, 'truncate', location.real, length);
+    if (result === 0) caller.kernel.disk.files.durable?.resized(String(statsAt(location.real)?.ino), length);
+    return result;
   }),
   fadvise64: 'unobserved',
   readahead: 'unobserved',

@@ -19,6 +19,7 @@ import {
   noteModified,
   performWithPaths,
   requireOwn,
+  untilPowerFails,
 } from './locations.ts';
 
 /** Offsets in `struct linux_dirent64`. */
@@ -71,6 +72,7 @@ function rename(
   path: string,
   flags = 0,
 ): Outcome {
+  if (caller.kernel.machine.losesPowerAtCall()) return untilPowerFails;
   const [from, to] = [locateEntry(caller, oldFolder, oldPath), locateEntry(caller, folder, path)];
   return rearrange(caller, [from, to], () =>
     performWithPaths(caller, 'renameat2', AT.FDCWD, from.real, AT.FDCWD, to.real, flags),

@@ -11,6 +11,7 @@ import { errno, fail } from '../errors.ts';
 import type { Outcome } from '../kernel/tasks.ts';
 import { nameOfCall, type CallName } from '../x64/callNumbers.ts';
 import type { Caller } from './call.ts';
+import type { Wait } from '../kernel/tasks.ts';
 
 export const AT = {
   FDCWD: -100,
@@ -116,3 +117,6 @@ function contentOf({ kernel, process, memory }: Caller, path: ChangingFile): str
     }
   }
 }
+
+/** The outcome of a call at which the node loses power. It is killed after this step. */
+export const untilPowerFails: Wait = { untilNs: Infinity, finish: () => -errno.EIO };

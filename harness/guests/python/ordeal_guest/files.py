@@ -42,7 +42,7 @@ def install() -> None:
         refusals.watchers[event] = lambda path, *_: _on_change(path)
     refusals.watchers["os.link"] = _on_link
     refusals.watchers["os.mkdir"] = _on_folder
-    refusals.watchers["os.rename"] = lambda *details: list(map(_on_change, details[:2]))
+    refusals.watchers["os.rename"] = _on_rename
     refusals.watchers["sqlite3.connect"] = _on_database
     when_imported("sqlite3", sqlite.patch)
 
@@ -107,6 +107,12 @@ def _on_link(source: Any, *_: object) -> None:
     # The simulator finds a synced file by its name, and this one had none.
     if os.fsdecode(source).startswith("/proc/"):
         syncs.cannot_follow("O_TMPFILE")
+
+
+def _on_rename(source: Any, target: Any, *_: object) -> None:
+    _on_change(source)
+    _on_change(target)
+    syncs.require_power()
 
 
 def _on_folder(path: Any, *_: object) -> None:

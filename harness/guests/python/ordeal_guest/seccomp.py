@@ -17,6 +17,7 @@ _CALL_AT, _ARCHITECTURE_AT, _ARGUMENTS_AT = 0, 4, 16
 class Processor(NamedTuple):
     audit_architecture: int
     # The offsets in `ucontext_t` of the registers for a call's first argument and for its result.
+    # That of the second argument follows the first.
     argument_at: int
     result_at: int
     calls: dict[str, int]
@@ -32,11 +33,17 @@ class Rule(NamedTuple):
 _PROCESSORS = {
     "x86_64": Processor(
         0xC000003E, 104, 144,
-        dict(socket=41, fsync=74, fdatasync=75, sync=162, syncfs=306, msync=26, openat=257, pwritev2=328),
+        dict(
+            socket=41, fsync=74, fdatasync=75, sync=162, syncfs=306, msync=26, openat=257, pwritev2=328,
+            ftruncate=77,
+        ),
     ),
     "aarch64": Processor(
         0xC00000B7, 184, 184,
-        dict(socket=198, fsync=82, fdatasync=83, sync=81, syncfs=267, msync=227, openat=56, pwritev2=287),
+        dict(
+            socket=198, fsync=82, fdatasync=83, sync=81, syncfs=267, msync=227, openat=56, pwritev2=287,
+            ftruncate=46,
+        ),
     ),
 }
 processor = _PROCESSORS.get(os.uname().machine) if sys.platform == "linux" else None

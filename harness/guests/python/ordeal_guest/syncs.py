@@ -13,9 +13,9 @@ import struct
 from signal import SIGSYS
 from typing import Any
 
-from . import host, program, seccomp
+from . import host, program, seccomp, truncations
 from .refusals import refuse
-from .seccomp import HAS_BITS, TRAP, Rule
+from .seccomp import ALLOW, EQUALS, HAS_BITS, TRAP, Rule
 
 # They may write through a mapping, or sync in threads of their own.
 _STORES_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
@@ -23,7 +23,7 @@ _STORES_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", 
 _CALLING_C = "apsw", "cffi", "ctypes", "posix"
 
 # What a trapped call does. The filter passes it to the handler; that of watchdog.py passes 0.
-_OPENS_SOCKET, _SYNCS_FILE, _SYNCS_ALL, _WRITES_SYNCHRONOUSLY = range(4)
+_OPENS_SOCKET, _SYNCS_FILE, _SYNCS_ALL, _WRITES_SYNCHRONOUSLY, _TRUNCATES = range(5)
 _MS_SYNC, _RWF_DSYNC, _RWF_SYNC, _SA_SIGINFO = 4, 2, 4, 4
 _SI_ERRNO_AT = 4
 _RULES = [
@@ -34,6 +34,8 @@ _RULES = [
     Rule("msync", TRAP | _SYNCS_ALL, (2, HAS_BITS, _MS_SYNC)),
     Rule("openat", TRAP | _WRITES_SYNCHRONOUSLY, (2, HAS_BITS, os.O_DSYNC)),
     Rule("pwritev2", TRAP | _WRITES_SYNCHRONOUSLY, (5, HAS_BITS, _RWF_DSYNC | _RWF_SYNC)),
+    Rule("ftruncate", ALLOW, (2, EQUALS, truncations.OWN_CALL)),
+    Rule("ftruncate", TRAP | _TRUNCATES),
 ]
 
 # Whether this run has a power loss.
@@ -48,6 +50,7 @@ def follow() -> None:
     """At the start of a life that may lose power."""
     global are_followed, are_trapped, _handler
     are_followed = True
+    truncations.follow()
     are_trapped = seccomp.install(_RULES)
     if are_trapped:
         _handler = ctypes.CFUNCTYPE(None, ctypes.c_int, ctypes.c_void_p, ctypes.c_void_p)(_on_trap)
@@ -66,9 +69,16 @@ def cannot_follow(feature: str) -> None:
         refuse(f"the disk fault with {feature}")
 
 
+def require_power() -> None:
+    """Precedes a sync or a rename, at which a power loss may strike."""
+    if are_followed and host.ask("fileCall"):
+        host.end_life("exit", "lost power")
+
+
 def sync(file: Any) -> None:
     """Takes an open file or its descriptor. None stands for all files."""
     inode = None if file is None else os.fstat(file if isinstance(file, int) else file.fileno()).st_ino
+    require_power()
     if are_followed:
         host.ask("sync", inode if inode is None else str(inode))
 
@@ -88,6 +98,10 @@ def _on_trap(_: int, information: int, context: int) -> None:
         cannot_follow("O_SYNC or RWF_SYNC")
     descriptor = ctypes.c_int.from_address(context + seccomp.processor.argument_at).value
     result = ctypes.c_long.from_address(context + seccomp.processor.result_at)
+    if meaning == _TRUNCATES:
+        length = ctypes.c_long.from_address(context + seccomp.processor.argument_at + 8).value
+        result.value = truncations.perform_trapped(descriptor, length)
+        return
     try:
         sync(descriptor if meaning == _SYNCS_FILE else None)
         result.value = 0

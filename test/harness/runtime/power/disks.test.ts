@@ -13,16 +13,28 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { createPrng } from '../../../../harness/base/prng.ts';
+import { createPrng, type Prng } from '../../../../harness/base/prng.ts';
 import type { Damage } from '../../../../harness/contract/runtime.ts';
 import { Disks } from '../../../../harness/runtime/power/disks.ts';
 import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { needs } from '../../../programs.ts';
 import { Model } from './model.ts';
+import { remainsOf } from '../../../../harness/runtime/power/survival.ts';
 
 const operations = resolve('test/harness/runtime/power/operations.py');
 const seeds = Number(process.env['POWER_SEEDS'] ?? 5);
+
+/** As in undo.c. */
+function randomOfWatcher(seed: number): Pick<Prng, 'int'> {
+  let state = seed + 1;
+  return {
+    int(from, to) {
+      state = (state * 48_271) % 2_147_483_647;
+      return from + (state % (to - from));
+    },
+  };
+}
 
 describe('the disks of real programs', () => {
   let root = '';
@@ -106,6 +118,29 @@ describe('the disks of real programs', () => {
       shell(script);
       await losePower();
       assert.equal(read(), left);
+    });
+
+  /** The synced size, the size to which the file is then cut, and the position and length of a write. */
+  const vectors = {
+    'an append': [700, 700, 700, 1500],
+    'an overwrite': [5000, 5000, 300, 4200],
+    'an overwrite that grows the file': [1024, 1024, 500, 2000],
+    'a rewrite': [1500, 0, 0, 1800],
+    'a write after a truncation': [3000, 1100, 600, 900],
+    'a write beyond the end': [10, 10, 2000, 600],
+  } as const;
+  for (const [title, [size, smallestSize, at, length]] of Object.entries(vectors))
+    it(`leaves the same of ${title} as the simulator`, async () => {
+      const synced = Buffer.alloc(size, 'a');
+      const write = `printf ${'b'.repeat(length)} | dd of=f bs=8k seek=${at} oflag=seek_bytes conv=notrunc status=none`;
+      for (const [seed, damage] of (['cut', 'tear', 'tear', 'tear', 'flip', 'flip'] as const).entries()) {
+        shell(`printf ${synced.toString()} >f; sync f; truncate -s ${smallestSize} f; ${write}`);
+        const current = Buffer.from(read(), 'latin1');
+        const { broken } = await disks.losePower(disk, damage, seed);
+        const expected = remainsOf({ synced, current, smallestSize }, damage, randomOfWatcher(seed));
+        assert.equal(read(), expected.content.toString('latin1'), `${damage}, seed ${seed}`);
+        assert.deepEqual(broken, expected.broken && { file: 'f', how: expected.broken });
+      }
     });
 
   it('counts a sync that does not wait for the real disk', async () => {

@@ -43,7 +43,7 @@ describe('a power loss', () => {
     cluster.watch({
       onExited: () => undefined,
       onFailed: () => undefined,
-      onDamaged: (_, what) => damaged.push(what),
+      onDamaged: (_, { what }) => damaged.push(what),
     });
   }
 

@@ -1,0 +1,37 @@
+/** A power loss at one simulated node, for files in memory (files.ts) and for real ones (durableFiles.ts). */
+import { createPrng } from '../base/prng.ts';
+import type { Damage } from '../contract/runtime.ts';
+import { remainsOf, type Remains, type UnsyncedFile } from '../runtime/power/survival.ts';
+import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import type { BrokenFile } from '../contract/brokenFile.ts';
+
+/** It is JSON, so that it can be sent to a host. */
+export interface PowerCut {
+  /** `revert` is for old scenarios, in which each file returns to its content at its last sync. */
+  readonly damage: Damage | 'revert';
+  readonly seed: string;
+}
+
+export interface FileAtRisk extends UnsyncedFile {
+  /** Its base name. */
+  readonly name: string;
+  /** Whether the program has ever synced this very file. */
+  readonly isSyncedByProgram: boolean;
+  /** Gives the file its content after the power loss, which is durable. */
+  settle(content: Buffer): void;
+}
+
+/** The files must come in the same order in equal runs. */
+export function cutPower(files: Iterable<FileAtRisk>, { damage, seed }: PowerCut): DiskLoss {
+  const prng = createPrng(seed);
+  let count = 0;
+  let broken: BrokenFile | undefined;
+  for (const file of files) {
+    const remains: Remains = damage === 'revert' ? { content: file.synced } : remainsOf(file, damage, prng);
+    if (!remains.content.equals(file.current)) count++;
+    if (remains.broken !== undefined && file.isSyncedByProgram)
+      broken ??= { file: file.name, how: remains.broken };
+    file.settle(remains.content);
+  }
+  return { count, broken };
+}

@@ -1,0 +1,72 @@
+/**
+ * What a power loss leaves of one file. It decides for every simulated program, and undo.c applies the same rule to real ones.
+ *
+ * A truncation survives. Of the other changes since the last sync, `cut` loses all, `tear` loses each sector by chance, and
+ * `flip` corrupts single bits.
+ */
+import type { Prng } from '../../base/prng.ts';
+import type { Damage } from '../../contract/runtime.ts';
+import type { BrokenFile } from '../../contract/brokenFile.ts';
+
+export interface UnsyncedFile {
+  /** Its content at its last sync. */
+  readonly synced: Buffer;
+  readonly current: Buffer;
+  /** The smallest size that it has had since that sync. */
+  readonly smallestSize: number;
+}
+
+export interface Remains {
+  readonly content: Buffer;
+  /** Set if a write was lost, and the file is not as it was at its last sync either. */
+  readonly broken?: BrokenFile['how'];
+}
+
+/** The unit that a disk writes atomically. */
+const sectorBytes = 512;
+
+/** Changes none of its arguments. O(size). */
+export function remainsOf(file: UnsyncedFile, damage: Damage, prng: Pick<Prng, 'int'>): Remains {
+  const { synced, current, smallestSize } = file;
+  const kept = synced.subarray(0, Math.min(smallestSize, current.length));
+  const content = damage === 'cut' ? Buffer.from(kept) : partlyWritten(kept, current, damage, prng);
+  if (content.equals(current) || content.equals(synced)) return { content };
+  return { content, broken: kept.length < synced.length ? 'truncated' : 'torn' };
+}
+
+function partlyWritten(
+  kept: Buffer,
+  current: Buffer,
+  damage: 'tear' | 'flip',
+  prng: Pick<Prng, 'int'>,
+): Buffer {
+  const content = Buffer.from(current);
+  const flipBit = (at: number): void => {
+    content[at]! ^= 1 << prng.int(0, 8);
+  };
+  const damageSectors = (old: Buffer, from: number): void => {
+    for (const [start, end] of sectorsBetween(from, old.length)) {
+      const [before, now] = [old.subarray(start, end), content.subarray(start, end)];
+      if (before.equals(now) || prng.int(0, 2) === 0) continue;
+      if (damage === 'tear') now.set(before);
+      else flipBit(start + now.findLastIndex((byte, at) => byte !== before[at]));
+    }
+  };
+
+  damageSectors(kept, 0);
+  if (content.length === kept.length) return content;
+  if (damage === 'flip') {
+    flipBit(prng.int(kept.length, content.length));
+    return content;
+  }
+  // The file ends anywhere in its new part, in which sectors that never arrived read as zeros.
+  const size = prng.int(kept.length, content.length + 1);
+  damageSectors(Buffer.alloc(size), kept.length);
+  return content.subarray(0, size);
+}
+
+function* sectorsBetween(from: number, to: number): Iterable<readonly [start: number, end: number]> {
+  if (from === to) return;
+  for (let start = from - (from % sectorBytes); start < to; start += sectorBytes)
+    yield [Math.max(start, from), Math.min(start + sectorBytes, to)];
+}

@@ -1,0 +1,104 @@
+/** One table of ways to save a file, against every runtime. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { readScenario } from '../../../../harness/campaign/failureFolder.ts';
+import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
+import { runCommand, type CommandResult } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
+import { written } from '../../targets/custom/virtual/simulated.ts';
+import { missingFor } from '../native/running.ts';
+
+const test = 'test/harness/guests/saving/save.mjs';
+const sim = 'sim --seeds 3 --jobs 1 --no-shrink';
+const commands = {
+  javascript: `${sim} --set language=javascript`,
+  python: sim,
+  native: `${sim} --native`,
+  real: 'jepsen',
+};
+type Runtime = keyof typeof commands;
+
+const unsynced = /acknowledges a write before syncing it/;
+const truncated = /truncated a file with synced data.*: items/;
+const torn = /only part of a write in a file: items/;
+
+interface Row {
+  readonly way: string;
+  readonly damage: 'cut' | 'tear';
+  /** Absent if nothing is lost. */
+  readonly cause?: RegExp;
+  /** Only a power loss at a file call is likely to show it. */
+  readonly isRare?: true;
+  /** The runtimes that are tried outside the long tests. */
+  readonly quick?: readonly Runtime[];
+}
+
+const table: readonly Row[] = [
+  { way: 'append', damage: 'cut', cause: unsynced },
+  { way: 'rename', damage: 'cut', cause: unsynced },
+  { way: 'truncate-late', damage: 'cut', cause: truncated },
+  { way: 'truncate-sync', damage: 'cut', cause: truncated, isRare: true, quick: ['native'] },
+  { way: 'shrink-sync', damage: 'cut', cause: truncated, isRare: true, quick: ['python'] },
+  { way: 'overwrite-late', damage: 'tear', cause: torn },
+  { way: 'append-late-keeps-tail', damage: 'tear', cause: torn },
+  { way: 'append-late-keeps-tail', damage: 'cut' },
+  { way: 'append-late', damage: 'tear' },
+  { way: 'rename-sync', damage: 'cut' },
+  { way: 'rename-sync-folder', damage: 'tear', quick: ['javascript'] },
+];
+
+async function missingIn(runtime: Runtime): Promise<readonly string[]> {
+  if (runtime === 'javascript') return [];
+  const python = missingProgram('python3');
+  if (runtime === 'python') return python;
+  return [...python, ...(runtime === 'real' ? missingForPowerLoss() : await missingFor())];
+}
+
+describe('a way to save a file', function () {
+  this.timeout(150_000);
+  const folder = temporaryFolder();
+
+  function run(runtime: Runtime, way: string, ...flags: readonly string[]): Promise<CommandResult> {
+    // The timing of a real run is a matter of chance, so it gets more power losses.
+    const seconds = runtime === 'real' ? 15 : 5;
+    const line = `${commands[runtime]} --system ${test} --set way=${way} --rate 40 --seed 1 --time-limit ${seconds}`;
+    return runCommand([...line.split(' '), ...flags, '--out', folder()], 120);
+  }
+
+  function scheduleOf(runtime: Runtime, damage: Row['damage']): string {
+    const losses = Array.from({ length: runtime === 'real' ? 13 : 4 }, (_, at) => ({
+      fault: 'disk',
+      atMs: 830 + 1070 * at,
+      durationMs: 50,
+      params: { nodes: ['n1'], damage },
+    }));
+    return written(folder(), 'schedule.json', JSON.stringify(losses));
+  }
+
+  for (const { way, damage, cause, isRare, quick = [] } of table)
+    for (const runtime of Object.keys(commands) as Runtime[]) {
+      if (isRare && runtime === 'real') continue;
+      const define = quick.includes(runtime) ? it : itLong;
+      define(`${way} ${cause ? 'loses writes in' : 'survives'} a ${damage} (${runtime})`, async function () {
+        needs(this, await missingIn(runtime));
+        const { code, stdout, stderr } = await run(runtime, way, '--schedule', scheduleOf(runtime, damage));
+        assert.equal(code, cause ? 1 : 0, stdout + stderr);
+        if (cause) assert.match(stdout.replace(/\s+/g, ' '), cause);
+      });
+    }
+
+  it('is torn on request, and again in a replay, but not in a scenario of an earlier release', async () => {
+    const { stdout } = await run('javascript', 'overwrite-late', '--faults', 'disk', '--torn-writes');
+    assert.match(stdout.replace(/\s+/g, ' '), torn);
+    assert.match(stdout, /--faults disk --torn-writes/);
+    const latest = join(folder(), 'latest');
+    assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
+
+    const stored = readScenario(latest);
+    const { breaksFiles: _, ...scenario } = stored.scenario;
+    const earlier = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
+    assert.equal((await runCommand(['sim', '--replay', earlier, '--exact', '--no-store'])).code, 0);
+  });
+});
