@@ -14,7 +14,6 @@ import { planTest } from '../harness/engine/planTest.ts';
 import type { SimOptions } from '../harness/campaign/simulate.ts';
 import { effectiveOptions } from '../harness/campaign/userOptions.ts';
 import { Workers } from '../harness/campaign/workers.ts';
-import { cliReference, referencePage } from './cliReference.ts';
 import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
@@ -22,7 +21,7 @@ import { installProblem } from '../harness/targets/database/installed.ts';
 import { itLong } from './depth.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
-import { directedPage, directedReference } from './directedReference.ts';
+import { currentPage, generatedPages } from './docs/generatedPages.ts';
 import { anchorOf, localLink } from './site/markdown.ts';
 import { missingServers } from './testFiles.ts';
 
@@ -119,13 +118,10 @@ describe('the other pages', () => {
     assert.deepEqual(broken, []);
   });
 
-  it('include the current flags; run `npm run docs` if this fails', async () => {
-    assert.equal(readFileSync(referencePage, 'utf8'), await cliReference());
-  });
-
-  it('lists every directed test; `npm run docs` updates the list', () => {
-    assert.equal(readFileSync(directedPage, 'utf8'), directedReference());
-  });
+  for (const page of generatedPages)
+    it(`have current tables in ${page}; \`npm run docs\` updates them`, async () => {
+      assert.equal(readFileSync(page, 'utf8'), await currentPage(page));
+    });
 
   const shown = ['README.md', ...pages].flatMap((page) =>
     commandsIn(readFileSync(page, 'utf8'))
@@ -154,7 +150,7 @@ async function problemIn(command: Command, args: readonly string[]): Promise<str
   const name = command.name();
   try {
     const { operands, unknown } = command.exitOverride().parseOptions([...args]);
-    if (unknown.length > 0) return `unknown ${unknown.join(' ')}`;
+    if (unknown.some((word) => word !== '--help')) return `unknown ${unknown.join(' ')}`;
     const { submission, system, maelstrom } = command.opts<Readonly<Record<string, string | undefined>>>();
     const isOther = submission !== undefined || maelstrom !== undefined;
     if (name === 'jepsen' && operands.length === 0 && !isOther) {

@@ -6,6 +6,8 @@ const moved: Readonly<Record<string, string>> = {
   'harness/runtime/guest/native/index.html': 'harness/guests/native/index.html',
   'harness/runtime/guest/source/index.html': 'harness/guests/source/index.html',
   'harness/runtime/sim/index.html': 'harness/simulator/index.html',
+  'manual/concepts.html': 'manual/guarantees.html',
+  'manual/first-grading.html': 'manual/course.html',
   'source/harness/engine/sim/trials/trialPlan-ts.html': 'source/harness/campaign/trials/trialPlan-ts.html',
 };
 

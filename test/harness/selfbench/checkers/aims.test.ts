@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { benchCases } from '../../../../harness/selfbench/checkers/cases.ts';
 
-const page = readFileSync('harness/docs/performance.md', 'utf8');
+const pages = ['harness/docs/performance.md', 'harness/selfbench/README.md'];
+const page = pages.map((file) => readFileSync(file, 'utf8')).join('');
 
 /** Maps the first column to the second one, in milliseconds. */
 const times = new Map(
