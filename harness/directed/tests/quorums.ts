@@ -2,7 +2,7 @@
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, Step } from '../directedTest.ts';
 import { writesAtTwoNodes } from './overlaps.ts';
-import { majority } from './singleCopy.ts';
+import { majority, majorityAvailable } from './singleCopy.ts';
 import { partialWrite, readsAfterPartialWrite, replication } from './sweeps.ts';
 
 /**
@@ -28,6 +28,16 @@ const caughtUpAfter = (...repairs: readonly Step[]): readonly Step[] => [
     ...{ ask: 'read', at: 2, until: 1, expect: 'repair' },
     since: message('peer-reconnected'),
   },
+];
+
+/** Node 3 misses two writes. Then their coordinator is cut off with its hints, so that every majority includes node 3. */
+const outdatedInEveryMajority: readonly Step[] = [
+  { start: 'partition', nodes: [3], mode: 'reset' },
+  { ask: 'write', key: 'x', value: 1, at: 1 },
+  { ask: 'write', key: 'y', value: 2, at: 1 },
+  replication,
+  { start: 'partition', nodes: [1, 5], mode: 'reset' },
+  { stop: 'partition', isFirst: true },
 ];
 
 export const quorumTests: readonly DirectedTest[] = [
@@ -187,6 +197,41 @@ export const quorumTests: readonly DirectedTest[] = [
     presumes: 'convergence',
     readsAll: true,
     steps: caughtUpAfter({ ask: 'read', at: 3 }, { ask: 'read', at: 1 }),
+  },
+  {
+    name: 'replica-lacks-key',
+    mistake: message('mistake-replica-lacks-key'),
+    models: ['quorum'],
+    options: { ...majority, n: 0 },
+    workload: 'register',
+    level: 'none',
+    steps: [
+      ...outdatedInEveryMajority,
+      { ask: 'read', key: 'x', at: 2, expect: 'answer', since: majorityAvailable },
+      { ask: 'read', key: 'y', at: 3, expect: 'answer', since: majorityAvailable },
+    ],
+  },
+  {
+    name: 'read-does-not-repair',
+    mistake: message('mistake-read-does-not-repair'),
+    models: ['quorum'],
+    options: { ...majority, n: 0, readRepair: 'sync' },
+    workload: 'register',
+    level: 'none',
+    readsAll: true,
+    steps: [
+      ...outdatedInEveryMajority,
+      // The outdated replica is first the reader's peer, then its own.
+      { ask: 'read', key: 'x', at: 2 },
+      { ask: 'read', key: 'y', at: 3 },
+      // A repair may follow the response.
+      { wait: 1200 },
+      // Only node 3 can now supply the values.
+      { start: 'kill', nodes: [2, 4], erases: true },
+      { stop: 'kill' },
+      { ask: 'read', key: 'x', at: 2, until: 1, expect: 'repair', since: message('peer-was-read') },
+      { ask: 'read', key: 'y', at: 2, until: 2, expect: 'repair', since: message('peer-was-read') },
+    ],
   },
   {
     name: 'never-handed-off',

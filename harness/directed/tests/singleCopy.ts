@@ -81,6 +81,23 @@ export const singleCopyTests: readonly DirectedTest[] = [
     ],
   },
   {
+    name: 'too-few-confirmations',
+    mistake: message('mistake-too-few-confirmations'),
+    models: ['leader-follower'],
+    options: { ...majority, failover: 'none' },
+    workload: 'register',
+    level: 'none',
+    steps: [
+      { ask: 'write', value: 1, at: 1 },
+      { ask: 'read', at: 1 },
+      { start: 'partition', nodes: [1], mode: 'reset' },
+      { ask: 'write', value: 2, at: 1, expect: 'refusal', since: inMinority },
+      // By now, heartbeats may have shortened the list of followers from which the minimum is computed.
+      { wait: 'exchange' },
+      { ask: 'write', value: 3, at: 1, expect: 'refusal', since: inMinority },
+    ],
+  },
+  {
     name: 'confirmed-too-early',
     mistake: message('mistake-confirmed-too-early'),
     shownBy: ['lost-write'],

@@ -34,7 +34,7 @@ export function paceTrialOf(
   const traits = orElse(() => traitsOf(program), undefined);
   if (traits === undefined) return undefined;
   const test = paceTests.find((name) =>
-    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, rubric)),
+    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, name, rubric)),
   );
   if (test === undefined) return undefined;
   const { random: _, guarantee: __, ...rest } = item;
@@ -80,11 +80,9 @@ function traitsOf(program: TrialOptions): ProgramTraits | undefined {
 }
 
 /** A measurement judges nothing, so it may go beyond the program's claims. But it waits only for what the rubric demands. */
-function isHarmless(mismatch: Mismatch, { items }: Rubric): boolean {
+function isHarmless(mismatch: Mismatch, paceTest: string, { items }: Rubric): boolean {
   if (mismatch.kind !== 'option') return mismatch.kind === 'fault' || mismatch.kind === 'guarantee';
+  const valueIn = (test: string): unknown => directedTestNamed(test)?.options?.[mismatch.name];
   const tests = items.flatMap(({ tests = [] }) => tests);
-  return (
-    mismatch.name !== 'type' &&
-    tests.some((test) => directedTestNamed(test)?.options?.[mismatch.name] !== undefined)
-  );
+  return mismatch.name !== 'type' && tests.some((test) => valueIn(test) === valueIn(paceTest));
 }

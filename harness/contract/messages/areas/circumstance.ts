@@ -14,6 +14,10 @@ export const circumstanceMessages = {
     en: () => 'it had been reconnected for long enough to get the write that it missed',
     es: () => 'llevaba reconectado el tiempo suficiente para recibir la escritura que se perdió',
   }),
+  'peer-was-read': entry({
+    en: () => 'an earlier read had found its peer outdated, and should have repaired it',
+    es: () => 'una lectura anterior encontró desactualizado al otro nodo y debió repararlo',
+  }),
   'peer-reconnected': entry({
     en: () => 'its peer had been reconnected for long enough to get the write that it missed',
     es: () => 'el otro nodo llevaba reconectado el tiempo suficiente para recibir la escritura que se perdió',

@@ -222,6 +222,18 @@ export const mistakeMessages = {
     es: () =>
       'nunca repara una réplica que se perdió escrituras: no tiene read repair, hinted handoff ni anti-entropía',
   }),
+  'mistake-read-does-not-repair': entry({
+    en: () => 'does not update an outdated replica that a read has consulted',
+    es: () => 'no actualiza una réplica desactualizada a la que consultó una lectura',
+  }),
+  'mistake-replica-lacks-key': entry({
+    en: () => "does not count a replica that lacks the key towards a read's quorum",
+    es: () => 'no cuenta para el quórum de lectura una réplica que no tiene la clave',
+  }),
+  'mistake-too-few-confirmations': entry({
+    en: () => 'acknowledges a write that no follower has confirmed',
+    es: () => 'da por buena una escritura que ningún seguidor ha confirmado',
+  }),
   'mistake-never-handed-off': entry({
     en: () => 'does not deliver a missed write to a replica until a client reads it',
     es: () => 'no entrega a una réplica la escritura que se perdió hasta que un cliente la lee',
