@@ -39,6 +39,7 @@ type LoadedNode = Pick<
 
 interface StartPlan {
   readonly program: VirtualProgram;
+  readonly config: RunConfig;
   readonly wait: FirstWriteWait;
   readonly client: ClientProcess | undefined;
   /** The client, if it takes part in starting nodes. */
@@ -112,7 +113,8 @@ export class ProgramSimulator {
         );
       sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
       const hooks = usesHooks ? client : undefined;
-      return clusterOf(processes, transport, sim, { ...setup, program, waves, wait, client, hooks, sampler });
+      const plan = { program, config, waves, wait, client, hooks, sampler };
+      return clusterOf(processes, transport, sim, { ...setup, ...plan });
     });
     const { scheduler } = simulation;
     const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
@@ -225,11 +227,21 @@ function lookUpIn(
   };
 }
 
+function askOf(
+  processes: readonly VirtualProcess[],
+  transport: GuestTransport,
+  { program, config, client }: Pick<StartPlan, 'program' | 'config' | 'client'>,
+): VirtualCluster['ask'] {
+  const ask = client?.ask ?? transport.ask.bind(transport);
+  const peekOf = (id: NodeId): VirtualProcess['peek'] => processes.find(({ node }) => node === id)!.peek;
+  return program.askWithFiles?.(ask, peekOf, config) ?? ask;
+}
+
 function clusterOf(
   processes: readonly VirtualProcess[],
   transport: GuestTransport,
   simulation: Simulation,
-  { run, personality, prng, program, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
+  { run, personality, prng, program, config, waves, wait, client, hooks, sampler }: RunSetup & StartPlan,
 ): VirtualCluster {
   const { scheduler } = simulation;
   const { network } = transport;
@@ -268,7 +280,7 @@ function clusterOf(
     });
   }
 
-  const ask = client?.ask ?? transport.ask.bind(transport);
+  const ask = askOf(processes, transport, { program, config, client });
   const awaitWrite = (ready: () => void): void =>
     run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
   return {

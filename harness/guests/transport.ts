@@ -12,6 +12,7 @@ import type { Sockets } from './sockets/sockets.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { Guest, Machine } from './machine.ts';
+import type { Peek } from './nodeFolders.ts';
 
 /**
  * Where an untrusted program runs. `process`: never in the process that records and checks its history. `sandbox`: also in
@@ -59,6 +60,12 @@ export interface VirtualProgram {
   loadNode?(): Promise<(machine: Machine) => Guest>;
   /** For a program whose client is code. Throws Unsupported or ProgramError. */
   loadClient?(): Promise<(machine: Machine, config: RunConfig) => ClientGuest>;
+  /** For a program whose clients also look at the files of its nodes. */
+  askWithFiles?(
+    ask: VirtualCluster['ask'],
+    peekOf: (node: NodeId) => Peek,
+    config: RunConfig,
+  ): VirtualCluster['ask'];
   connect(parts: TransportParts): GuestTransport;
 }
 

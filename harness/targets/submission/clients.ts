@@ -8,7 +8,7 @@ import type { Submission } from '../../contract/submission.ts';
 import { stateCall } from '../../contract/state.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
-import type { NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../wire/protoFile.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
@@ -17,6 +17,8 @@ import { proxiesOf } from './asModel.ts';
 import { awaitFirstLeader } from './firstLeader.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { workingCopyOf } from './installation.ts';
+import { programOf } from './deployment.ts';
+import { logReadsOf, readLogFile } from './logFile.ts';
 import { stateSourceOf } from './state.ts';
 import { protoFolder } from './trust.ts';
 
@@ -73,12 +75,41 @@ export async function awaitCluster(settings: ClientSettings, signal: AbortSignal
   await awaitFirstLeader(client, endpoints, profile, isOver).finally(() => client.close());
 }
 
-function declaredClient({ submission, options }: ClientSettings): Promise<NodeClient> {
+async function declaredClient(settings: ClientSettings): Promise<NodeClient> {
+  const { submission, options } = settings;
   const { proto } = submission.manifest;
-  return clientOf(
+  const client = await clientOf(
     options,
     proto === undefined ? undefined : { folder: protoFolder(submission), file: proto },
   );
+  return withLogReads(client, settings);
+}
+
+function withLogReads(
+  client: NodeClient,
+  { submission, options, cluster, folder }: ClientSettings,
+): NodeClient {
+  const { manifest } = submission;
+  const reads = logReadsOf(manifest, options, {
+    envOf: (node) =>
+      programOf(manifest, { ...cluster.place(node), nodes: cluster.nodes.length }, options).env,
+    textOf: (node, name) => readLogFile(resolve(workingCopyOf(manifest, folder, node), name)),
+  });
+  if (reads === undefined) return client;
+  const nodeAt = ({ host, port }: Endpoint): NodeId | undefined =>
+    cluster.nodes.find(
+      (node) => cluster.endpoint(node).host === host && cluster.endpoint(node).port === port,
+    );
+  return {
+    ...(client.protocolOf && { protocolOf: client.protocolOf.bind(client) }),
+    start: (startedNs) => client.start?.(startedNs),
+    send(endpoint, request, timeoutMs) {
+      const node = nodeAt(endpoint);
+      const outcome = client.send(endpoint, request, timeoutMs);
+      return node === undefined ? outcome : outcome.then(reads.onRequest(node, request));
+    },
+    close: () => client.close(),
+  };
 }
 
 /** Creates an adapter's client, and the node objects for the client-facing nodes. */

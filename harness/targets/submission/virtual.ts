@@ -8,17 +8,19 @@ import type { Isolation, VirtualProgram } from '../../guests/transport.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { virtualDeployment } from '../deployment/virtual.ts';
 import { submissionDeployment } from './deployment.ts';
+import { logReadsOf } from './logFile.ts';
 import { protoFolder } from './trust.ts';
 import { virtualBuild } from './virtualBuild.ts';
 import { virtualAdapter } from './virtualAdapter.ts';
 
 export function virtualSubmission(submission: Submission, isolation?: Isolation): VirtualProgram {
   const { folder, manifest } = submission;
+  const deployment = virtualDeployment(
+    ({ nodes, options }) => submissionDeployment(manifest, nodes, options),
+    dialectOf(submission),
+  );
   return {
-    ...virtualDeployment(
-      ({ nodes, options }) => submissionDeployment(manifest, nodes, options),
-      dialectOf(submission),
-    ),
+    ...deployment,
     ...virtualBuild(submission, isolation),
     ...virtualAdapter(submission),
     // A sandbox lacks the links above the folder, and both sides of it must give a script the same path.
@@ -28,6 +30,20 @@ export function virtualSubmission(submission: Submission, isolation?: Isolation)
     isResizable: false,
     readyMs: readyMsOf(manifest),
     sharesFolder: manifest.sharedFolder === true,
+    askWithFiles(ask, peekOf, config) {
+      const reads = logReadsOf(manifest, config.options, {
+        envOf: (node) => deployment.programOf(node, config).env,
+        textOf(node, name) {
+          const found = peekOf(node)('program', `/${name}`);
+          return Buffer.isBuffer(found) ? found.toString() : '';
+        },
+      });
+      if (reads === undefined) return ask;
+      return (node, request, timeoutMs, done) => {
+        const amend = reads.onRequest(node, request);
+        ask(node, request, timeoutMs, (outcome) => done(amend(outcome)));
+      };
+    },
   };
 }
 
