@@ -7,6 +7,8 @@ import { missingProgram } from './programs.ts';
 const folders = {
   'harness/guests/python': ['main.py', 'ordeal_guest'],
   'harness/grading/catalogue/programs': ['.'],
+  // Written for beginners, without annotations.
+  'harness/grading/units': [],
 };
 
 for (const tool of ['flake8', 'mypy'] as const) {
@@ -17,6 +19,7 @@ for (const tool of ['flake8', 'mypy'] as const) {
     continue;
   }
   for (const [cwd, modules] of Object.entries(folders)) {
+    if (tool === 'mypy' && modules.length === 0) continue;
     const cache = resolve('node_modules/.cache/mypy');
     const args = tool === 'flake8' ? ['.'] : ['--no-error-summary', '--cache-dir', cache, ...modules];
     if (spawnSync(tool, args, { cwd, stdio: 'inherit' }).status !== 0) process.exitCode = 1;

@@ -1,5 +1,5 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -24,7 +24,7 @@ import { gradeSubmission } from './gradeSubmission.ts';
 import type { JobOptions } from './jobs.ts';
 import { runsWithin, estimatedWallSeconds, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
-import { loadRubric } from './rubrics/select.ts';
+import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
 import { Scheduler } from './scheduler.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
@@ -131,7 +131,7 @@ export async function surveyClass(
   const count = only === undefined ? selected.length : names.length + earlier.length;
   if (forGradescope && count !== 1) throw new UsageError(message('gradescope-needs-one', { count }));
 
-  const teacher = rubric && (await stageTeacherFiles(rubric, dirname(options.rubric ?? ''), scratch));
+  const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
   return { found, selected, stored, roster, teacher, toolchain };
 }

@@ -11,11 +11,12 @@ import { calibrate, type CalibrateOptions } from '../../grading/calibration/cali
 import { dryRun } from '../../grading/dryRun.ts';
 import { exportAutograder, type AutograderOptions } from '../../grading/exports/autograderZip.ts';
 import { grade, type GradeOptions } from '../../grading/grade.ts';
+import { phraseIn } from '../../contract/messages/index.ts';
 import { templateNames } from '../../grading/handout/handout.ts';
 import { writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
 import type { GradingProgress } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
-import { rubrics } from '../../grading/rubrics/builtin/index.ts';
+import { rubricNames } from '../../grading/rubrics/select.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { secondsWithUnit, wholeNumber } from '../flagValues.ts';
 import { reporterFlag } from '../reporters.ts';
@@ -52,7 +53,7 @@ export function gradeCommand(): Command {
   return addFlags(command, {
     [commonFlags]: [
       flag('rubric', {
-        help: `a YAML or JSON file, or a built-in rubric: ${Object.keys(rubrics).join(', ')}`,
+        help: `a YAML or JSON file, a unit's folder, or a built-in rubric: ${rubricNames.join(', ')}`,
         byDefault: "the one for each submission's model",
       }),
       rosterOption(),
@@ -200,10 +201,12 @@ function initCommand(): Command {
         .choices(templateNames)
         .default('python'),
     )
-    .addOption(flag('rubric', { help: 'rubric to hand out', byDefault: "the model's built-in rubric" }))
+    .addOption(
+      flag('rubric', { help: 'rubric or unit to hand out', byDefault: "the model's built-in rubric" }),
+    )
     .addOption(flag('out', { help: 'output folder; must be new or empty' }).default('handout'))
     .action((flags: HandoutOptions & Pick<GradeOutput, 'language'>) => {
-      const folder = writeHandout(flags);
+      const folder = writeHandout(flags, (warning) => printNote(phraseIn(warning, flags.language)));
       const args = shellCommand([folder, '--rubric', join(folder, 'rubric.yaml')]);
       const command = commandIn(spelled(`npm run grade -- ${args}`), flags.language);
       print(noticeWords[flags.language].wrote(folder, command));

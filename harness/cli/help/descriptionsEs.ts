@@ -178,7 +178,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Califica entregas con una rúbrica y explica cada punto perdido',
   'folders or archives (.zip, .tar, .tar.gz), a folder of them, or a download from Moodle, Canvas or Gradescope':
     'carpetas o archivos comprimidos (.zip, .tar, .tar.gz), una carpeta que los contenga, o una descarga de Moodle, Canvas o Gradescope',
-  'a YAML or JSON file, or a built-in rubric: {}': 'un archivo YAML o JSON, o una rúbrica incluida: {}',
+  "a YAML or JSON file, a unit's folder, or a built-in rubric: {}":
+    'un archivo YAML o JSON, la carpeta de una unidad o una rúbrica incluida: {}',
   'class list as CSV; grades.csv keeps its rows and columns':
     'lista de la clase en CSV; grades.csv conserva sus filas y columnas',
   'only show whose each file is, the grade column, missing packages and the estimated time':
@@ -216,7 +217,7 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Crea el material para los estudiantes: el código inicial, su enunciado y la rúbrica pública',
   'model that students implement: {}': 'modelo que implementan los estudiantes: {}',
   'programming language of the starter node': 'lenguaje de programación del código inicial',
-  'rubric to hand out': 'rúbrica que se reparte',
+  'rubric or unit to hand out': 'rúbrica o unidad que se reparte',
   'output folder; must be new or empty': 'carpeta de salida; debe ser nueva o estar vacía',
   'Build an autograder for another platform': 'Crea un calificador automático para otra plataforma',
   'Build a Gradescope autograder that contains the rubric and this Ordeal version':

@@ -1,5 +1,5 @@
 /** Measures a rubric against known programs: how often it fails correct ones, and which planted bugs it catches. */
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import type { BugSpec } from '../../contract/system.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
@@ -13,7 +13,7 @@ import { Scheduler } from '../scheduler.ts';
 import { standardAssignment } from '../rubrics/adapt.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { estimatedWallSeconds } from '../rubrics/budget.ts';
-import { loadRubric } from '../rubrics/select.ts';
+import { loadRubric, rubricFolder } from '../rubrics/select.ts';
 import { stageTeacherFiles } from '../rubrics/teacherFiles.ts';
 import { hashFolder } from '../submissions/contentHash.ts';
 import { Journal } from '../trials/journal.ts';
@@ -59,7 +59,9 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const reference = options.reference === undefined ? undefined : resolve(options.reference);
   const hash = reference === undefined ? '' : hashFolder(reference);
   const teacher =
-    options.rubric === undefined ? undefined : await stageTeacherFiles(rubric, dirname(options.rubric), out);
+    options.rubric === undefined
+      ? undefined
+      : await stageTeacherFiles(rubric, rubricFolder(options.rubric), out);
   const programs = knownPrograms({ model, rubric, reference, teacher, runs });
   const bugs = programs.flatMap(({ bug }) => bug ?? []);
   const capacity = capacityFor(jobs);

@@ -1,6 +1,6 @@
 /** Compares what a planted mistake has cost with what it should. */
 import type { ItemGrade } from '../../contract/grading.ts';
-import { expectedLosses } from './expectedLosses.ts';
+import { expectedLosses, type Losses } from './expectedLosses.ts';
 
 export interface Misattribution {
   readonly mistake: string;
@@ -16,7 +16,14 @@ export function misattributionsOf(
   grades: readonly ItemGrade[],
 ): readonly Misattribution[] {
   const expected = expectedLosses[model]?.[mistake];
-  if (expected === undefined) return [];
+  return expected === undefined ? [] : compareLosses(mistake, expected, grades);
+}
+
+export function compareLosses(
+  mistake: string,
+  expected: Losses,
+  grades: readonly ItemGrade[],
+): readonly Misattribution[] {
   return grades.flatMap(({ id: item, status, points, max }): readonly Misattribution[] => {
     if (status === 'withheld') return [];
     const isLost = points < max;

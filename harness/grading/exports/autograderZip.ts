@@ -1,14 +1,14 @@
 /** Packs a Gradescope autograder: its scripts, the rubric and this release of Ordeal. */
 import { execFileSync } from 'node:child_process';
 import { createWriteStream, existsSync, readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { projectFile } from '../../build/projectFile.ts';
 import { HarnessError, messageOf } from '../../contract/exit.ts';
 import { requirePosix } from '../../runtime/platform.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
-import { loadRubric } from '../rubrics/select.ts';
+import { loadRubric, rubricFolder } from '../rubrics/select.ts';
 import { supportFiles } from '../rubrics/teacherFiles.ts';
 import { estimatedSeconds } from '../trials/estimate.ts';
 import { autograder, deadlineFor, defaultTimeoutSeconds } from './autograder.ts';
@@ -34,7 +34,7 @@ export async function exportAutograder(options: AutograderOptions): Promise<Expo
   const { language, out, timeout = defaultTimeoutSeconds } = options;
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   const scripts = autograder({ rubric, language, timeout });
-  const files = { ...(rubric && supportFiles(rubric, dirname(options.rubric ?? ''))), ...scripts };
+  const files = { ...(rubric && supportFiles(rubric, rubricFolder(options.rubric))), ...scripts };
   await withTemporaryFolder('ordeal-export-', async (temporary) => {
     const zip = new ZipFile();
     for (const [name, text] of Object.entries(files))

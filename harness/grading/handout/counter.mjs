@@ -1,15 +1,18 @@
-/** A counter node without replication. Your task is to add it. */
+// en: A counter node without replication. Your task is to add it.
+// es: Un nodo contador sin replicación. Tu tarea es añadirla.
 import { createServer } from 'node:http';
 import { parseArgs } from 'node:util';
 
 const text = { type: 'string' };
 const { values: flags } = parseArgs({ options: { id: text, port: text, peers: text } });
-/** Ports of the other nodes. */
+// en: Ports of the other nodes.
+// es: Puertos de los demás nodos.
 export const peers = (flags.peers ?? '').split(',').filter(Boolean).map(Number);
 
 let total = 0;
 
-/** Posts JSON to another node. Returns its response, or null on an error or timeout. */
+// en: Posts JSON to another node. Returns its response, or null on an error or timeout.
+// es: Envía JSON a otro nodo. Devuelve su respuesta, o null si falla o tarda demasiado.
 export async function send(port, path, body) {
   try {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
@@ -28,10 +31,12 @@ async function handle(method, path, body) {
   if (method === 'GET' && path === '/value') return [200, { value: total }];
   if (method === 'POST' && path === '/increment') {
     total += body.amount ?? 1;
-    // Your code here: save the update to disk and replicate it, e.g. await send(port, '/merge', body).
+    // en: Your code here: save the update to disk and replicate it, e.g. await send(port, '/merge', body).
+    // es: Tu código aquí: guarda el cambio en disco y replícalo, p. ej. await send(port, '/merge', body).
     return [200, { status: 'success' }];
   }
-  // Ordeal shows this in its report. Add your protocol's variables.
+  // en: Ordeal shows this in its report. Add your protocol's variables.
+  // es: Ordeal muestra esto en su informe. Añade las variables de tu protocolo.
   if (method === 'GET' && path === '/state') return [200, { total }];
   return [404, { error: 'no such route' }];
 }
@@ -41,7 +46,9 @@ createServer(async (request, response) => {
   try {
     for await (const chunk of request) json += chunk;
   } catch {
-    return; // The connection broke in the middle of the request.
+    // en: The connection broke in the middle of the request.
+    // es: La conexión se cortó en mitad de la solicitud.
+    return;
   }
   const [status, body] = await handle(request.method, request.url, JSON.parse(json || '{}'));
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));

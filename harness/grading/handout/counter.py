@@ -1,4 +1,5 @@
-"""A counter node without replication. Your task is to add it."""
+# en: A counter node without replication. Your task is to add it.
+# es: Un nodo contador sin replicación. Tu tarea es añadirla.
 import argparse
 import json
 import threading
@@ -10,7 +11,7 @@ from urllib.request import Request, urlopen
 parser = argparse.ArgumentParser()
 parser.add_argument("--id", type=int, required=True)
 parser.add_argument("--port", type=int, required=True)
-parser.add_argument("--peers", default="", help="ports of the other nodes, e.g. 5002,5003")
+parser.add_argument("--peers", default="", metavar="5002,5003")
 args = parser.parse_args()
 peers = [int(port) for port in args.peers.split(",") if port]
 
@@ -19,7 +20,8 @@ total = 0
 
 
 def send(port, path, body):
-    """Posts JSON to another node. Returns its response, or None on an error or timeout."""
+    # en: Posts JSON to another node. Returns its response, or None on an error or timeout.
+    # es: Envía JSON a otro nodo. Devuelve su respuesta, o None si falla o tarda demasiado.
     headers = {"Content-Type": "application/json"}
     request = Request(f"http://127.0.0.1:{port}{path}", json.dumps(body).encode(), headers)
     try:
@@ -31,14 +33,16 @@ def send(port, path, body):
 
 class Node(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    # Headers and body are sent separately, which would otherwise delay each response by 40 ms.
+    # en: Headers and body are sent separately, which would otherwise delay each response by 40 ms.
+    # es: Las cabeceras y el cuerpo van por separado, lo que de otro modo retrasaría cada respuesta 40 ms.
     disable_nagle_algorithm = True
 
     def do_GET(self):
         with lock:
             value = total
         if self.path == "/state":
-            # Ordeal shows this in its report. Add your protocol's variables.
+            # en: Ordeal shows this in its report. Add your protocol's variables.
+            # es: Ordeal muestra esto en su informe. Añade las variables de tu protocolo.
             return self.respond(200, {"total": value})
         if self.path != "/value":
             return self.respond(404, {"error": "no such route"})
@@ -51,7 +55,8 @@ class Node(BaseHTTPRequestHandler):
             return self.respond(404, {"error": "no such route"})
         with lock:
             total += body.get("amount", 1)
-        # Your code here: save the update to disk and replicate it, e.g. send(port, "/merge", body).
+        # en: Your code here: save the update to disk and replicate it, e.g. send(port, "/merge", body).
+        # es: Tu código aquí: guarda el cambio en disco y replícalo, p. ej. send(port, "/merge", body).
         self.respond(200, {"status": "success"})
 
     def respond(self, status, body):
@@ -67,7 +72,8 @@ class Node(BaseHTTPRequestHandler):
 
 
 class Server(ThreadingTCPServer):
-    """Unlike HTTPServer, it does not look up its host name, which can take half a minute on macOS."""
+    # en: Unlike HTTPServer, it does not look up its host name, which can take half a minute on macOS.
+    # es: A diferencia de HTTPServer, no busca su nombre de host, lo que en macOS puede tardar medio minuto.
 
     allow_reuse_address = daemon_threads = True
     request_queue_size = 128

@@ -56,13 +56,17 @@ export function handoutFiles(spec: HandoutSpec): Files {
   return {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,
     ...manifestFiles(rubric),
-    'rubric.yaml': stringify(published, { lineWidth: 120, aliasDuplicateObjects: false }),
+    'rubric.yaml': rubricYaml(published),
     'README.md': readme({ rubric: published, model, starter: starterOf(spec), language, tools }),
   };
 }
 
+export function rubricYaml(rubric: Rubric): string {
+  return stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
+}
+
 /** Drops hidden seeds and items. */
-function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
+export function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
   const visible = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   const isVisible = (id: string): boolean => visible.some((item) => item.id === id);
   return {

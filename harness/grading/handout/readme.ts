@@ -3,12 +3,15 @@ import { textIn, toolLabel, type Rubric, type ToolVersion } from '../../contract
 import { commandIn } from '../../text/commandIn.ts';
 import { programsOf } from '../trials/plan.ts';
 
-interface ReadmeSpec {
+export interface Assignment {
   readonly rubric: Rubric;
-  readonly model: string;
-  readonly starter: { readonly name: string; readonly program: string } | undefined;
   readonly language: string;
   readonly tools: readonly ToolVersion[];
+}
+
+interface ReadmeSpec extends Assignment {
+  readonly model: string;
+  readonly starter: { readonly name: string; readonly program: string } | undefined;
 }
 
 const raftState = '{"role": "leader", "term": 3, "votedFor": 2, "commit": 2, "log": [1, 1, 3]}';
@@ -48,6 +51,7 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
 \`grade\` requires the same versions of you, unless you remove \`toolchain\` from \`rubric.yaml\`.`,
   foundTools: (tools: string) =>
     `Your instructor's machine has ${tools}. Ask before you use features of a newer version.`,
+  course: 'Each folder has one assignment. Hand in this folder with all of them, under the same names.',
   test: 'Test your node',
   steps: [
     'run a single node',
@@ -94,6 +98,7 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
 \`grade\` te exige las mismas versiones, salvo que quites \`toolchain\` de \`rubric.yaml\`.`,
   foundTools: (tools) =>
     `La máquina de tu docente tiene ${tools}. Pregunta antes de usar características de una versión posterior.`,
+  course: 'Cada carpeta tiene una tarea. Entrega esta carpeta con todas ellas, sin cambiarles el nombre.',
   test: 'Prueba tu nodo',
   steps: [
     'ejecutar un solo nodo',
@@ -107,22 +112,17 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
   items: ['Criterio', 'Puntos'],
 };
 
-export function readme({ rubric, model, starter, language, tools }: ReadmeSpec): string {
-  const words = language === 'es' ? spanish : english;
+const wordsIn = (language: string): typeof english => (language === 'es' ? spanish : english);
+
+export function readme(spec: ReadmeSpec): string {
+  const { rubric, model, starter, language } = spec;
+  const words = wordsIn(language);
   const hasLeader = ['raft', 'leader-follower'].includes(model);
-  const commands = [
-    starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`,
-    'npm install /path/to/ordeal.tgz',
-    commandIn('npx ordeal jepsen .', language),
-    commandIn('npx ordeal grade . --rubric rubric.yaml', language),
-  ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
-  const aboutTools = rubric.toolchain === undefined ? words.foundTools : words.statedTools;
+  const runNode = starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`;
   const paragraphs = [
     `# ${textIn(rubric.title, language)}`,
     starter && words.starter(starter.name),
-    rubric.run === undefined ? words.ownManifest : words.fixedManifest,
-    tools.length > 0 && aboutTools(tools.map(toolLabel).join(', ')),
-    rubric.client && words.adapter(rubric.client),
+    ...aboutProgram(spec),
     ...(starter
       ? [table(words.routes, routesOf(model, hasLeader)), words.failures, hasLeader && words.leaders]
       : []),
@@ -130,6 +130,56 @@ export function readme({ rubric, model, starter, language, tools }: ReadmeSpec):
     starter && rubric.state && words.stateRequired,
     words.faults,
     speedRules(rubric, words),
+    ...aboutGrading(spec, 'npx ordeal jepsen .', runNode),
+  ];
+  return page(paragraphs);
+}
+
+/** A unit's statement, followed by what its rubric determines. */
+export function unitReadme(statement: string, assignment: Assignment): string {
+  const { rubric, language } = assignment;
+  const [folder = '.'] = Object.keys(rubric.programs ?? {}).map((program) => `./${program}`);
+  return page([
+    statement.trim(),
+    ...aboutGrading(assignment, `npx ordeal sim ${folder} --test all`),
+    ...aboutProgram(assignment),
+    rubric.withinSeconds !== undefined && wordsIn(language).speedLimit(rubric.withinSeconds),
+  ]);
+}
+
+export function courseIntroduction({ rubric, language }: Assignment): string {
+  const links = Object.entries(rubric.programs ?? {}).map(
+    ([name, { title = name }]) => `- \`${name}/\`: [${textIn(title, language)}](${name}/README.md)`,
+  );
+  return page([`# ${textIn(rubric.title, language)}`, wordsIn(language).course, links.join('\n')]);
+}
+
+/** The false ones are left out. */
+type Paragraphs = readonly (string | false | undefined)[];
+
+function page(paragraphs: Paragraphs): string {
+  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+}
+
+function aboutProgram({ rubric, language, tools }: Assignment): Paragraphs {
+  const words = wordsIn(language);
+  const aboutTools = rubric.toolchain === undefined ? words.foundTools : words.statedTools;
+  return [
+    rubric.run === undefined ? words.ownManifest : words.fixedManifest,
+    tools.length > 0 && aboutTools(tools.map(toolLabel).join(', ')),
+    rubric.client && words.adapter(rubric.client),
+  ];
+}
+
+function aboutGrading({ rubric, language }: Assignment, runTests: string, runNode?: string): Paragraphs {
+  const words = wordsIn(language);
+  const commands = [
+    runNode,
+    'npm install /path/to/ordeal.tgz',
+    commandIn(runTests, language),
+    commandIn('npx ordeal grade . --rubric rubric.yaml', language),
+  ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
+  return [
     `## ${words.test}`,
     ['```sh', ...commands, '```'].join('\n'),
     words.sandbox,
@@ -139,7 +189,6 @@ export function readme({ rubric, model, starter, language, tools }: ReadmeSpec):
       rubric.items.map(({ title, points }) => [textIn(title, language), String(points)]),
     ),
   ];
-  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
 }
 
 /** One sentence, or one for each program if their limits differ. */

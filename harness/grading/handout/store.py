@@ -1,4 +1,5 @@
-"""A key-value node without replication. Your task is to add it."""
+# en: A key-value node without replication. Your task is to add it.
+# es: Un nodo clave-valor sin replicación. Tu tarea es añadirla.
 import argparse
 import json
 import threading
@@ -10,7 +11,7 @@ from urllib.request import Request, urlopen
 parser = argparse.ArgumentParser()
 parser.add_argument("--id", type=int, required=True)
 parser.add_argument("--port", type=int, required=True)
-parser.add_argument("--peers", default="", help="ports of the other nodes, e.g. 5002,5003")
+parser.add_argument("--peers", default="", metavar="5002,5003")
 args = parser.parse_args()
 peers = [int(port) for port in args.peers.split(",") if port]
 
@@ -19,7 +20,8 @@ values = {}
 
 
 def send(port, path, body):
-    """Posts JSON to another node. Returns its response, or None on an error or timeout."""
+    # en: Posts JSON to another node. Returns its response, or None on an error or timeout.
+    # es: Envía JSON a otro nodo. Devuelve su respuesta, o None si falla o tarda demasiado.
     headers = {"Content-Type": "application/json"}
     request = Request(f"http://127.0.0.1:{port}{path}", json.dumps(body).encode(), headers)
     try:
@@ -30,7 +32,8 @@ def send(port, path, body):
 
 
 def handle(method, path, body):
-    """Returns a status and a JSON body. Each connection has its own thread, so calls can overlap."""
+    # en: Returns a status and a JSON body. Each connection has its own thread, so calls can overlap.
+    # es: Devuelve un estado y un cuerpo JSON. Cada conexión tiene su hilo, así que puede haber llamadas simultáneas.
     if method == "GET" and path.startswith("/get/"):
         key = path[len("/get/"):]
         with lock:
@@ -38,7 +41,8 @@ def handle(method, path, body):
     if method == "POST" and path == "/put":
         with lock:
             values[body["key"]] = body["value"]
-        # Your code here: save the update to disk and replicate it, e.g. send(port, "/replicate", body).
+        # en: Your code here: save the update to disk and replicate it, e.g. send(port, "/replicate", body).
+        # es: Tu código aquí: guarda el cambio en disco y replícalo, p. ej. send(port, "/replicate", body).
         return 200, {"status": "success"}
     if method == "POST" and path == "/cas":
         with lock:
@@ -47,7 +51,8 @@ def handle(method, path, body):
             values[body["key"]] = body["to"]
         return 200, {"status": "success"}
     if method == "GET" and path == "/state":
-        # Ordeal shows this in its report. Add your protocol's variables.
+        # en: Ordeal shows this in its report. Add your protocol's variables.
+        # es: Ordeal muestra esto en su informe. Añade las variables de tu protocolo.
         with lock:
             return 200, {"values": dict(values)}
     return 404, {"error": "no such route"}
@@ -55,7 +60,8 @@ def handle(method, path, body):
 
 class Node(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    # Headers and body are sent separately, which would otherwise delay each response by 40 ms.
+    # en: Headers and body are sent separately, which would otherwise delay each response by 40 ms.
+    # es: Las cabeceras y el cuerpo van por separado, lo que de otro modo retrasaría cada respuesta 40 ms.
     disable_nagle_algorithm = True
 
     def do_GET(self):
@@ -65,7 +71,9 @@ class Node(BaseHTTPRequestHandler):
         length = int(self.headers.get("Content-Length", 0))
         content = self.rfile.read(length)
         if len(content) < length:
-            return  # The connection broke in the middle of the request.
+            # en: The connection broke in the middle of the request.
+            # es: La conexión se cortó en mitad de la solicitud.
+            return
         self.respond(*handle("POST", self.path, json.loads(content or "{}")))
 
     def respond(self, status, body):
@@ -81,7 +89,8 @@ class Node(BaseHTTPRequestHandler):
 
 
 class Server(ThreadingTCPServer):
-    """Unlike HTTPServer, it does not look up its host name, which can take half a minute on macOS."""
+    # en: Unlike HTTPServer, it does not look up its host name, which can take half a minute on macOS.
+    # es: A diferencia de HTTPServer, no busca su nombre de host, lo que en macOS puede tardar medio minuto.
 
     allow_reuse_address = daemon_threads = True
     request_queue_size = 128

@@ -1,17 +1,19 @@
 /** Writes a hand-out: a runnable starter node, its README and the public part of the rubric. */
-import { copyFileSync, existsSync, readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { projectFile } from '../../build/projectFile.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
-import { loadRubric } from '../rubrics/select.ts';
+import { loadRubric, locateRubric, type RubricSource } from '../rubrics/select.ts';
 import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
 import { Toolchain } from '../toolchain/toolchain.ts';
-import { handoutFiles, starterOf, type Template } from './handout.ts';
+import { withCommentsIn } from './comments.ts';
+import { handoutFiles, starterOf, type HandoutSpec, type Template } from './handout.ts';
+import { courseHandout, unitHandout, type Contents } from './unitHandout.ts';
 import type { Rubric } from '../../contract/grading.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 
 export interface HandoutOptions {
   /** Defaults to the rubric's model, or else quorum. */
@@ -25,7 +27,7 @@ export interface HandoutOptions {
 }
 
 /** Returns the absolute path of the folder. Throws UsageError. */
-export function writeHandout(options: HandoutOptions): string {
+export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) => void): string {
   const { template, language, out } = options;
   const given = options.rubric === undefined ? undefined : loadRubric(options.rubric);
   const { name: model } = choose('model', models, options.model ?? given?.model ?? 'quorum');
@@ -35,13 +37,23 @@ export function writeHandout(options: HandoutOptions): string {
     throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
   const tools = new Toolchain(given, false).announced();
   const spec = { rubric: given ?? assignmentFor(model), model, template, language, tools };
-  const support = supportFiles(spec.rubric, dirname(options.rubric ?? ''));
+  const source = options.rubric === undefined ? undefined : locateRubric(options.rubric);
+  const hasOwnStarter = source?.kind === 'unit' || source?.kind === 'course';
+  if (hasOwnStarter && (options.model !== undefined || template !== 'python'))
+    warn?.(message('unit.own-starter'));
+  const files = { ...supportFiles(spec.rubric, source?.folder ?? '.'), ...filesFor(spec, source) };
   const folder = makeGradeFolder(out);
-  const starter = starterOf(spec);
-  if (starter !== undefined)
-    copyFileSync(projectFile(`harness/grading/handout/${starter.source}`), join(folder, starter.name));
-  writeFiles(folder, { ...support, ...handoutFiles(spec) });
+  writeFiles(folder, files);
   return folder;
+}
+
+function filesFor(spec: Required<HandoutSpec>, source: RubricSource | undefined): Contents {
+  if (source?.kind === 'unit') return unitHandout(source.folder, spec);
+  if (source?.kind === 'course') return courseHandout(spec);
+  const starter = starterOf(spec);
+  if (starter === undefined) return handoutFiles(spec);
+  const text = readFileSync(projectFile(`harness/grading/handout/${starter.source}`), 'utf8');
+  return { [starter.name]: withCommentsIn(text, spec.language), ...handoutFiles(spec) };
 }
 
 /** The hand-out asks a Raft for its state, so its rubric can require it. */

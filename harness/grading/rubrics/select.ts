@@ -1,5 +1,6 @@
 /** Chooses a submission's rubric: the rubric that the user specified, or the built-in rubric for its model. */
 import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { guarantees } from '../../contract/guarantee.ts';
 import { workloads } from '../../../workloads/index.ts';
@@ -11,23 +12,59 @@ import type { Rubric } from '../../contract/grading.ts';
 import { directedTests } from '../../directed/index.ts';
 import { faults } from '../../faults/index.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
+import { isFile } from '../../targets/submission/manifestFile.ts';
 import { interpretedLanguage } from '../simulation/language.ts';
+import { builtInUnitFolder, courseUnits, isUnit, unitNames } from '../units/index.ts';
 import { adaptRubric, declaredProgram, standardAssignment, type AdaptedRubric } from './adapt.ts';
+import { courseOf } from './builtin/course.ts';
 import { rubrics } from './builtin/index.ts';
 import { readRubric } from './readRubric.ts';
 
 const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);
 
-/** Takes the name of a built-in rubric, or a file. Throws UsageError. */
+export const rubricNames: readonly string[] = [...Object.keys(rubrics), 'course', ...unitNames];
+
+/** What `--rubric` names. `folder` holds the files that the rubric refers to. */
+export type RubricSource =
+  | { readonly kind: 'model' | 'course'; readonly folder: string }
+  | { readonly kind: 'unit' | 'file'; readonly folder: string; readonly file: string };
+
+/** A file or a unit goes before a built-in name. Another folder does not, since it may be a submission with its own rubric. */
+export function locateRubric(given: string): RubricSource {
+  const inFolder = (kind: 'unit' | 'file', folder: string): RubricSource => ({
+    kind,
+    folder,
+    file: join(folder, 'rubric.yaml'),
+  });
+  if (isUnit(given)) return inFolder('unit', given);
+  if (rubricNames.includes(given) && !isFile(given)) {
+    if (unitNames.includes(given)) return inFolder('unit', builtInUnitFolder(given));
+    return { kind: given === 'course' ? 'course' : 'model', folder: '.' };
+  }
+  if (existsSync(join(given, 'rubric.yaml'))) return inFolder('file', given);
+  return { kind: 'file', folder: dirname(given), file: given };
+}
+
+export function rubricFolder(given: string | undefined): string {
+  return given === undefined ? '.' : locateRubric(given).folder;
+}
+
+/** Takes the name of a built-in rubric, a file, or a folder with a rubric.yaml. Throws UsageError. */
 export function loadRubric(given: string): Rubric {
-  const named = Object.hasOwn(rubrics, given) && !existsSync(given) ? rubrics[given] : undefined;
-  if (named !== undefined) return standardAssignment(named);
+  const source = locateRubric(given);
+  if ('file' in source) return rubricIn(source.file);
+  if (source.kind === 'model') return standardAssignment(rubrics[given]!);
+  const units = Object.entries(courseUnits);
+  return courseOf(new Map(units.map(([program, name]) => [program, loadRubric(builtInUnitFolder(name))])));
+}
+
+function rubricIn(given: string): Rubric {
   let text: string;
   try {
     text = textOf(readFileSync(given));
   } catch (error) {
-    const names = Object.keys(rubrics).join(', ');
+    const names = rubricNames.join(', ');
     throw new UsageError(message('unreadable-rubric', { given, error: phraseOfError(error), names }));
   }
   return readRubric(text, given, {

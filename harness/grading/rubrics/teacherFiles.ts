@@ -70,7 +70,7 @@ export function manifestFiles(rubric: Rubric, locate = (client: string): string 
   return Object.fromEntries(supplied.map(([program, rules]) => [manifestFileName(program), textOf(rules)]));
 }
 
-export function writeFiles(folder: string, files: Files): void {
+export function writeFiles(folder: string, files: Readonly<Record<string, string | Buffer>>): void {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);

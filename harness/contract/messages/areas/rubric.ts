@@ -94,6 +94,26 @@ export const rubricMessages = {
     en: ({ file }) => `the rubric's adapter ${file} does not exist`,
     es: ({ file }) => `no existe el adaptador de la rúbrica, ${file}`,
   }),
+  'unit.lacks': entry<Texts<'file'>>({
+    en: ({ file }) => `the unit lacks ${file}`,
+    es: ({ file }) => `a la unidad le falta ${file}`,
+  }),
+  'unit.no-item': entry<Texts<'where' | 'id'>>({
+    en: ({ where, id }) => `${where}: the rubric has no item '${id}'`,
+    es: ({ where, id }) => `${where}: la rúbrica no tiene el criterio '${id}'`,
+  }),
+  'unit.name-taken': entry<Texts<'where'>>({
+    en: ({ where }) => `${where}: another program of the unit has this name`,
+    es: ({ where }) => `${where}: otro programa de la unidad tiene este nombre`,
+  }),
+  'unit.edit-misses': entry<Texts<'where' | 'text'>>({
+    en: ({ where, text }) => `${where}: this text must occur exactly once in the solution: ${text}`,
+    es: ({ where, text }) => `${where}: este texto debe aparecer exactamente una vez en la solución: ${text}`,
+  }),
+  'unit.own-starter': entry({
+    en: () => 'a unit has its own starter, so --model and --template change nothing',
+    es: () => 'una unidad tiene su propio código inicial, así que --model y --template no cambian nada',
+  }),
   'rubric.other-model': entry<Texts<'expected' | 'model'>>({
     en: ({ expected, model }) => `the rubric is for ${expected}, not ${model}. Omit --model`,
     es: ({ expected, model }) => `la rúbrica es para ${expected}, no para ${model}. Omite --model`,

@@ -1,7 +1,6 @@
-/** The built-in rubrics by name: one per model, and one for a whole course. */
+/** The built-in rubric of each model, by the model's name. */
 import type { Rubric } from '../../../contract/grading.ts';
 import { causal } from './causal.ts';
-import { course } from './course.ts';
 import { crdt } from './crdt.ts';
 import { eventual } from './eventual.ts';
 import { leaderFollower, raft } from './leaders.ts';
@@ -14,5 +13,4 @@ export const rubrics: Readonly<Record<string, Rubric>> = {
   'leader-follower': leaderFollower,
   quorum,
   raft,
-  course,
 };

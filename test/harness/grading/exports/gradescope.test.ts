@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { parse } from 'yaml';
-import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
-import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
+import { loadRubric, rubricNames } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
 import { missingProgram, needs } from '../../../programs.ts';
@@ -48,7 +47,7 @@ describe('results for Gradescope', () => {
   });
 
   it('come from the same rubric as local grading, with no run dropped', () => {
-    for (const name of Object.keys(rubrics)) {
+    for (const name of rubricNames) {
       const files = autograder({ rubric: loadRubric(name), language: 'en' });
       assert.deepEqual(parse(files['rubric.yaml'] ?? ''), loadRubric(name));
       assert.doesNotMatch(files['run_autograder'] ?? '', /--budget/);

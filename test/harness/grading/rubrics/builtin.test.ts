@@ -5,6 +5,7 @@ import { directedTests } from '../../../../harness/directed/index.ts';
 import { faults } from '../../../../harness/faults/index.ts';
 import { readRubric } from '../../../../harness/grading/rubrics/readRubric.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { loadRubric, rubricNames } from '../../../../harness/grading/rubrics/select.ts';
 import { workloads } from '../../../../workloads/index.ts';
 
 const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
@@ -16,7 +17,8 @@ describe('the built-in rubrics', () => {
   });
 
   it('are valid and total 100 points each', () => {
-    for (const [name, rubric] of Object.entries(rubrics)) {
+    for (const name of rubricNames) {
+      const rubric = rubrics[name] ?? loadRubric(name);
       assert.equal(
         rubric.items.reduce((sum, { points }) => sum + points, 0),
         100,

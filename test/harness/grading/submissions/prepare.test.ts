@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { create } from 'tar';
-import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { prepareSubmission } from '../../../../harness/grading/submissions/prepare.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { english } from '../../../english.ts';
@@ -28,8 +28,8 @@ describe('a prepared submission', () => {
       );
     }
     const source = { name: 'ana', path: folder(), isArchive: false };
-    const { problem, rubric } = await prepareSubmission(source, rubrics['course'], join(folder(), 'out'));
-    assert.deepEqual([problem, rubric], [undefined, rubrics['course']]);
+    const { problem, rubric } = await prepareSubmission(source, loadRubric('course'), join(folder(), 'out'));
+    assert.deepEqual([problem, rubric], [undefined, loadRubric('course')]);
   });
 
   it('reports an invalid manifest without the paths of the grader', async () => {

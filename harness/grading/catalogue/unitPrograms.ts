@@ -1,0 +1,81 @@
+/** A unit's programs: its starter, its solution, and the solution with each typical mistake. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import type { Text } from '../../contract/grading.ts';
+import { joined, message } from '../../contract/messages/index.ts';
+import { schemaMessages } from '../../contract/schemas/validate.ts';
+import { textOf } from '../../text/encoding.ts';
+import type { Losses } from '../calibration/expectedLosses.ts';
+import { writeFiles } from '../rubrics/teacherFiles.ts';
+import { unitFiles } from '../units/index.ts';
+import { replace, type Sources } from './edits.ts';
+
+/** As in harness/contract/schemas/mistakes.schema.json. */
+interface MistakeRow extends Partial<Losses> {
+  readonly name: string;
+  readonly description: Text;
+  readonly edits: readonly { readonly replace: string; readonly with: string }[];
+}
+
+export interface UnitProgram {
+  readonly name: string;
+  /** The files that go on top of the starter's. */
+  readonly sources: Sources;
+  /** Only a mistake has one. */
+  readonly description?: Text;
+  /** Absent for the starter. */
+  readonly losses?: Losses;
+}
+
+/** `items` are the ids in the unit's rubric. Throws UsageError. */
+export function unitPrograms(unit: string, items: readonly string[]): readonly UnitProgram[] {
+  const files = [...unitFiles(unit, 'solution')];
+  const solution: Sources = Object.fromEntries(files.map(([path, content]) => [path, textOf(content)]));
+  const programs: UnitProgram[] = [
+    { name: 'solution', sources: solution, losses: { must: [], may: [] } },
+    { name: 'starter', sources: {} },
+  ];
+  const file = join(unit, 'mistakes.yaml');
+  for (const { name, description, must = [], may = [], edits } of rowsIn(file)) {
+    const where = `${file}: ${name}`;
+    const id = [...must, ...may].find((each) => !items.includes(each));
+    if (id !== undefined) throw new UsageError(message('unit.no-item', { where, id }));
+    if (programs.some((other) => other.name === name))
+      throw new UsageError(message('unit.name-taken', { where }));
+    programs.push({ name, description, sources: edited(solution, edits, where), losses: { must, may } });
+  }
+  return programs;
+}
+
+function rowsIn(file: string): readonly MistakeRow[] {
+  if (!existsSync(file)) return [];
+  let rows: unknown;
+  try {
+    rows = parse(textOf(readFileSync(file))) ?? [];
+  } catch (error) {
+    throw new UsageError(`${file}: ${messageOf(error)}`);
+  }
+  const problems = schemaMessages('mistakes', rows);
+  if (problems.length > 0) throw new UsageError(joined([`${file}:`, ...problems], '\n  '));
+  return rows as readonly MistakeRow[];
+}
+
+function edited(solution: Sources, edits: MistakeRow['edits'], where: string): Sources {
+  return edits.reduce((sources, edit) => {
+    try {
+      return replace(edit.replace, edit.with)(sources);
+    } catch {
+      throw new UsageError(message('unit.edit-misses', { where, text: edit.replace }));
+    }
+  }, solution);
+}
+
+/** Writes the submission into a folder of `parent` that has its name, and returns that folder. */
+export function writeUnitProgram(unit: string, { name, sources }: UnitProgram, parent: string): string {
+  const folder = join(parent, name);
+  rmSync(folder, { recursive: true, force: true });
+  writeFiles(folder, { ...Object.fromEntries(unitFiles(unit, 'starter')), ...sources });
+  return folder;
+}

@@ -1,0 +1,64 @@
+/** CI grades a sample of the units' programs, and the long run all of them. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { textIn, type Rubric, type SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
+import { compareLosses } from '../../../../harness/grading/calibration/misattributions.ts';
+import { unitPrograms, type UnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
+import { writeHandout } from '../../../../harness/grading/handout/writeHandout.ts';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
+import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
+import { builtInUnitFolder, unitNames } from '../../../../harness/grading/units/index.ts';
+import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
+import { itLong } from '../../../depth.ts';
+import { missingProgram, needs } from '../../../programs.ts';
+
+/** A mistake that loses one item also shows that the solution earns the others. */
+const sample: readonly string[] = ['storage-node counts-itself', 'read-write-quorums no-write-back'];
+
+/** Grades the program as a student hands it in: in the hand-out's folder, under its manifest and its rubric. */
+function gradeInHandout(unit: string, { sources }: UnitProgram): Promise<SubmissionGrade> {
+  return withTemporaryFolder('ordeal-unit-', async (out) => {
+    const folder = writeHandout({ rubric: unit, template: 'python', language: 'es', out: join(out, 'ana') });
+    const rubric: Rubric = loadRubric(folder);
+    writeFiles(folder, sources);
+    const [graded] = await gradeFolders([folder], rubric, out, { jobs: 1 });
+    return graded ?? assert.fail(`${folder} was not graded`);
+  });
+}
+
+for (const unit of unitNames)
+  describe(`the unit ${unit}`, () => {
+    const ids = loadRubric(unit).items.map(({ id }) => id);
+    const programs = unitPrograms(builtInUnitFolder(unit), ids);
+
+    it('has a mistake for each item but the first', () => {
+      const lost = programs.flatMap(({ losses }) => losses?.must ?? []);
+      assert.deepEqual(new Set(lost), new Set(ids.slice(1)));
+    });
+
+    for (const program of programs) {
+      const { name, losses } = program;
+      const test = sample.includes(`${unit} ${name}`) ? it : itLong;
+      const expected =
+        losses === undefined
+          ? 'runs, and gets less than half'
+          : `loses ${losses.must.join(', ') || 'nothing'}`;
+      test(`${name}: ${expected}`, async function () {
+        needs(this, missingProgram('python3'));
+        this.timeout(600_000);
+        const { items, score, max, needsPerson } = await gradeInHandout(unit, program);
+        const reasons = items
+          .map(({ id, status, why = '' }) => `${id} ${status} ${textIn(why, 'en')}`)
+          .join('\n');
+        assert.equal(needsPerson, false, reasons);
+        if (losses === undefined) assert(score > 0 && score < max / 2, reasons);
+        else assert.deepEqual(compareLosses(name, losses, items), [], reasons);
+        if (name === 'solution')
+          assert.deepEqual(
+            items.flatMap(({ uncharged = [] }) => uncharged),
+            [],
+          );
+      });
+    }
+  });
