@@ -7,6 +7,9 @@ import { shellQuote } from '../text/shellQuote.ts';
 import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
 import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
 import { composeFileIn, draftOf, type Draft, type InitSettings } from '../init/draft.ts';
+import type { Language } from '../contract/language.ts';
+import { commandIn } from '../text/commandIn.ts';
+import { joined, message, phrase, phraseIn, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { wholeNumber } from './flagValues.ts';
 import { completed } from './initQuestions.ts';
 import { flag } from './sharedFlags.ts';
@@ -14,7 +17,7 @@ import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print, printNote } from './terminal.ts';
 
-type Flags = InitSettings & { readonly force?: boolean };
+type Flags = InitSettings & { readonly force?: boolean; readonly language: Language };
 
 const examples = `
 Without --start or --run, it reads the compose file, or asks on a terminal.
@@ -56,59 +59,66 @@ export function initCommand(): Command {
     .action(init);
 }
 
-async function init(folder: string, flags: Flags): Promise<void> {
+async function init(folder: string, { language, ...flags }: Flags): Promise<void> {
+  const note = (line: Phrase): void => printNote(legible(phraseIn(line, language)));
   const file = manifestToCreate(folder, flags.force === true);
   const compose =
     (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
-  const settings = await completed(folder, { ...flags, ...(compose !== undefined && { compose }) });
+  const settings = await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language);
   if (flags.client !== undefined && settings.start === undefined)
-    throw new UsageError('--client needs --start: the commands that start the nodes to which it talks');
-  const stop = stopOnSignals(() => note('stopping'));
+    throw new UsageError(message('init.client-needs-start'));
+  const stop = stopOnSignals(() => note(message('init.stopping')));
   try {
-    const draft = await draftFor(folder, settings, stop.signal);
-    note(`writing ${file}, and trying a write and a read`);
-    report(folder, file, await tryAndWrite(folder, draft, stop.signal));
+    const draft = await draftFor(folder, settings, note, stop.signal);
+    note(message('init.trying', { file }));
+    report(folder, file, await tryAndWrite(folder, draft, language, stop.signal), language);
   } finally {
     stop.release();
   }
 }
 
 /** Throws ProgramError if the manifest does not work yet. */
-function report(folder: string, file: string, result: InitResult): void {
+function report(folder: string, file: string, result: InitResult, language: Language): void {
   const { manifest, failure, adapter } = result;
-  const notes = result.notes.map((line) => `  ${line}`);
+  const notes = result.notes.map((line) => phrase`  ${line}`);
   // Hard-coded ports can be partitioned only in namespaces, which hosts turn on.
   const network = manifest.ports === undefined || manifest.hosts !== undefined ? '' : ' --network netns';
-  const command = `${spelled('npm run jepsen --')} --submission ${shellQuote(folder)}${network}`;
+  const command = commandIn(
+    `${spelled('npm run jepsen --')} --submission ${shellQuote(folder)}${network}`,
+    language,
+  );
   if (failure !== undefined) {
     const next =
       adapter === undefined
-        ? `${file} is untested. Run init again with --force, or edit it and run: ${command}`
-        : `Wrote a commented adapter. Fill in ${resolve(folder, adapter)}, then run: ${command}`;
-    throw new ProgramError({
-      kind: adapter === undefined ? 'start' : 'api',
-      explanation: [failure, ...notes, next].join('\n'),
-    });
+        ? message('init.untested', { file, command })
+        : message('init.fill-in', { file: resolve(folder, adapter), command });
+    throw new ProgramError(
+      withCoded({
+        kind: adapter === undefined ? 'start' : 'api',
+        explanation: joined([failure, ...notes, next], '\n'),
+      }),
+    );
   }
   const lines = [
-    `✓ ${manifest.name} started, and responded to a write and a read`,
+    phrase`✓ ${message('init.responded', { name: manifest.name })}`,
     ...notes,
-    `next  ${command}`,
+    message('init.next', { command }),
   ];
-  print(legible(lines.join('\n')));
+  print(legible(phraseIn(joined(lines, '\n'), language)));
   process.exitCode = exitCodes.valid;
 }
 
-async function draftFor(folder: string, settings: InitSettings, signal: AbortSignal): Promise<Draft> {
+async function draftFor(
+  folder: string,
+  settings: InitSettings,
+  note: (line: Phrase) => void,
+  signal: AbortSignal,
+): Promise<Draft> {
   const { start, compose } = settings;
-  if (start !== undefined) note('running your commands on a copy of the folder, in a private network');
+  if (start !== undefined) note(message('demo.running'));
   const draft =
     start === undefined ? draftOf(folder, settings) : await demonstratedDraft(folder, settings, signal);
-  if (compose !== undefined) note(`read ${compose}`);
-  for (const line of draft.notes) note(`  ${line}`);
+  if (compose !== undefined) note(message('compose.read', { file: compose }));
+  for (const line of draft.notes) note(phrase`  ${line}`);
   return draft;
-}
-
-function note(line: string): void {
-  printNote(legible(line));
 }

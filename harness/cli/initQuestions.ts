@@ -6,26 +6,32 @@ import { suggestionIn, type Suggestion } from '../init/demonstration/readme.ts';
 import type { InitSettings } from '../init/draft.ts';
 import { Project } from '../init/project.ts';
 import { shellQuote } from '../text/shellQuote.ts';
+import type { Language } from '../contract/language.ts';
+import { joined, message, phraseIn, type Phrase } from '../contract/messages/index.ts';
 import { spelled } from './spelling.ts';
 
-export type Ask = (question: string) => Promise<string>;
+export type Ask = (question: Phrase) => Promise<string>;
 
 const runExample = 'python3 node.py {port} {peerPorts}';
 
 /** Throws UsageError or Interrupted. */
-export async function completed(folder: string, given: InitSettings): Promise<InitSettings> {
+export async function completed(
+  folder: string,
+  given: InitSettings,
+  language: Language,
+): Promise<InitSettings> {
   if (canStart(given) && (given.model !== undefined || !process.stdin.isTTY)) return given;
   if (!process.stdin.isTTY)
-    throw new UsageError(`there is no compose file, so init needs --start or --run.\n${startAdvice(folder)}`);
+    throw new UsageError(message('init.needs-commands', { advice: startAdvice(folder) }));
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   // Unlike `question`, this keeps the lines of a pasted block.
   const lines = terminal[Symbol.asyncIterator]();
   try {
-    return await interview(folder, given, async (question) => {
-      if (question !== '') process.stderr.write(`${question}\n`);
+    return await interview(folder, given, language, async (question) => {
+      if (question !== '') process.stderr.write(`${phraseIn(question, language)}\n`);
       terminal.prompt();
       const line = await lines.next();
-      if (line.done === true) throw new Interrupted('interrupted; nothing was written');
+      if (line.done === true) throw new Interrupted(message('init.interrupted'));
       return line.value.trim();
     });
   } finally {
@@ -37,13 +43,18 @@ function canStart({ run, start, compose }: InitSettings): boolean {
   return (run ?? start ?? compose) !== undefined;
 }
 
-function startAdvice(folder: string): string {
+function startAdvice(folder: string): Phrase {
   const suggestion = suggestionIn(new Project(folder));
   const command = `  ${spelled('npm run init --')} ${shellQuote(folder)}`;
   if (suggestion === undefined)
-    return `Give it the commands with which you start the nodes:\n${command} --start 'node kv.js 5001' --start 'node kv.js 5002'`;
+    return message('init.give-commands', {
+      command: `${command} --start 'node kv.js 5001' --start 'node kv.js 5002'`,
+    });
   const flags = stepsOf(suggestion).map(([flag, text]) => `--${flag} ${shellQuote(text)}`);
-  return `${suggestion.file} suggests these commands. Check them, then run:\n${[command, ...flags].join(' \\\n    ')}`;
+  return message('init.check-commands', {
+    file: suggestion.file,
+    command: [command, ...flags].join(' \\\n    '),
+  });
 }
 
 function stepsOf(suggestion: Suggestion): readonly (readonly [flag: string, command: string])[] {
@@ -53,9 +64,14 @@ function stepsOf(suggestion: Suggestion): readonly (readonly [flag: string, comm
 }
 
 /** Asks only for what the flags leave open. */
-export async function interview(folder: string, given: InitSettings, ask: Ask): Promise<InitSettings> {
+export async function interview(
+  folder: string,
+  given: InitSettings,
+  language: Language,
+  ask: Ask,
+): Promise<InitSettings> {
   const settings = canStart(given) ? given : { ...given, ...(await askCommands(folder, given, ask)) };
-  const model = given.model ?? (await askPromise(ask));
+  const model = given.model ?? (await askPromise(ask, language));
   return { ...settings, ...(model !== undefined && { model }) };
 }
 
@@ -66,22 +82,19 @@ async function askCommands(folder: string, given: InitSettings, ask: Ask): Promi
     const steps = stepsOf({ ...found, build, client }).map(
       ([flag, command]) => `  ${flag.padEnd(6)}  ${command}`,
     );
-    const answer = await ask([`${found.file} suggests:`, ...steps, 'Run these commands? (y/N)'].join('\n'));
-    if (/^y(es)?$/i.test(answer)) return { build, start: found.start, client };
+    const answer = await ask(message('init.ask-suggested', { file: found.file, steps: steps.join('\n') }));
+    if (/^(y|yes|s|s[ií])$/i.test(answer)) return { build, start: found.start, client };
   }
-  const start = await askLines(ask, 'Which commands start the nodes? One per line, then an empty line');
-  const [first = await ask(`Which command starts any one node? For example: ${runExample}`)] = start;
-  const build =
-    given.build ?? ((await ask('Which command builds the program? (Enter for none)')) || undefined);
+  const start = await askLines(ask, message('init.ask-start'));
+  const [first = await ask(message('init.ask-run', { example: runExample }))] = start;
+  const build = given.build ?? ((await ask(message('init.ask-build'))) || undefined);
   // A command with placeholders stands for every node.
   if (start.length === 0 || /(?<!\$)\{(id|index|port)\}/.test(first)) return { build, run: first };
-  const client =
-    given.client ??
-    (await askLines(ask, 'Which commands write a key, then read it? (Enter to let init search)'));
+  const client = given.client ?? (await askLines(ask, message('init.ask-client')));
   return { build, start, client };
 }
 
-async function askLines(ask: Ask, question: string): Promise<readonly string[]> {
+async function askLines(ask: Ask, question: Phrase): Promise<readonly string[]> {
   const lines: string[] = [];
   for (let line = await ask(question); line !== ''; line = await ask('')) {
     const before = lines.at(-1)?.endsWith('\\') === true ? lines.pop()!.slice(0, -1) : '';
@@ -90,14 +103,14 @@ async function askLines(ask: Ask, question: string): Promise<readonly string[]> 
   return lines;
 }
 
-async function askPromise(ask: Ask): Promise<string | undefined> {
+async function askPromise(ask: Ask, language: Language): Promise<string | undefined> {
   const names = offeredModels;
-  const menu = names.map((name, at) => `  ${at + 1}  ${name.padEnd(15)}  ${promiseOf(name)}`);
-  let answer = await ask(['What does the program promise? (Enter to let init choose)', ...menu].join('\n'));
+  const menu = names.map((name, at) => `  ${at + 1}  ${name.padEnd(15)}  ${promiseOf(name, language)}`);
+  let answer = await ask(joined([message('init.ask-promise'), ...menu], '\n'));
   while (answer !== '') {
     const model = names.includes(answer) ? answer : names[Number(answer) - 1];
     if (model !== undefined) return model;
-    answer = await ask(`Type a name, or a number from 1 to ${names.length}`);
+    answer = await ask(message('init.ask-again', { max: names.length }));
   }
   return undefined;
 }

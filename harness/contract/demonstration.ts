@@ -1,4 +1,5 @@
 /** The commands that `init` runs in namespaces to learn how a program is started and used, and what it sees. */
+import type { Phrase } from './messages/message.ts';
 
 export interface DemonstrationRequest {
   /** The program's folder, without links in its path. The commands find `copy` in its place. */
@@ -22,7 +23,7 @@ export interface Demonstration {
   /** The client's connections, in each of two runs of its commands. */
   readonly takes: readonly (readonly Conversation[])[];
   /** The client's commands, with the end of their output. */
-  readonly clientOutput: readonly string[];
+  readonly clientOutput: readonly Phrase[];
 }
 
 export interface Invocation {
@@ -39,6 +40,8 @@ export interface Server extends Invocation {
   readonly parent: Invocation | undefined;
   /** The ports of the other servers that it started, itself or through other processes. */
   readonly childPorts: readonly number[];
+  /** The start command, if it starts no other server and redirects the standard input of this one. */
+  readonly feeder?: string | undefined;
   /** By port. */
   readonly listeners: readonly Listener[];
   readonly startedMs: number;

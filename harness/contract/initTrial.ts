@@ -15,17 +15,43 @@ export interface Candidates {
   readonly areDemonstrated?: boolean;
 }
 
+/** A named profile whose routes belong to one model. */
+export interface BuiltInApi {
+  readonly profile: string;
+  readonly model: string;
+  /** The operation that changes its data. */
+  readonly update: 'write' | 'increment';
+}
+
 export interface TrialRequest {
   /** For the nodes' copies and logs. */
   readonly folder: string;
   readonly candidates: Candidates;
+  /** Tried first, in this order. */
+  readonly builtIns: readonly BuiltInApi[];
   /** The build may use the machine's network. */
   readonly mayDownload: boolean;
   /** Kill all nodes at the end, to see whether they keep their data. */
   readonly kills: boolean;
 }
 
-export type Findings = Unmapped | Mapped;
+export type Findings = Recognised | Counted | Searched;
+
+/** The program seems to have a built-in API. The trial ends there, since the nodes were started for another. */
+export interface Recognised {
+  readonly kind: 'recognised';
+  readonly api: BuiltInApi;
+}
+
+/** The trial of a counter, whose mapping is known to work. */
+export interface Counted extends Pick<Mapped, 'losesData'> {
+  readonly kind: 'counted';
+}
+
+export type Searched = (Unmapped | Mapped) & {
+  /** The built-in APIs whose route exists, but does not work. */
+  readonly unfinished?: readonly BuiltInApi[];
+};
 
 export interface Unmapped {
   readonly kind: 'unmapped';

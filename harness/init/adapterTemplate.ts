@@ -1,24 +1,58 @@
 /** The adapter that `init` leaves for the user to fill in. Until then it throws, so that no run can reach a verdict. Pure. */
+import type { ByLanguage, Language } from '../contract/language.ts';
 
 /** `operations`: no request was found. `calls`: nor for its gRPC service. `setup`: the nodes did not form a cluster. */
 export type Gap = 'operations' | 'calls' | 'setup';
 
+const english = {
+  about:
+    'A client adapter: it tells Ordeal how to talk to this program. Replace each `throw unfinished(…)` with your own\n// requests. The commented ones are only examples. See "Client adapters" in harness/docs/your-program.md.',
+  notApplied:
+    'Throw NotApplied only if a request certainly had no effect. After any other error, the outcome is unknown.',
+  send: 'Returns the text of the response, or null if a GET finds nothing.',
+  setup:
+    'Runs once all nodes listen, and is retried until it succeeds. Use it if the nodes must be told about each other.',
+  noSetup: 'If they need no such request, remove "client" from submission.json.',
+  write: 'Return once the program has acknowledged the write.',
+  read: 'Return the value, or null if the key does not exist.',
+  count: "Return the counter's value.",
+};
+
+type Comments = typeof english;
+
+const commentsIn: ByLanguage<Comments> = {
+  en: english,
+  es: {
+    about:
+      'Un adaptador de cliente: le dice a Ordeal cómo hablar con este programa. Sustituye cada `throw unfinished(…)` por tus\n// solicitudes. Las comentadas son solo ejemplos. Consulta "Client adapters" en harness/docs/your-program.md.',
+    notApplied:
+      'Lanza NotApplied solo si es seguro que la solicitud no tuvo efecto. Tras cualquier otro error, el resultado se desconoce.',
+    send: 'Devuelve el texto de la respuesta, o null si un GET no encuentra nada.',
+    setup:
+      'Se ejecuta cuando todos los nodos escuchan, y se reintenta hasta que funciona. Úsalo si hay que presentarlos entre sí.',
+    noSetup: 'Si no necesitan esa solicitud, quita "client" de submission.json.',
+    write: 'Termina cuando el programa haya confirmado la escritura.',
+    read: 'Devuelve el valor, o null si la clave no existe.',
+    count: 'Devuelve el valor del contador.',
+  },
+};
+
 const imports = "import { NotApplied } from 'ordeal';";
 
-const setup = `  // Runs once all nodes listen, and is retried until it succeeds. Use it if the nodes must be told about each other.
+const setup = (comments: Comments): string => `  // ${comments.setup}
   // async setup(first) {
   //   for (const node of first.nodes.slice(1))
   //     await send(first, 'POST', '/join', { address: first.peerUrl(node) });
   // },
 `;
 
-const register = `    // Return once the program has acknowledged the write.
+const register = (comments: Comments): string => `    // ${comments.write}
     async write(node, { key, value }) {
       // await send(node, 'PUT', \`/kv/\${key}\`, { value });
       throw unfinished('write');
     },
 
-    // Return the value, or null if the key does not exist.
+    // ${comments.read}
     async read(node, { key }) {
       // const text = await send(node, 'GET', \`/kv/\${key}\`);
       // return text === null ? null : JSON.parse(text).value;
@@ -26,45 +60,45 @@ const register = `    // Return once the program has acknowledged the write.
     },
 `;
 
-const counter = `    async increment(node, { amount }) {
+const counter = (comments: Comments): string => `    async increment(node, { amount }) {
       // await send(node, 'POST', '/add', { amount });
       throw unfinished('increment');
     },
 
-    // Return the counter's value.
+    // ${comments.count}
     async count(node) {
       // return JSON.parse(await send(node, 'GET', '/total')).total;
       throw unfinished('count');
     },
 `;
 
-const calls = `    // Return once the program has acknowledged the write.
+const calls = (comments: Comments): string => `    // ${comments.write}
     async write(node, { key, value }) {
       // await node.call('/kv.Store/Execute', { command: \`SET \${key} \${value}\` });
       throw unfinished('write');
     },
 
-    // Return the value, or null if the key does not exist.
+    // ${comments.read}
     async read(node, { key }) {
       // return (await node.call('/kv.Store/Execute', { command: \`GET \${key}\` })).result || null;
       throw unfinished('read');
     },
 `;
 
-export function adapterTemplate(gap: Gap, isCounter: boolean): string {
+export function adapterTemplate(gap: Gap, isCounter: boolean, language: Language): string {
+  const comments = commentsIn[language];
   const requests = isCounter ? counter : register;
   const body =
     gap !== 'setup'
-      ? `${setup}\n  operations: {\n${gap === 'calls' ? calls : requests}  },\n`
-      : `${setup}  // If they need no such request, remove "client" from submission.json.\n  async setup() {\n    throw unfinished('setup');\n  },\n`;
-  return `// A client adapter: it tells Ordeal how to talk to this program. Replace each \`throw unfinished(…)\` with your own
-// requests. The commented ones are only examples. See "Client adapters" in harness/docs/your-program.md.
+      ? `${setup(comments)}\n  operations: {\n${gap === 'calls' ? calls(comments) : requests(comments)}  },\n`
+      : `${setup(comments)}  // ${comments.noSetup}\n  async setup() {\n    throw unfinished('setup');\n  },\n`;
+  return `// ${comments.about}
 ${imports}
 
-// Throw NotApplied only if a request certainly had no effect. After any other error, the outcome is unknown.
+// ${comments.notApplied}
 const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);
 
-// Returns the text of the response, or null if a GET finds nothing.
+// ${comments.send}
 async function send(node, method, path, body) {
   const json = body !== undefined && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
   const response = await fetch(node.url + path, { method, ...json });

@@ -1,6 +1,6 @@
 /** Describes what a manifest claims, from the claim that its runs will check. Pure. */
 import { modelNamed } from '../../nodes/index.ts';
-import { en } from '../../reports/story/en.ts';
+import { languages } from '../../reports/story/languages.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { defaultOptions } from '../contract/options.ts';
@@ -8,6 +8,8 @@ import type { Manifest } from '../contract/submission.ts';
 import { claimCheckers } from '../results/claimCheckers.ts';
 import { isProxied, modelOf } from '../targets/submission/asModel.ts';
 import { implies, strongest } from '../verdict/levels.ts';
+import type { Language } from '../contract/language.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 
 /** The models that `init` offers, strongest first. */
 export const offeredModels: readonly string[] = [
@@ -30,35 +32,39 @@ function levelsOf(manifest: Manifest): readonly Guarantee[] {
   return levels.includes('linearizable') ? levels.filter((level) => level !== 'strict-serializable') : levels;
 }
 
-const defined = (level: Guarantee): string => `${level}: ${en.guarantees[level]}`;
+function defined(level: Guarantee, language: Language): string {
+  return `${level}: ${languages[language].guarantees[level]}`;
+}
 
 /** In one line, what `--model` makes a manifest claim. */
-export function promiseOf(model: string, manifest: Manifest = { name: model, model, run: [] }): string {
+export function promiseOf(
+  model: string,
+  language: Language,
+  manifest: Manifest = { name: model, model, run: [] },
+): string {
   const { options: _options, ...rest } = manifest;
   const levels = strongest(levelsOf({ ...rest, model }));
-  return levels.length === 1 ? defined(levels[0]!) : levels.join(', ');
+  return levels.length === 1 ? defined(levels[0]!, language) : levels.join(', ');
 }
 
 /** If `init` chose the model, the notes also say how to claim more or less. */
-export function claimNotes(manifest: Manifest, isChosen: boolean): readonly string[] {
+export function claimNotes(manifest: Manifest, isChosen: boolean, language: Language): readonly Phrase[] {
   const { model } = manifest;
   const levels = levelsOf(manifest);
   const isFresh = levels.some((level) => implies(level, 'regular'));
-  const readers = isProxied(manifest) ? 'through the proxy' : 'at every node';
-  const staleness = isFresh
-    ? 'and none may be stale: a node that lags must forward or reject them'
-    : 'and may be stale';
+  const readers = isProxied(manifest) ? message('init.through-proxy') : message('init.at-every-node');
   const claim = [
-    `"model" is ${model}. Reads are made ${readers}, ${staleness}. Runs check:`,
-    ...levels.map((level) => `  ${defined(level)}`),
+    message(isFresh ? 'init.fresh-claim' : 'init.stale-claim', { model, readers }),
+    ...levels.map((level) => `  ${defined(level, language)}`),
   ];
-  if (!isChosen) return claim;
-  if (isFresh) return [...claim, 'to claim less, pass --model'];
+  // No other model has a counter.
+  if (!isChosen || model === 'crdt') return claim;
+  if (isFresh) return [...claim, message('init.claim-less')];
   const stronger =
     model === 'eventual' ? offeredModels.slice(0, offeredModels.indexOf(model)).reverse() : [model];
   return [
     ...claim,
-    `if your program promises more for reads ${readers}, run init again with --force and:`,
-    ...stronger.map((name) => `  --model ${name}: ${promiseOf(name, manifest)}`),
+    message('init.claim-more', { readers }),
+    ...stronger.map((name) => `  --model ${name}: ${promiseOf(name, language, manifest)}`),
   ];
 }

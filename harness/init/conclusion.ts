@@ -2,16 +2,17 @@
 import { fieldsOf } from '../base/json.ts';
 import type { ApiOverrides, Manifest } from '../contract/submission.ts';
 import { nodesDefault } from '../targets/submission/asModel.ts';
+import { joined, message, type Phrase } from '../contract/messages/index.ts';
+import { updateRouteOf } from './builtInApis.ts';
 import type { Gap } from './adapterTemplate.ts';
-import { claimNotes } from './claims.ts';
 import type { Draft } from './draft.ts';
-import type { Findings, Mapped } from '../contract/initTrial.ts';
+import type { Mapped, Searched } from '../contract/initTrial.ts';
 
 export interface Conclusion {
   readonly manifest: Manifest;
-  readonly notes: readonly string[];
+  readonly notes: readonly Phrase[];
   /** Why the manifest does not work yet. */
-  readonly failure?: string;
+  readonly failure?: Phrase;
   /** What an adapter has to supply. */
   readonly gap?: Gap;
 }
@@ -19,14 +20,16 @@ export interface Conclusion {
 /** A client's default limit is a second, and requests take longer under load. */
 const slowMs = 500;
 
-export function conclude(draft: Draft, findings: Findings): Conclusion {
+export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { manifest, settings } = draft;
   if (findings.kind === 'unmapped') {
-    const lines = [
-      'no written value could be read back, so the manifest has no mapping. Among the writes tried:',
-      ...findings.exchanges,
-    ];
-    return { manifest, notes: [], failure: lines.join('\n  '), gap: 'operations' };
+    const lines = [message('init.unmapped'), ...findings.exchanges];
+    return {
+      manifest,
+      notes: unfinishedNotes(draft, findings),
+      failure: joined(lines, '\n  '),
+      gap: 'operations',
+    };
   }
   const { slowestMs, losesData, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
@@ -37,10 +40,11 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     hasSeveralEntrances(manifest) &&
     writers[0] === 1 &&
     (settings.model === undefined || (writers.length === 1 && !findings.refusesClearly));
-  const drafted = typeof manifest.api === 'object' ? manifest.api.operations : undefined;
+  const drafted = typeof manifest.api === 'object' ? manifest.api : {};
   const removed = Object.fromEntries(Object.keys(unserved).map((kind) => [kind, null]));
-  const operations = { ...drafted, ...findings.api.operations, ...removed };
+  const operations = { ...drafted.operations, ...findings.api.operations, ...removed };
   const api: ApiOverrides = {
+    ...drafted,
     ...(isLeaderOnly && { writes: 'leader' }),
     ...findings.api,
     ...(Object.keys(operations).length > 0 && { operations }),
@@ -53,52 +57,53 @@ export function conclude(draft: Draft, findings: Findings): Conclusion {
     api,
   };
   const notes = [
-    ...(['write', 'read'] as const).flatMap((kind) => {
-      const { method, path, body, statuses } = api.operations?.[kind] ?? {};
-      const accepted = statuses?.ok === undefined ? '' : `; status ${statuses.ok.join()} counts as done`;
-      return path === undefined
-        ? []
-        : [`${kind}: ${method} ${path}${body ? ` ${JSON.stringify(body)}` : ''}${accepted}`];
-    }),
+    ...unfinishedNotes(draft, findings),
+    ...routeNotes(api),
     ...missingKeyNotes(findings),
-    ...metadataOf(api).map(
-      (name) =>
-        `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
-    ),
-    ...Object.entries(unserved).map(
-      ([kind, exchange]) => `"${kind}" is null, so runs leave it out: ${exchange}`,
-    ),
-    ...claimNotes(found, settings.model === undefined),
-    ...(losesData ? ['"durable" is false: the value was gone after all nodes were killed'] : []),
-    ...(slowestMs > slowMs
-      ? [`"timeoutMs" is ${timeoutMs}: a request took ${Math.round(slowestMs)} ms`]
-      : []),
-    ...(missed.length > 0
-      ? [
-          `a write reached ${namesOf(missed)} only when it was repeated, so a run may find that replicas diverge`,
-        ]
-      : []),
+    ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
+    ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
+    ...(losesData ? [message('init.not-durable')] : []),
+    ...(slowestMs > slowMs ? [message('init.slow', { timeoutMs, ms: Math.round(slowestMs) })] : []),
+    ...(missed.length > 0 ? [message('init.missed', { nodes: namesOf(missed) })] : []),
   ];
   const apart = whyApart(manifest, findings);
   if (apart === undefined) return { manifest: found, notes };
   // A user who gave the command knows how the nodes meet, and may be looking for this very bug.
   if (settings.run !== undefined)
-    return { manifest: found, notes: [...notes, `${apart}. Check how the command passes the peers`] };
+    return { manifest: found, notes: [...notes, message('init.check-peers', { apart })] };
   return {
     manifest: found,
     notes,
-    failure: `${apart}. The nodes may need a request that joins them`,
+    failure: message('init.needs-join', { apart }),
     gap: 'setup',
   };
 }
 
+/** A route that the search has mapped does work, with other fields than the built-in ones. */
+function unfinishedNotes({ refuted = [] }: Draft, findings: Searched): readonly Phrase[] {
+  const write = findings.kind === 'mapped' ? findings.api.operations?.['write'] : undefined;
+  return [...refuted, ...(findings.unfinished ?? [])]
+    .filter((api) => updateRouteOf(api) !== `${write?.method} ${write?.path}`)
+    .map((api) => message('init.unfinished-api', { route: updateRouteOf(api), api: api.profile }));
+}
+
+function routeNotes({ operations }: ApiOverrides): readonly Phrase[] {
+  return (['write', 'read'] as const).flatMap((kind) => {
+    const { method, path, body, statuses } = operations?.[kind] ?? {};
+    if (path === undefined) return [];
+    const route = message(`init.${kind}`, {
+      request: `${method} ${path}${body ? ` ${JSON.stringify(body)}` : ''}`,
+    });
+    return statuses?.ok === undefined
+      ? route
+      : message('init.accepted', { route, status: statuses.ok.join() });
+  });
+}
+
 /** The same response may also report a failure, so only the user can say that it means a missing key. */
-function missingKeyNotes({ unclearMissing }: Mapped): readonly string[] {
+function missingKeyNotes({ unclearMissing }: Mapped): readonly Phrase[] {
   if (unclearMissing === undefined) return [];
-  return [
-    `a read of a missing key counts as failed, so a lost write may go unnoticed: ${unclearMissing}. ` +
-      'Respond with 404 or a null value, or describe this response in the read\'s "answers": {"nothing": …}',
-  ];
+  return [message('init.unclear-missing', { exchange: unclearMissing })];
 }
 
 function metadataOf({ operations }: ApiOverrides): readonly string[] {
@@ -113,10 +118,10 @@ function namesOf(numbers: readonly number[]): string {
 function whyApart(
   { nodes = nodesDefault, proxy }: Manifest,
   { readers, behind, hasTraffic }: Mapped,
-): string | undefined {
-  if (behind.length > 0) return `a written value never reached ${namesOf(behind)}`;
+): Phrase | undefined {
+  if (behind.length > 0) return message('init.never-reached', { nodes: namesOf(behind) });
   const isAlone = nodes === 1 && proxy === undefined;
-  return isAlone || hasTraffic || readers.length > 1 ? undefined : 'no node ever connected to another';
+  return isAlone || hasTraffic || readers.length > 1 ? undefined : message('init.no-traffic');
 }
 
 function isBehindProxy({ proxy, clients }: Manifest): boolean {
@@ -133,6 +138,7 @@ function claimOf(manifest: Manifest, { writers, readers }: Mapped): Pick<Manifes
   const onlyFirstWrites = hasSeveralEntrances(manifest) && writers.join() === '1';
   const chosen = model === 'eventual' && onlyFirstWrites ? 'leader-follower' : model;
   const reads = chosen === 'raft' ? 'follower' : 'any';
-  const followersRead = chosen !== 'eventual' && (readers.length > 1 || isBehindProxy(manifest));
+  const hasFollowers = chosen === 'raft' || chosen === 'leader-follower';
+  const followersRead = hasFollowers && (readers.length > 1 || isBehindProxy(manifest));
   return { model: chosen, ...(followersRead && { options: { reads } }) };
 }

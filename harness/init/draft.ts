@@ -3,12 +3,12 @@ import { basename, normalize, resolve } from 'node:path';
 import { models } from '../../nodes/index.ts';
 import type { JsonObject } from '../base/json.ts';
 import { UsageError } from '../contract/exit.ts';
-import type { Candidates } from '../contract/initTrial.ts';
-import { joined } from '../contract/messages/index.ts';
+import type { BuiltInApi, Candidates } from '../contract/initTrial.ts';
 import type { Manifest } from '../contract/submission.ts';
 import { parseCommand } from '../text/commandText.ts';
 import { manifestProblems, manifestSchemaProblems } from '../targets/submission/manifest.ts';
 import { sourcesIn } from '../targets/submission/sources.ts';
+import { joined, message, phrase, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import { clusterOf } from './compose/cluster.ts';
 import { findComposeFile, readServices } from './compose/services.ts';
 import { unfollowedIn } from './compose/unfollowed.ts';
@@ -35,11 +35,13 @@ export interface Draft {
   readonly sources: readonly string[];
   /** The requests of a demonstration, which replace the search in the sources. */
   readonly candidates?: Candidates | undefined;
+  /** The built-in APIs that the program seemed to have, until a trial showed otherwise. */
+  readonly refuted?: readonly BuiltInApi[];
   /** Why no mapping can describe the demonstrated client. */
-  readonly unmappable?: string | undefined;
+  readonly unmappable?: Phrase | undefined;
   /** The `RUN` steps of its Dockerfiles. */
   readonly steps: readonly string[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Phrase[];
 }
 
 export function composeFileIn(folder: string): string | undefined {
@@ -61,17 +63,15 @@ export function draftOf(folder: string, settings: InitSettings): Draft {
     };
   }
   if ((settings.nodes ?? settings.ports ?? settings.hosts) !== undefined)
-    throw new UsageError(
-      `--nodes, --ports and --hosts need --run; without it, ${compose} describes the nodes`,
-    );
+    throw new UsageError(message('compose.needs-run', { file: compose }));
   const unfollowed = unfollowedIn(new Project(folder), normalize(compose), Object.keys(process.env));
   try {
     const draft = composeDraft(folder, compose, settings);
     return { ...draft, notes: [...draft.notes, ...unfollowed] };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const advice = 'Nothing was written. To start the nodes with commands of your own, pass --run or --start';
-    throw new UsageError([`${compose}: ${error.message}`, ...unfollowed, advice].join('\n'));
+    const advice = message('compose.refused');
+    throw new UsageError(joined([phrase`${compose}: ${phraseOfError(error)}`, ...unfollowed, advice], '\n'));
   }
 }
 
@@ -88,7 +88,7 @@ function composeDraft(folder: string, file: string, settings: InitSettings): Dra
   const { sources, steps, notes } = cluster;
   const manifest = manifestOf(folder, cluster, sources, settings);
   const shellNotes =
-    fromShell.size === 0 ? [] : [`taken from your environment: ${[...fromShell].join(', ')}`];
+    fromShell.size === 0 ? [] : [message('compose.from-shell', { names: [...fromShell].join(', ') })];
   return { manifest, settings, sources, steps, notes: [...notes, ...shellNotes] };
 }
 

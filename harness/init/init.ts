@@ -10,6 +10,16 @@ import type { Manifest } from '../contract/submission.ts';
 import { formatJson } from '../run/preflight/problem.ts';
 import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { manifestName } from '../targets/submission/manifestFile.ts';
+import type { Language } from '../contract/language.ts';
+import {
+  joined,
+  message,
+  phraseOf,
+  phraseOfError,
+  phrasesOf,
+  type Phrase,
+} from '../contract/messages/index.ts';
+import { builtInsFor, updateRouteOf, withBuiltIn } from './builtInApis.ts';
 import { adapterTemplate } from './adapterTemplate.ts';
 import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
@@ -18,8 +28,7 @@ import type { Draft } from './draft.ts';
 import { grpcServicesIn } from './grpc.ts';
 import { copyProgram, Project } from './project.ts';
 import { simulationNotes } from './simulation.ts';
-import type { Findings } from '../contract/initTrial.ts';
-import { inEnglish } from '../contract/messages/index.ts';
+import type { BuiltInApi, Counted, Findings, Recognised, Searched } from '../contract/initTrial.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
 
 export interface InitResult extends Conclusion {
@@ -34,22 +43,30 @@ const stepsShownMax = 8;
 /** The path of the file to write. Throws UsageError. */
 export function manifestToCreate(folder: string, isForced: boolean): string {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw new UsageError(`${resolve(folder)} is not a folder`);
+    throw new UsageError(message('init.not-a-folder', { folder: resolve(folder) }));
   const file = resolve(folder, manifestName);
   if (lstatSync(file, { throwIfNoEntry: false }) !== undefined && !isForced)
-    throw new UsageError(`${file} exists already. Use --force to replace it`);
+    throw new UsageError(message('init.exists', { file }));
   return file;
 }
 
 /** Writes the manifest whatever the trial shows, but without any field that it did not confirm. Throws Interrupted. */
-export async function tryAndWrite(folder: string, draft: Draft, signal: AbortSignal): Promise<InitResult> {
+export async function tryAndWrite(
+  folder: string,
+  draft: Draft,
+  language: Language,
+  signal: AbortSignal,
+): Promise<InitResult> {
   const conclusion = await tryDraft(folder, draft, signal);
-  if (signal.aborted) throw new Interrupted('interrupted; nothing was written');
+  if (signal.aborted) throw new Interrupted(message('init.interrupted'));
   const { manifest, gap } = conclusion;
-  const adapter = gap && writeAdapter(folder, adapterTemplate(gap, manifest.model === 'crdt'));
+  const adapter = gap && writeAdapter(folder, adapterTemplate(gap, manifest.model === 'crdt', language));
   writeManifest(join(folder, manifestName), { ...manifest, ...(adapter && { client: adapter }) });
   const notes = [
     ...conclusion.notes,
+    ...(conclusion.failure === undefined || gap === 'setup'
+      ? claimNotes(manifest, draft.settings.model === undefined, language)
+      : []),
     ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
   ];
   return { ...conclusion, notes, ...(adapter && { adapter }) };
@@ -92,7 +109,7 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
     return {
       manifest,
       notes: [],
-      failure: `the program was not tried, because only namespaces keep it from other hosts, and ${inEnglish(why)}`,
+      failure: message('init.not-tried', { why }),
     };
   const scratch = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
   const out = join(scratch, 'trial');
@@ -107,32 +124,34 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
     };
     const { notes, ...conclusion } = await tryIn(settings, draft, signal);
     keepsLogs = conclusion.failure !== undefined && !signal.aborted;
-    const unconfined = why === null ? [] : [`the trial could reach other hosts, because ${inEnglish(why)}`];
+    const unconfined = why === null ? [] : [message('init.unconfined', { why })];
     return {
       ...conclusion,
-      notes: [...notes, ...unconfined, ...(keepsLogs ? [`the logs of the trial are in ${out}`] : [])],
+      notes: [...notes, ...unconfined, ...(keepsLogs ? [message('init.logs', { folder: out })] : [])],
     };
   } finally {
     if (!keepsLogs) rmSync(scratch, { recursive: true, force: true });
   }
 }
 
-async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
-  const { manifest, sources, steps } = draft;
-  if (manifest.model === 'crdt') {
-    const conclusion = await followSuggestions(settings, manifest, signal);
-    return { ...conclusion, notes: [...conclusion.notes, ...claimNotes(conclusion.manifest, false)] };
-  }
-  writeManifest(settings.manifest, manifest);
-  const { build, inMemory } = draft.settings;
+async function findingsOf(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Findings> {
+  writeManifest(settings.manifest, draft.manifest);
   const trial = {
     folder: settings.out,
-    candidates: draft.candidates ?? candidatesIn(sources),
-    mayDownload: build !== undefined,
-    kills: inMemory === undefined,
+    candidates: draft.candidates ?? candidatesIn(draft.sources),
+    builtIns: builtInsFor(draft),
+    mayDownload: draft.settings.build !== undefined,
+    kills: draft.settings.inMemory === undefined,
   };
+  return (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
+}
+
+async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const { manifest, steps } = draft;
   try {
-    const findings = (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
+    if (manifest.model === 'crdt') return await tryCounter(settings, draft, signal);
+    const findings = (await findingsOf(settings, draft, signal)) as Recognised | Searched;
+    if (findings.kind === 'recognised') return await tryBuiltIn(settings, draft, findings.api, signal);
     const isGrpc = findings.kind === 'unmapped' && findings.speaksGrpc;
     if (isGrpc) return await tryGrpc(settings, draft, signal);
     const conclusion = conclude(draft, findings);
@@ -149,15 +168,47 @@ async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal)
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     const skipped = [
-      'init does not execute the RUN steps of a Dockerfile. Install what the program needs, or pass --build:',
+      message('init.run-steps'),
       ...steps.slice(0, stepsShownMax).map((step) => step.replaceAll(/\s+/g, ' ').slice(0, 150)),
     ];
     return {
       manifest,
       notes: [],
-      failure: [error.message, ...(steps.length > 0 ? [skipped.join('\n  ')] : [])].join('\n'),
+      failure: joined([phraseOfError(error), ...(steps.length > 0 ? [joined(skipped, '\n  ')] : [])], '\n'),
     };
   }
+}
+
+const noCandidates = { writes: [], reads: [] };
+
+/** Starts the program again, with the model and the options that go with its API. */
+async function tryBuiltIn(
+  settings: TrialSettings,
+  draft: Draft,
+  api: BuiltInApi,
+  signal: AbortSignal,
+): Promise<Conclusion> {
+  const conclusion = await tryIn(
+    { ...settings, out: join(settings.out, api.profile) },
+    { ...draft, manifest: withBuiltIn(draft.manifest, api), candidates: noCandidates },
+    signal,
+  );
+  if (conclusion.gap === 'operations' && api.update === 'write') {
+    const refuted = [...(draft.refuted ?? []), api];
+    return tryIn({ ...settings, out: join(settings.out, 'search') }, { ...draft, refuted }, signal);
+  }
+  const note = message('init.built-in', { route: updateRouteOf(api), api: api.profile });
+  return { ...conclusion, notes: [note, ...conclusion.notes] };
+}
+
+async function tryCounter(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+  const conclusion = await followSuggestions(settings, draft.manifest, signal);
+  const { manifest, notes, failure } = conclusion;
+  if (failure !== undefined || draft.settings.inMemory !== undefined) return conclusion;
+  const out = join(settings.out, 'restart');
+  const { losesData } = (await findingsOf({ ...settings, out }, { ...draft, manifest }, signal)) as Counted;
+  if (!losesData) return conclusion;
+  return { manifest: { ...manifest, durable: false }, notes: [...notes, message('init.not-durable')] };
 }
 
 /** Tries each service of the program's .proto files that seems to have a write and a read. */
@@ -165,30 +216,29 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
   const services = grpcServicesIn(new Project(settings.submission));
   if (services.length === 0) {
     const conclusion = await followSuggestions(settings, { ...draft.manifest, transport: 'grpc' }, signal);
-    const note = 'the program speaks gRPC, and was tried with the service of kv.proto';
-    const claim = claimNotes(conclusion.manifest, draft.settings.model === undefined);
-    return { ...conclusion, notes: [note, ...conclusion.notes, ...claim] };
+    const note = message('init.kv-proto');
+    return { ...conclusion, notes: [note, ...conclusion.notes] };
   }
-  const refusals: string[] = [];
+  const refusals: Phrase[] = [];
   for (const [at, { proto, operations }] of services.entries()) {
     if (operations === undefined) continue;
     const manifest = { ...draft.manifest, proto, api: { operations } };
     const out = join(settings.out, `service-${at + 1}`);
     const conclusion = await tryIn(
       { ...settings, out },
-      { ...draft, manifest, candidates: { writes: [], reads: [] } },
+      { ...draft, manifest, candidates: noCandidates },
       signal,
     );
     if (conclusion.gap !== 'operations')
-      return { ...conclusion, notes: [`the program speaks gRPC, as in ${proto}`, ...conclusion.notes] };
+      return { ...conclusion, notes: [message('init.own-proto', { proto }), ...conclusion.notes] };
     refusals.push(conclusion.failure!);
   }
   const lines = [
-    'the program speaks gRPC, but none of its methods was seen to write a key and a value:',
+    message('init.no-method'),
     ...services.flatMap(({ proto, methods }) => methods.map((method) => `${proto}: ${method}`)),
   ];
   const manifest = { ...draft.manifest, proto: services[0]!.proto };
-  return { manifest, notes: refusals, failure: lines.join('\n  '), gap: 'calls' };
+  return { manifest, notes: refusals, failure: joined(lines, '\n  '), gap: 'calls' };
 }
 
 /** Counters and kv.proto have no routes for keys. They get the changes that make a directed test pass. */
@@ -202,11 +252,15 @@ async function followSuggestions(
   for (let manifest = draft; ;) {
     tried.add(JSON.stringify(manifest));
     writeManifest(settings.manifest, manifest);
-    const { problem, valid, reasons, warnings } = await runInWorker({ ...settings, test }, { signal });
-    if (problem === undefined && valid === true) return { manifest, notes: warnings };
+    const results = await runInWorker({ ...settings, test }, { signal });
+    const { problem, valid, reasons, warnings } = results;
+    if (problem === undefined && valid === true) return { manifest, notes: phrasesOf(results, warnings) };
     manifest = { ...manifest, ...problem?.suggestion };
     if (!tried.has(JSON.stringify(manifest)) && tried.size < runsMax) continue;
-    const failure = problem?.explanation ?? [...reasons, ...warnings].join('\n  ');
+    const failure =
+      problem === undefined
+        ? joined(phrasesOf(results, [...reasons, ...warnings]), '\n  ')
+        : phraseOf(problem, problem.explanation);
     const hasStarted = problem?.kind !== 'build' && problem?.kind !== 'start';
     return { manifest: draft, notes: [], failure, ...(hasStarted && { gap: 'operations' }) };
   }

@@ -1,5 +1,6 @@
 /** The processes of a cluster and their roles, whether a compose file or a demonstration showed them. Pure. */
 import type { Manifest } from '../contract/submission.ts';
+import { type Phrase } from '../contract/messages/index.ts';
 
 export interface Launch {
   readonly run: readonly string[];
@@ -14,7 +15,7 @@ export interface Layout extends Pick<Launch, 'compile' | 'arrange'> {
   readonly fields: Omit<Manifest, 'name' | 'model'>;
   /** The first node is declared to be the leader. */
   readonly hasLeader: boolean;
-  readonly notes: readonly string[];
+  readonly notes: readonly Phrase[];
 }
 
 const named = (words: string): RegExp => new RegExp(`(^|[^a-z])(${words})s?([^a-z]|$)`, 'i');
@@ -29,7 +30,7 @@ const leading = named('leader|primary|master|l[ií]der');
 /** `settings` has a line for each argument and each `NAME=value`. */
 export function isLeader(name: string, settings: string): boolean {
   const role =
-    /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|--?role[=\n](leader|primary|master))$/im;
+    /^(\w*(ROLE|TYPE|MODE)=(leader|primary|master)|(\w*IS_)?(LEADER|PRIMARY|MASTER)=(true|yes)|\w*IS_(LEADER|PRIMARY|MASTER)=1|ES_LIDER=(1|true)|--?role[=\n](leader|primary|master))$/im;
   return leading.test(name) || role.test(settings);
 }
 

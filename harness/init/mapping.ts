@@ -13,7 +13,7 @@ import { classify, type Rejection } from '../run/preflight/classify.ts';
 import { leavesOf } from '../run/preflight/guesses.ts';
 import type { Candidates, Request } from '../contract/initTrial.ts';
 import type { Unmapped } from '../contract/initTrial.ts';
-import type { Probe, Prober } from './prober.ts';
+import { lacksRoute, statusOf, type Probe, type Prober } from './prober.ts';
 
 export interface Mapping {
   readonly api: ApiOverrides;
@@ -252,14 +252,6 @@ function pathOf(value: number, { response }: Probe): string | undefined {
     withNumbers('read', leaf.value) === value ? [leaf.path] : [],
   );
   return paths.toSorted((one, other) => one.split('.').length - other.split('.').length)[0];
-}
-
-function statusOf({ response }: Probe): number | string {
-  return response.kind === 'answer' ? response.status : response.kind;
-}
-
-function lacksRoute(probe: Probe): boolean {
-  return [404, 405, 501].includes(Number(statusOf(probe)));
 }
 
 /** A mismatch or an unavailable node is no reason to stop testing an operation. */

@@ -11,6 +11,7 @@ import type { WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
+import { message } from '../contract/messages/index.ts';
 
 export interface Probe {
   readonly node: NodeId;
@@ -21,9 +22,18 @@ export interface Probe {
   readonly tookMs: number;
 }
 
+export function statusOf({ response }: Probe): number | string {
+  return response.kind === 'answer' ? response.status : response.kind;
+}
+
+export function lacksRoute(probe: Probe): boolean {
+  return [404, 405, 501].includes(Number(statusOf(probe)));
+}
+
 /** Several times a client's default, so that a slow program is measured and not mistaken for a mute one. */
 const timeoutMs = 5000;
 const pollMs = 100;
+const counterKey = 'probe';
 
 export class Prober {
   /** The processes that clients talk to. */
@@ -69,6 +79,16 @@ export class Prober {
     return outcome.kind === 'ok' ? outcome.result : undefined;
   }
 
+  increment(profile: ApiProfile, node: NodeId): Promise<Probe> {
+    return this.send(profile, node, { kind: 'increment', key: counterKey, amount: 1 });
+  }
+
+  /** Undefined if the read failed. A counter that does not exist is 0. */
+  async countAt(profile: ApiProfile, node: NodeId): Promise<number | undefined> {
+    const { outcome } = await this.send(profile, node, { kind: 'count', key: counterKey });
+    return outcome.kind === 'ok' ? Number(outcome.result) : undefined;
+  }
+
   /** Repeats `attempt` until it holds, and returns whether it did within the limit. */
   async eventually(limitMs: number, attempt: () => Promise<boolean>): Promise<boolean> {
     for (const endMs = performance.now() + limitMs; !(await attempt()); await sleep(pollMs))
@@ -78,7 +98,7 @@ export class Prober {
 
   /** Throws Interrupted. */
   async send(profile: ApiProfile, node: NodeId, action: Action): Promise<Probe> {
-    if (this.signal.aborted) throw new Interrupted('the trial was interrupted');
+    if (this.signal.aborted) throw new Interrupted(message('init.interrupted'));
     // A request of the wrong shape may have crashed it.
     if (this.cluster.isDown(node)) await this.cluster.perform([{ kind: 'start', node }]);
     const request = toWire(profile, action);

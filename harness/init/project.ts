@@ -5,6 +5,7 @@ import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import { keepPackageScope } from '../targets/submission/packageScope.ts';
 import { copyFolder } from '../targets/submission/workingCopies.ts';
+import { message } from '../contract/messages/index.ts';
 
 const fileBytesMax = 256 * 1024;
 
@@ -28,8 +29,7 @@ export class Project {
   /** Throws UsageError if the path leads out of the project. */
   pathOf(base: string, path: string): string {
     const found = this.inside(base, path);
-    if (found === undefined)
-      throw new UsageError(`${path} is outside ${this.folder}; run init on a folder that contains it`);
+    if (found === undefined) throw new UsageError(message('compose.outside', { path, folder: this.folder }));
     return found;
   }
 
@@ -45,8 +45,8 @@ export class Project {
   /** Throws UsageError. */
   read(path: string): string {
     const file = join(this.folder, this.pathOf('.', path));
-    if (this.kindOf(path) !== 'file') throw new UsageError(`${path} does not exist`);
-    if (statSync(file).size > fileBytesMax) throw new UsageError(`${path} is larger than 256 KiB`);
+    if (this.kindOf(path) !== 'file') throw new UsageError(message('compose.missing', { path }));
+    if (statSync(file).size > fileBytesMax) throw new UsageError(message('compose.large-file', { path }));
     return readFileSync(file, 'utf8')
       .replace(/^\uFEFF/, '')
       .replaceAll('\r\n', '\n');

@@ -5,20 +5,21 @@ import { launchOf } from '../guests/languages.ts';
 import { Unsupported, UnsupportedInLanguage } from '../guests/machine.ts';
 import { missingForNative } from '../guests/native/installation.ts';
 import { unwrapped } from '../guests/wrappers.ts';
+import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 
-export function simulationNotes(folder: string, manifest: Manifest): readonly string[] {
+export function simulationNotes(folder: string, manifest: Manifest): readonly Phrase[] {
   const { run, proxy, processes = [{}, { ...proxy }] } = manifest;
   try {
     for (const own of processes) {
       const env = { ...manifest.env, ...own.env };
       const origin = unwrapped({ command: own.run ?? run, folder: resolve(folder), env });
-      if (origin.command.includes('gunicorn')) throw new UnsupportedInLanguage('gunicorn, which forks');
+      if (origin.command.includes('gunicorn')) throw new UnsupportedInLanguage(message('init.gunicorn'));
       launchOf(origin);
     }
     return [];
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
     if (error instanceof UnsupportedInLanguage && missingForNative() === undefined) return [];
-    return [`test it with jepsen or grade: sim does not support ${error.message}`];
+    return [message('init.not-simulated', { what: phraseOfError(error) })];
   }
 }

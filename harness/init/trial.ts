@@ -2,17 +2,19 @@
 import { nodeNumber, type NodeId } from '../base/ids.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import type { RunningCluster, StartContext } from '../targets/systemUnderTest.ts';
+import type { StartContext } from '../targets/systemUnderTest.ts';
 import { planTest } from '../engine/planTest.ts';
-import type { Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
+import type { BuiltInApi, Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
+import { counterSample, losesData, storeSample, type Written } from './durability.ts';
 import { MappingSearch, type Mapping } from './mapping.ts';
 import { Prober, type Probe } from './prober.ts';
 import { protocolAt } from './protocol.ts';
+import { supportOf } from './recognition.ts';
 
 /** How long a node may refuse reads, as a follower does for ever, before it no longer counts as a reader. */
 const refusalMs = 2000;
-/** How long restarted nodes may take to replay their logs. */
-const replayMs = 3000;
+/** How long the route of a built-in API may fail after the start. */
+const joinMs = 3000;
 /** How often a write that missed a node is repeated, and how long each may take to show. */
 const repeatsMax = 12;
 const repeatMs = 200;
@@ -20,7 +22,7 @@ const repeatMs = 200;
 /** Throws ProgramError if the program does not start. */
 export async function tryProgram(
   settings: RunSettings,
-  { folder, candidates, mayDownload, kills }: TrialRequest,
+  { folder, candidates, builtIns, mayDownload, kills }: TrialRequest,
   { signal, runOnHost }: Omit<StartContext, 'folder'>,
 ): Promise<Findings> {
   const { target, config, model, profile } = await planTest(settings);
@@ -38,15 +40,26 @@ export async function tryProgram(
       rosterOf(model, config.options, config.nodes).entrances,
       signal,
     );
+    const readyMs = target.startupMs ?? 0;
+    if (model.api === 'crdt') {
+      const sample = await counterSample(prober, profile, readyMs);
+      const isLost = sample !== undefined && (await losesData(cluster, prober, sample, readyMs));
+      return { kind: 'counted', losesData: isLost };
+    }
     const [first] = prober.entrances as [NodeId];
     const { response } = await prober.read(profile, first, prober.newKey());
     const isMisunderstood = response.kind !== 'answer' && profile.isOwnProto !== true;
     if (isMisunderstood && (await protocolAt(cluster.endpoint(first))) === 'grpc')
       return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
-    const readyMs = target.startupMs ?? 0;
+    const unfinished: BuiltInApi[] = [];
+    for (const api of builtIns) {
+      const support = await supportOf(prober, api, joinMs);
+      if (support === 'likely') return { kind: 'recognised', api };
+      if (support === 'unfinished') unfinished.push(api);
+    }
     const search = new MappingSearch(prober, profile, candidates);
     const mapping = await search.find(readyMs);
-    if ('kind' in mapping) return mapping;
+    if ('kind' in mapping) return { ...mapping, unfinished };
     const written = { key: prober.newKey(), value: prober.newValue() };
     await prober.write(mapping.profile, mapping.node, written.key, written.value);
     const spread = await spreadOf(prober, mapping, written, readyMs);
@@ -55,7 +68,10 @@ export async function tryProgram(
     for (const node of prober.entrances)
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     return {
-      ...{ kind: 'mapped', api: mapping.api, ...spread },
+      kind: 'mapped',
+      api: mapping.api,
+      ...spread,
+      unfinished,
       unclearMissing: mapping.unclearMissing,
       slowestMs: Math.max(
         mapping.slowestMs,
@@ -65,17 +81,13 @@ export async function tryProgram(
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: (await cluster.traffic()).some(({ passed }) => passed > 0),
       unserved: await search.unserved(mapping),
-      losesData: kills && (await losesData(cluster, prober, mapping, written, readyMs)),
+      losesData:
+        kills && (await losesData(cluster, prober, storeSample(prober, mapping.profile, written), readyMs)),
     };
   } finally {
     client.close();
     await system.close();
   }
-}
-
-interface Written {
-  readonly key: string;
-  readonly value: number;
 }
 
 async function spreadOf(
@@ -106,27 +118,4 @@ async function spreadOf(
     behind: lacking().map(nodeNumber),
     missed: late.filter((node) => readers.has(node)).map(nodeNumber),
   };
-}
-
-/** False if the nodes do not come back far enough to tell. */
-async function losesData(
-  cluster: RunningCluster,
-  prober: Prober,
-  { profile }: Mapping,
-  { key, value }: Written,
-  limitMs: number,
-): Promise<boolean> {
-  await cluster.perform(cluster.nodes.map((node) => ({ kind: 'kill', node })));
-  const problems = await cluster.perform(cluster.nodes.map((node) => ({ kind: 'start', node })));
-  // A new leader applies its log once it has committed an entry of its own.
-  const acceptsWrite = async (): Promise<boolean> => {
-    const writes = await Promise.all(
-      prober.entrances.map((node) => prober.write(profile, node, prober.newKey(), prober.newValue())),
-    );
-    return writes.some(({ outcome }) => outcome.kind === 'ok');
-  };
-  if (problems.length > 0 || !(await prober.eventually(limitMs, acceptsWrite))) return false;
-  return !(await prober.eventually(replayMs, async () =>
-    (await Promise.all(prober.entrances.map((node) => prober.valueAt(profile, node, key)))).includes(value),
-  ));
 }

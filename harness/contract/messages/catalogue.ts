@@ -13,6 +13,8 @@ import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { hostMessages } from './areas/hosts.ts';
 import { selfCheckMessages } from './areas/selfCheck.ts';
+import { initLayoutMessages } from './areas/initLayout.ts';
+import { initMessages } from './areas/init.ts';
 import { invariantMessages } from './areas/invariant.ts';
 import { jsonMessages } from './areas/json.ts';
 import { lockStateMessages } from './areas/lockState.ts';
@@ -51,6 +53,8 @@ export const catalogue = {
   ...selfCheckMessages,
   ...memberMessages,
   ...ownTestMessages,
+  ...initLayoutMessages,
+  ...initMessages,
   ...invariantMessages,
   ...jsonMessages,
   ...lockStateMessages,

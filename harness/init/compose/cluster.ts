@@ -4,6 +4,7 @@ import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { StartGroup } from '../../contract/submission.ts';
 import { sourcesIn } from '../../targets/submission/sources.ts';
+import { joined, message, type Phrase } from '../../contract/messages/index.ts';
 import { locate, type Image } from './dockerfile.ts';
 import { pathVariables } from './fixedPaths.ts';
 import { launchOf } from './launch.ts';
@@ -70,14 +71,18 @@ export function clusterOf(project: Project, services: readonly Service[]): Clust
     sources: [...new Set([...proxies, ...nodes].flatMap(({ sources }) => sources))],
     hasLeader: leaders.length === 1 && nodes.length > 1,
     steps: [...new Set(all.flatMap(({ image }) => image.steps.map(({ text }) => text)))],
-    notes: [`nodes: ${list(nodes)}`, ...(proxies.length > 0 ? [`proxies: ${list(proxies)}`] : []), ...notes],
+    notes: [
+      message('compose.nodes', { names: list(nodes) }),
+      ...(proxies.length > 0 ? [`proxies: ${list(proxies)}`] : []),
+      ...notes,
+    ],
   };
 }
 
 function serversAmong(
   project: Project,
   services: readonly Service[],
-): { readonly servers: readonly Server[]; readonly notes: readonly string[] } {
+): { readonly servers: readonly Server[]; readonly notes: readonly Phrase[] } {
   const read = new Map<string, readonly string[]>();
   const sourcesOf = (context: string): readonly string[] =>
     read.get(context) ?? read.set(context, sourcesIn(join(project.folder, context))).get(context) ?? [];
@@ -94,31 +99,26 @@ function serversAmong(
       return { ...service, sources, configs, port: portOf(service, sources) };
     });
   const others = services.filter(({ name }) => !servers.some((server) => server.name === name));
-  const describe = ({ name, image, imageName }: Service): string =>
-    image === undefined ? `${name} is only an image (${imageName})` : `${name} does not seem to be a node`;
+  const describe = ({ name, image, imageName }: Service): Phrase =>
+    image === undefined
+      ? message('compose.only-image', { name, image: imageName })
+      : message('compose.not-a-node', { name });
   if (servers.length === 0)
-    throw new UsageError(
-      ['no service is a node that is built from this folder', ...others.map(describe)].join('; '),
-    );
+    throw new UsageError(joined([message('compose.no-node'), ...others.map(describe)], '; '));
   for (const server of servers) {
     const needed = others.find((other) => other.image === undefined && needs(server, other));
     if (needed !== undefined)
-      throw new UsageError(
-        `${describe(needed)}, and ${server.name} needs it. To test a program together with a database, use defineTest (harness/docs/own-tests.md)`,
-      );
-    if (server.replicas !== 1) throw new UsageError(`${server.name} has replicas, which share one host name`);
-    if (server.port === 0)
-      throw new UsageError(`the port of ${server.name} is unknown. Add "expose" to the service`);
+      throw new UsageError(message('compose.needs-image', { what: describe(needed), name: server.name }));
+    if (server.replicas !== 1) throw new UsageError(message('compose.replicas', { name: server.name }));
+    if (server.port === 0) throw new UsageError(message('compose.no-port', { name: server.name }));
   }
   const stores = servers.flatMap((server) => server.stores);
   const shared = stores.find((store, at) => stores.indexOf(store) !== at);
   return {
     servers,
     notes: [
-      ...others.map((other) => `left out: ${describe(other)}`),
-      ...(shared === undefined
-        ? []
-        : [`the nodes do not share the volume ${shared}: each has its own folder`]),
+      ...others.map((other) => message('compose.left-out', { what: describe(other) })),
+      ...(shared === undefined ? [] : [message('compose.own-volume', { volume: shared })]),
     ],
   };
 }

@@ -6,6 +6,7 @@ import { posix } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { isWithin, type Project } from '../project.ts';
+import { message } from '../../contract/messages/index.ts';
 import { interpolate, lookupIn, wordsOf, type Variables } from './variables.ts';
 
 /** A file or folder of the project, and its absolute path in the container. */
@@ -76,10 +77,15 @@ export function imageOf(project: Project, build: Build): Image {
       };
     stage.hasCommand ||= instruction === 'CMD';
     if (stage.image.copies.length + stage.image.steps.length > entriesMax)
-      throw new UsageError(`a Dockerfile has more than ${entriesMax} steps and copied paths`);
+      throw new UsageError(message('compose.many-steps', { max: entriesMax }));
   }
   const last = build.target === undefined ? stages.at(-1) : named(build.target);
-  if (last === undefined) throw new UsageError(`the Dockerfile has no stage ${build.target ?? 'at all'}`);
+  if (last === undefined)
+    throw new UsageError(
+      build.target === undefined
+        ? message('compose.no-stages')
+        : message('compose.no-stage', { stage: build.target }),
+    );
   return last.image;
 }
 
@@ -209,7 +215,7 @@ function copied(text: string, { project, build, stage: { image }, fill, named }:
 function matching(project: Project, path: string): readonly string[] {
   const [folder, pattern] = [posix.dirname(path), posix.basename(path)];
   if (!/[*?]/.test(pattern)) return [path];
-  if (pattern.split('*').length > 4) throw new UsageError(`${path} has too many wildcards`);
+  if (pattern.split('*').length > 4) throw new UsageError(message('compose.wildcards', { path }));
   const source = pattern
     .replaceAll(/[^\w*?]/g, '\\$&')
     .replaceAll('?', '.')

@@ -4,6 +4,7 @@
  */
 import { UsageError } from '../../contract/exit.ts';
 import { isWithin } from '../project.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Image } from './dockerfile.ts';
 import type { Variables } from './variables.ts';
 
@@ -44,10 +45,7 @@ export function pathVariables(name: string, image: Image, sources: readonly stri
             /dir|path|file|data|db|log|stor|wal|conf/.test(flag) && command.includes(`-${flag}`),
         );
         if (isPassed || (variable !== undefined && Object.hasOwn(image.env, variable))) continue;
-        if (variable === undefined)
-          throw new UsageError(
-            `the files of ${name} use the path ${path}, which all nodes would share outside their containers. Make it relative, or read it from a variable`,
-          );
+        if (variable === undefined) throw new UsageError(message('compose.fixed-path', { name, path }));
         found[variable] = path;
       }
     }

@@ -6,6 +6,7 @@ import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { parseCommand } from '../../text/commandText.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
+import { message } from '../../contract/messages/index.ts';
 import { locate, neededCopies, projectFolderOf, type Image } from './dockerfile.ts';
 import type { Launch } from '../layout.ts';
 import { isWithin, type Project } from '../project.ts';
@@ -22,7 +23,7 @@ const absolutePath = /(?<=^|[\s=,]|(?<![\w})])['"]|[\w.]:(?!\/\/)|sqlite:\/\/\/)
 /** Throws UsageError. */
 export function launchOf(project: Project, name: string, image: Image): Launch {
   const { words, env } = commandOf(project, image);
-  if (words.length === 0) throw new UsageError(`the service ${name} has no command`);
+  if (words.length === 0) throw new UsageError(message('compose.no-command', { name }));
   const copies = neededCopies(image).filter(({ to }) => !image.volumes.includes(to));
   const script = shellScriptOf(project, image, words);
   const executable = script === undefined ? (words[0] ?? '') : executableIn(script.text, image);

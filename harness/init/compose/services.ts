@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { parse } from 'yaml';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../../base/json.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import { assignmentIn, emptyImage, imageOf, tcpPort, type Copy, type Image } from './dockerfile.ts';
 import type { Project } from '../project.ts';
 import { interpolate, lookupIn, parseEnvFile, wordsOf, type Lookup, type Variables } from './variables.ts';
@@ -64,7 +65,7 @@ export function readServices(project: Project, file: string, shell: Lookup): rea
       .reduce((all, more) => merged(all, more)),
   );
   if (Object.keys(declared).length > servicesMax)
-    throw new UsageError(`there are more than ${servicesMax} services`);
+    throw new UsageError(message('compose.many-services', { max: servicesMax }));
   const all = Object.keys(declared).map((name) => [name, extended(declared, name, source)] as const);
   // One service may build the image that others name.
   const builds = new Map(
@@ -84,7 +85,7 @@ function tagOf(image: Json | undefined): string {
 function servicesIn(file: string, { project, lookup }: Source): JsonObject {
   let valuesLeft = 100_000;
   const filled = (value: Json, depth: number): Json => {
-    if (--valuesLeft < 0 || depth > 50) throw new UsageError(`${file} is too large, or contains itself`);
+    if (--valuesLeft < 0 || depth > 50) throw new UsageError(message('compose.endless', { file }));
     if (typeof value === 'string') return interpolate(value, lookup);
     if (Array.isArray(value)) return listOf(value).map((item) => filled(item, depth + 1));
     if (!isObject(value)) return value;
@@ -95,7 +96,7 @@ function servicesIn(file: string, { project, lookup }: Source): JsonObject {
   try {
     document = fieldsOf(parse(text, { merge: true, logLevel: 'error', maxAliasCount: 10_000 }) as Json);
   } catch (error) {
-    throw new UsageError(`${file} is not valid YAML: ${messageOf(error).split('\n', 1)[0]}`);
+    throw new UsageError(message('compose.not-yaml', { file, error: messageOf(error).split('\n', 1)[0] }));
   }
   // The first version of the format has only services.
   const services = Object.entries(fieldsOf(filled(document['services'] ?? document, 0)));
@@ -105,11 +106,11 @@ function servicesIn(file: string, { project, lookup }: Source): JsonObject {
 function extended(services: JsonObject, name: string, source: Source, depth = 0): JsonObject {
   const { extends: parent, ...own } = fieldsOf(services[name]);
   if (parent === undefined) return own;
-  if (depth > 10) throw new UsageError(`the service ${name} extends itself`);
+  if (depth > 10) throw new UsageError(message('compose.extends-itself', { name }));
   const { file, service = parent } = fieldsOf(parent);
   const path = file === undefined ? undefined : source.project.pathOf(source.base, textOf(file));
   if (path !== undefined && posix.dirname(path) !== source.base)
-    throw new UsageError(`the service ${name} extends a file in another folder, which init cannot follow`);
+    throw new UsageError(message('compose.extends-elsewhere', { name }));
   const others = path === undefined ? services : servicesIn(path, source);
   return fieldsOf(merged(extended(others, textOf(service), source, depth + 1), own));
 }

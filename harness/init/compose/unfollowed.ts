@@ -4,6 +4,7 @@ import { parseDocument, visit } from 'yaml';
 import { fieldsOf, isObject, type Json } from '../../base/json.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Project } from '../project.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 import { filesOf } from './services.ts';
 
 /** `true`: with all that it contains. `*` stands for any name, and a list has the keys of its items. */
@@ -41,12 +42,13 @@ export function unfollowedIn(
   project: Project,
   file: string,
   variables: readonly string[],
-): readonly string[] {
+): readonly Phrase[] {
   const base = posix.dirname(file);
   const textOf = (path: string): string => orElse(() => project.read(path), '');
-  const lines: string[] = [];
-  const report = (where: string, names: readonly string[]): void => {
-    if (names.length > 0) lines.push(`${where}: not followed: ${[...new Set(names)].join(', ')}`);
+  const lines: Phrase[] = [];
+  const report = (where: Phrase, names: readonly string[]): void => {
+    if (names.length > 0)
+      lines.push(message('compose.unfollowed', { where, names: [...new Set(names)].join(', ') }));
   };
   const files = new Set(filesOf(project, file));
   for (const each of files) {
@@ -62,13 +64,13 @@ export function unfollowedIn(
   const envFile = posix.join(base, '.env');
   report(envFile, textOf(envFile).match(/(?<=^[ \t]*(?:export +)?)COMPOSE_\w+/gm) ?? []);
   report(
-    'your environment',
+    message('compose.environment'),
     variables.filter((name) => name.startsWith('COMPOSE_')),
   );
   const unread = project
     .namesIn(base)
     .filter((name) => /^(docker-)?compose\b.*\.ya?ml$/.test(name) && !files.has(posix.join(base, name)));
-  return unread.length === 0 ? lines : [...lines, `not read: ${unread.join(', ')}`];
+  return unread.length === 0 ? lines : [...lines, message('compose.unread', { files: unread.join(', ') })];
 }
 
 function parsed(text: string): { readonly content: Record<string, Json>; readonly tags: readonly string[] } {

@@ -1,5 +1,6 @@
 /** The text formats that compose files and Dockerfiles share: `${VAR:-default}`, quoted words and env files. Pure. */
 import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 export type Lookup = (name: string) => string | undefined;
@@ -28,12 +29,14 @@ export function interpolate(text: string, lookup: Lookup, escape: '$$' | '\\$' =
       const end = closingBrace(text, token.lastIndex);
       const rest = text.slice(token.lastIndex, end);
       if (end < 0 || (operator === '' && rest !== ''))
-        throw new UsageError(`cannot expand ${text.slice(found.index, found.index + 80)}`);
+        throw new UsageError(
+          message('compose.cannot-expand', { text: text.slice(found.index, found.index + 80) }),
+        );
       result += expand(braced, lookup(braced), operator, () => interpolate(rest, lookup, escape));
       token.lastIndex = end + 1;
     }
     at = token.lastIndex;
-    if (result.length > lengthMax) throw new UsageError(`a value is longer than ${lengthMax} characters`);
+    if (result.length > lengthMax) throw new UsageError(message('compose.long-value', { max: lengthMax }));
   }
   return result + text.slice(at);
 }
@@ -53,7 +56,7 @@ function expand(name: string, value: string | undefined, operator: string, word:
   if (operator.endsWith('+')) return isSet ? word() : '';
   if (isSet || operator === '') return value ?? '';
   if (operator.endsWith('-')) return word();
-  throw new UsageError(`the variable ${name} must be set: ${word()}`);
+  throw new UsageError(message('compose.unset', { name, why: word() }));
 }
 
 /** Splits text as a shell would, without its operators. `fill` gets every part that is not in single quotes. */

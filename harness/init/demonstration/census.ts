@@ -1,6 +1,7 @@
 /** Follows which processes of a demonstration listen, and which may still be about to. */
 import type { Listener, Server } from '../../contract/demonstration.ts';
-import { invocationOf, processes, tcpSockets, writableBy, type Process } from './processes.ts';
+import { invocationOf, isFed, processes, tcpSockets, writableBy, type Process } from './processes.ts';
+import type { Shell } from './shell.ts';
 
 /** These only wait for other processes. */
 const waiter = /^((ba|da|z)?sh|tee|tail|cat|make|npm\b.*)$/;
@@ -33,16 +34,21 @@ export class Census {
     this.pending = all.filter(({ pid, name, isBusy }) => !serving.has(pid) && (isBusy || !waiter.test(name)));
   }
 
-  servers(): readonly Server[] {
+  servers(shells: readonly Shell[]): readonly Server[] {
     // The children of `go run` start in the order in which they finish compiling.
     const rank = ({ pid, parent }: Process): number =>
       this.pending.some((other) => other.pid === parent && other.name === 'go') ? parent : pid;
     const ordered = this.listening.toSorted((one, other) => rank(one) - rank(other));
     const all = processes();
-    return ordered.map(({ pid, parent, listeners, startedMs }) => ({
+    const ownCommandOf = (session: number): string | undefined => {
+      const isShared = ordered.filter((server) => server.session === session).length > 1;
+      return isShared ? undefined : shells.find((shell) => shell.session === session)?.command;
+    };
+    return ordered.map(({ pid, parent, session, listeners, startedMs }) => ({
       ...invocationOf(pid),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
       childPorts: this.portsOf(descendantsOf(pid, all)),
+      feeder: isFed(pid) ? ownCommandOf(session) : undefined,
       listeners,
       startedMs,
       listenedMs: this.listenedMs.get(pid)!,

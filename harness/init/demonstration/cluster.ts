@@ -4,12 +4,13 @@ import { UsageError } from '../../contract/exit.ts';
 import type { StartGroup } from '../../contract/submission.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { bystander, commandsOf, front, isLeader, type Launch, type Layout } from '../layout.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 
-export type Member = Launch & Pick<Server, 'listeners' | 'childPorts' | 'startedMs' | 'listenedMs'>;
+export type Member = Launch &
+  Pick<Server, 'listeners' | 'childPorts' | 'startedMs' | 'listenedMs' | 'feeder'>;
 
 /** The kernel hands out ports from here on to programs that ask for any. */
 const ephemeralPortMin = 32_768;
-const advice = 'Each node needs a process and a command of its own: pass one --start for each';
 
 /** `entrance` is where the client wrote. Throws UsageError. */
 export function layoutOf(members: readonly Member[], entrance: Listener | undefined): Layout {
@@ -26,13 +27,17 @@ export function layoutOf(members: readonly Member[], entrance: Listener | undefi
       listeners.find(({ protocol }) => protocol === name);
     return speaking('http') ?? speaking('grpc') ?? listeners[0]!;
   };
-  const describe = (role: string, member: Member): string =>
-    `${role} on port ${listenerOf(member).port}: ${shellCommand([...assignmentsOf(member), ...member.run])}`;
+  const describe = (role: Phrase, member: Member): Phrase =>
+    message('demo.server', {
+      role,
+      port: listenerOf(member).port,
+      command: member.feeder ?? shellCommand([...assignmentsOf(member), ...member.run]),
+    });
   const startOrder = startOrderOf(nodes, proxies);
   return {
     fields: {
       nodes: nodes.length,
-      ...commandsOf(all, nodes.length),
+      ...commandsOf(all.map(withInput), nodes.length),
       ...(proxies.length > 0 && entered && { clients: proxies.includes(entered) ? 'proxy' : 'nodes' }),
       // With hosts, every run has namespaces, which fixed ports need for network faults.
       hosts: all.map((member) => listenerOf(member).host),
@@ -47,12 +52,19 @@ export function layoutOf(members: readonly Member[], entrance: Listener | undefi
       ...proxies.map((proxy) => describe('proxy', proxy)),
       ...members
         .filter((member) => !all.includes(member))
-        .map((member) => describe('left out: a server', member)),
-      ...absentPorts(members).map(
-        (port) => `the commands name port ${port}, where nothing listened. Is a node missing?`,
-      ),
+        .map((member) => describe(message('demo.left-out'), member)),
+      ...absentPorts(members).map((port) => message('demo.absent-port', { port })),
     ],
   };
+}
+
+/** A node that asks for its settings needs the command that answers it. */
+function withInput(member: Member): Member {
+  return member.feeder === undefined ? member : { ...member, run: ['bash', '-c', member.feeder] };
+}
+
+function needsOwnCommands(problem: Phrase): UsageError {
+  return new UsageError(message('demo.own-commands', { problem }));
 }
 
 function assignmentsOf({ env }: Member): readonly string[] {
@@ -65,15 +77,16 @@ function settingsOf(member: Member): string {
 
 /** Faults stop and start one node at a time. */
 function requireOwnCommands(members: readonly Member[]): void {
-  const settings = members.map(settingsOf);
+  const settings = members.map(withInput).map(settingsOf);
   const fork = members.find(
     ({ run }, at) => settings.indexOf(settings[at]!) !== at || run.includes('--multiprocessing-fork'),
   );
-  if (fork !== undefined) throw new UsageError(`several servers run as ${shellCommand(fork.run)}. ${advice}`);
+  if (fork !== undefined)
+    throw needsOwnCommands(message('demo.same-command', { command: shellCommand(fork.run) }));
   const ports = members[0]!.listeners.map(({ port }) => port);
   const areAdjacent = ports.at(-1)! - ports[0]! === ports.length - 1;
   if (members.length === 1 && ports.length > 2 && (areAdjacent || ports[2]! < ephemeralPortMin))
-    throw new UsageError(`one process listens on the ports ${ports.join(', ')}. ${advice}`);
+    throw needsOwnCommands(message('demo.many-ports', { ports: ports.join(', ') }));
 }
 
 /** In a run, such a server would start a second copy of each, with the same identity. */
@@ -81,8 +94,8 @@ function rejectLaunchers(members: readonly Member[]): void {
   const launcher = members.find(({ childPorts }) => childPorts.length > 0);
   if (launcher === undefined) return;
   const { run, childPorts } = launcher;
-  throw new UsageError(
-    `${shellCommand(run)} is a server, but also starts those on ${childPorts.join(', ')}. ${advice}`,
+  throw needsOwnCommands(
+    message('demo.launcher', { command: shellCommand(run), ports: childPorts.join(', ') }),
   );
 }
 
@@ -117,10 +130,7 @@ function rolesOf(members: readonly Member[], entered: Member | undefined): Roles
   const apart = others.every(isApart) ? [] : others.filter(isApart);
   const needed = apart.filter((member) => member === entered || !bystander.test(programOf(member)));
   if (entered !== undefined && needed.includes(entered) && new Set(needed.map(programOf)).size > 1)
-    throw new UsageError(
-      'beside the nodes and the server that the client uses, there is a third kind of server. ' +
-        'Leave it out, or use defineTest (harness/docs/own-tests.md)',
-    );
+    throw new UsageError(message('demo.third-kind'));
   return {
     nodes: [...(leader === undefined ? [] : [leader]), ...others.filter((member) => !apart.includes(member))],
     proxies: needed,

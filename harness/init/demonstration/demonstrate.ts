@@ -4,7 +4,6 @@ import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { Demonstration } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
-import { inEnglish } from '../../contract/messages/index.ts';
 import { askWorker } from '../../engine/worker.ts';
 import { isolatedCommand } from '../../runtime/netns/isolation.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
@@ -16,6 +15,8 @@ import { copyFolder } from '../../targets/submission/workingCopies.ts';
 import { buildCommand, draftManifest, manifestOf, type Draft, type InitSettings } from '../draft.ts';
 import { copyProgram } from '../project.ts';
 import { http2Preface } from '../protocol.ts';
+import { builtInApis, updateRouteOf } from '../builtInApis.ts';
+import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
 import { usageIn } from './requests.ts';
@@ -30,10 +31,7 @@ export async function demonstratedDraft(
 ): Promise<Draft> {
   const { start = [], client = [], nodes = 1, model } = settings;
   const why = whyNoNamespaces();
-  if (why !== null)
-    throw new UsageError(
-      `--start runs commands only in namespaces, and ${inEnglish(why)}. Describe one node with --run instead`,
-    );
+  if (why !== null) throw new UsageError(message('demo.no-namespaces', { why }));
   // A misspelt model is reported before anything runs.
   if (model !== undefined) draftManifest(folder, { model, run: 'true' });
   return withTemporaryFolder('ordeal-init-', async (scratch) => {
@@ -76,7 +74,12 @@ async function stageIn(
 function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): Draft {
   const { servers, takes, portless } = seen;
   const usage = usageIn(takes);
-  const members = servers.map((server) => ({ ...server, ...launchOf(server, stage) }));
+  const members = servers.map((server) => ({
+    ...server,
+    ...launchOf(server, stage),
+    // A run starts it in a copy of the folder.
+    feeder: server.feeder?.replaceAll(stage.folder, '.'),
+  }));
   const layout = layoutOf(members, usage?.entrance ?? takes.flat()[0]);
   const sources = sourcesIn(stage.folder);
   const fixedFiles = new Set(servers.flatMap((server) => fixedFilesOf(server, stage)));
@@ -89,31 +92,30 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): D
     steps: [],
     notes: [
       ...layout.notes,
-      ...portless.map((command) => `left out, since it listens on no TCP port: ${command}`),
-      ...[...fixedFiles].map(
-        (file) =>
-          `a node writes to ${file}. If that is data, one run will see another's: move it into the folder`,
-      ),
+      ...portless.map((command) => message('demo.portless', { command })),
+      ...portless.slice(0, 1).map((command) => message('demo.pipe-answers', { command })),
+      ...[...fixedFiles].map((file) => message('demo.fixed-file', { file })),
       ...(usage?.notes ?? []),
     ],
   };
 }
 
 /** Undefined if the trial has another way to a mapping. Throws ProgramError if other client commands would help. */
-function whyUnmappable({ takes, clientOutput }: Demonstration, { model }: InitSettings): string | undefined {
+function whyUnmappable({ takes, clientOutput }: Demonstration, { model }: InitSettings): Phrase | undefined {
   const conversations = takes.at(-1)!.filter(({ sent }) => sent !== '');
   if (model === 'crdt' || conversations.some(({ sent }) => sent.startsWith(http2Preface))) return undefined;
+  const isBuiltIn = (sent: string): boolean =>
+    builtInApis.some((api) => sent.startsWith(`${updateRouteOf(api)} `));
+  if (conversations.some(({ sent }) => isBuiltIn(sent))) return undefined;
   const foreign = conversations.filter(({ sent }) => !/^[A-Z]+ \S+ HTTP\/1/.test(sent));
   if (foreign.length > 0) {
     const excerpt = (bytes: string): string => JSON.stringify(bytes.slice(0, 100));
     const lines = foreign
       .slice(0, conversationsShown)
       .map(({ sent, received }) => `${excerpt(sent)} → ${excerpt(received)}`);
-    return ['the client speaks neither HTTP nor gRPC, so it takes an adapter. It sent:', ...lines].join(
-      '\n  ',
-    );
+    return joined([message('demo.other-protocol'), ...lines], '\n  ');
   }
-  const what = conversations.length === 0 ? 'reached no server' : 'did not write a key and then read it';
-  const explanation = [`the client ${what}, so nothing was written:`, ...clientOutput].join('\n  ');
-  throw new ProgramError({ kind: 'api', explanation });
+  const why = message(conversations.length === 0 ? 'demo.no-server' : 'demo.no-pair');
+  const explanation = joined([message('demo.failed', { why }), ...clientOutput], '\n  ');
+  throw new ProgramError(withCoded({ kind: 'api', explanation }));
 }

@@ -13,6 +13,7 @@ import { isExecutable } from '../../runtime/netns/systemPath.ts';
 import { shellCommand, shellQuote } from '../../text/shellQuote.ts';
 import type { Launch } from '../layout.ts';
 import { isWithin } from '../project.ts';
+import { message } from '../../contract/messages/index.ts';
 
 /** Where a demonstration took place. */
 export interface Stage extends Pick<DemonstrationRequest, 'folder' | 'copy' | 'env'> {
@@ -91,9 +92,7 @@ function executableOf(program: string, { env, words }: Server, stage: Stage): st
   const usual = foundOn(stage.env['PATH']);
   // A title, such as Node's `process.title`, overwrites the arguments in /proc.
   if (usual === undefined && !actual.includes('/') && words.join('') === program)
-    throw new UsageError(
-      `a server renamed itself to ${shellQuote(program)}, which hides its command. Describe one node with --run instead`,
-    );
+    throw new UsageError(message('demo.renamed', { name: shellQuote(program) }));
   if (usual === undefined || isWithin(actual, stage.folder)) return actual;
   const isShimmed = basename(dirname(usual)) === 'shims' && isWithin(actual, dirname(dirname(usual)));
   return usual === actual || isShimmed ? name : actual;
@@ -142,8 +141,7 @@ function preparedFolders(named: readonly string[], server: Server, stage: Stage)
     const isCompiled = found.mtimeMs >= startedMs && path === resolve(server.directory, server.words[0]!);
     if (isCompiled || isBefore(found.mtimeMs))
       throw new UsageError(
-        `the start commands made ${isWithin(path, folder) ? relative(folder, path) : path}, which a node needs. ` +
-          "Pass a command that makes it in the program's folder as --build",
+        message('demo.made-file', { file: isWithin(path, folder) ? relative(folder, path) : path }),
       );
   }
   const top = readdirSync(copy).filter((name) => !/^(\.|__pycache__$)/.test(name));

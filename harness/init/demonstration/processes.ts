@@ -1,5 +1,5 @@
 /** Reads the processes and TCP sockets of this process's namespaces from /proc. See proc(5). */
-import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { orElse } from '../../base/orElse.ts';
 import type { Invocation, Listener } from '../../contract/demonstration.ts';
 
@@ -61,6 +61,12 @@ export function writableBy(pid: number): readonly string[] {
     const link = `/proc/${pid}/fd/${descriptor}`;
     return orElse(() => ((lstatSync(link).mode & 0o200) === 0 ? [] : [readlinkSync(link)]), []);
   });
+}
+
+/** Whether its standard input is a pipe or a file. That of a start command is a socket, or /dev/null in the background. */
+export function isFed(pid: number): boolean {
+  const input = orElse(() => statSync(`/proc/${pid}/fd/0`), undefined);
+  return input !== undefined && (input.isFIFO() || input.isFile());
 }
 
 export function tcpSockets(): readonly TcpSocket[] {

@@ -12,12 +12,13 @@ import type { WireMethod } from '../../contract/wire.ts';
 import { headEnd, parseHead } from '../../wire/httpHead.ts';
 import { readChunks } from '../../wire/responseParser.ts';
 import { unique } from '../candidates.ts';
+import { message, type Phrase } from '../../contract/messages/index.ts';
 
 export interface Usage {
   readonly candidates: Candidates;
   /** Where the likeliest write went. */
   readonly entrance: Listener;
-  readonly notes: readonly string[];
+  readonly notes: readonly Phrase[];
 }
 
 interface Exchange {
@@ -66,13 +67,10 @@ export function usageIn([first = [], second = []]: readonly (readonly Conversati
   const headers = unique(best.exchanges.flatMap((each) => each.headers)).filter(
     (name) => !usualHeader.test(name),
   );
-  const notes: string[] = [];
-  if (headers.length > 0)
-    notes.push(`left out, since only an adapter can send headers: ${headers.join(', ')}`);
-  if (best.exchanges.some(({ isForm }) => isForm))
-    notes.push("the form's fields go into the query, since only an adapter can send a form");
-  if (generated.size > 0)
-    notes.push(`left out, since they cannot be the same in every request: ${[...generated].join(', ')}`);
+  const notes: Phrase[] = [];
+  if (headers.length > 0) notes.push(message('demo.headers', { names: headers.join(', ') }));
+  if (best.exchanges.some(({ isForm }) => isForm)) notes.push(message('demo.form'));
+  if (generated.size > 0) notes.push(message('demo.generated', { names: [...generated].join(', ') }));
   return { candidates, entrance: best.exchanges[0].to, notes };
 }
 
@@ -81,10 +79,7 @@ function requireDistinctWords({ placeholders }: Reading, templates: readonly Req
   for (const [word, placeholder] of placeholders) {
     const isRepeated = templates.some((template) => JSON.stringify(template).split(placeholder).length > 2);
     if (isRepeated && /^\d{1,3}$/.test(word))
-      throw new UsageError(
-        `the client sent ${word} twice in one request, so the place of ${placeholder} is unclear. ` +
-          'Demonstrate a key and a value that stand out, such as pear and 4711',
-      );
+      throw new UsageError(message('demo.sent-twice', { word, placeholder }));
   }
 }
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { DemonstrationRequest } from '../../contract/demonstration.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { tailOf } from '../../runtime/process/tailOf.ts';
+import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 
 const linesShown = 8;
 
@@ -45,11 +46,13 @@ export class Shell {
   }
 
   /** The command, and the end of its output. */
-  describe(): readonly string[] {
-    const end = this.hasFailed ? ` (${this.child.signalCode ?? `exit code ${this.child.exitCode}`})` : '';
+  describe(): readonly Phrase[] {
+    const end = this.hasFailed
+      ? phrase` (${this.child.signalCode ?? message('demo.exit-code', { code: this.child.exitCode! })})`
+      : '';
     const output = tailOf(this.log).split('\n').filter(Boolean).slice(-linesShown);
     return [
-      `$ ${this.command}${end}`,
+      phrase`$ ${this.command}${end}`,
       ...output.map((line) => `  ${line.split('\r').findLast(Boolean) ?? ''}`),
     ];
   }

@@ -12,6 +12,7 @@ import type {
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import { protocolAt } from '../protocol.ts';
+import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
 import { Recorder } from './recorder.ts';
 import { Shell } from './shell.ts';
@@ -31,7 +32,7 @@ export async function watch(request: DemonstrationRequest, signal: AbortSignal):
   prepareNamespaces(request);
   const census = new Census();
   const shells = await startCluster(request, census, signal);
-  const servers = census.servers();
+  const servers = census.servers(shells);
   const portless = shells
     .filter((shell) => shell.isRunning || servers.every(({ listenedMs }) => listenedMs <= shell.startedMs))
     .filter((shell) => !census.listening.some(({ session }) => session === shell.session))
@@ -55,7 +56,7 @@ function prepareNamespaces({ folder, copy, scratch }: DemonstrationRequest): voi
 
 async function pause(ms: number, signal: AbortSignal): Promise<void> {
   await sleep(ms);
-  if (signal.aborted) throw new Interrupted('interrupted; nothing was written');
+  if (signal.aborted) throw new Interrupted(message('init.interrupted'));
 }
 
 /** Each command starts once the one before it listens, has ended, or does nothing more. */
@@ -99,14 +100,15 @@ async function startCluster(
   if (isComplete() && !hasFailed()) return shells;
   const count = census.listening.length;
   const lack =
-    count === 0 ? 'no process listens on a TCP port' : `only ${count} of ${serversMin} nodes listen`;
+    count === 0 ? message('demo.no-listener') : message('demo.few-listeners', { count, nodes: serversMin });
   const shown = hasFailed() ? shells.filter((shell) => shell.hasFailed) : shells;
   const lines = [
-    `${hasFailed() ? 'a start command failed' : lack}, so nothing was written:`,
-    ...shown.flatMap((shell) => shell.describe()).map((line) => `  ${line}`),
-    'Start commands have no network, display or Docker. Install packages first, or pass --build',
+    message('demo.failed', { why: hasFailed() ? message('demo.command-failed') : lack }),
+    ...shown.flatMap((shell) => shell.describe()).map((line) => phrase`  ${line}`),
+    ...(hasFailed() ? [] : [message('demo.pipe-answers', { command: start.at(-1)! })]),
+    message('demo.confined'),
   ];
-  throw new ProgramError({ kind: 'start', explanation: lines.join('\n') });
+  throw new ProgramError(withCoded({ kind: 'start', explanation: joined(lines, '\n') }));
 }
 
 /** Runs the client twice, which shows the fields that it generates. */

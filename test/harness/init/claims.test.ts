@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { claimNotes, offeredModels, promiseOf } from '../../../harness/init/claims.ts';
+import { english } from '../../english.ts';
 
 describe('the claim that init describes', () => {
   const manifest: Manifest = { name: 'a', model: 'leader-follower', run: ['./node'] };
   const notesOf = (fields: Partial<Manifest>): string =>
-    claimNotes({ ...manifest, ...fields }, true).join('\n');
+    english(claimNotes({ ...manifest, ...fields }, true, 'en')).join('\n');
 
   it('has the session guarantees that reads at followers must keep, except behind a proxy', () => {
     const options = { reads: 'any' };
@@ -30,6 +31,6 @@ describe('the claim that init describes', () => {
 
   it('names a guarantee for each model on offer', () => {
     for (const model of offeredModels)
-      assert.match(promiseOf(model), /linearizable|regular|cc|convergence/, model);
+      assert.match(promiseOf(model, 'en'), /linearizable|regular|cc|convergence/, model);
   });
 });

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { interpolate, lookupIn, parseEnvFile, wordsOf } from '../../../harness/init/compose/variables.ts';
 import { composeFileIn, draftOf, type Draft } from '../../../harness/init/draft.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
+import { english } from '../../english.ts';
 
 const python = 'FROM python:3.12\nWORKDIR /app\nCOPY . .\nEXPOSE 80\nCMD ["python", "node.py"]';
 const two = 'services:\n  a: { build: . }\n  b: { build: . }\n';
@@ -59,7 +60,7 @@ services:
       'compose.override.yaml': 'services:\n  a: { ports: !reset [], network_mode: none }',
       'compose.override.yml': '',
     });
-    assert.deepEqual(notes.slice(1), [
+    assert.deepEqual(english(notes).slice(1), [
       'compose.yaml: not followed: include (more.yaml), build.ssh, restart',
       'compose.override.yaml: not followed: network_mode, !reset',
       '.env: not followed: COMPOSE_FILE',
@@ -165,7 +166,10 @@ services:
       '  gateway: { build: ., command: python gateway.py }\n  lb: { image: nginx }\n  client: { build: . }';
     const { manifest, notes } = draft({ 'compose.yaml': two + others });
     assert.deepEqual([manifest.nodes, manifest.proxy], [2, { count: 1, run: ['python3', 'gateway.py'] }]);
-    assert.match(notes.join('\n'), /lb is only an image \(nginx\)\n.*client does not seem to be a node/);
+    assert.match(
+      english(notes).join('\n'),
+      /lb is only an image \(nginx\)\n.*client does not seem to be a node/,
+    );
   });
 
   it('moves a path that a variable can set', () => {

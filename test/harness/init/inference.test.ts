@@ -8,6 +8,7 @@ import { fixedFilesOf, launchOf, type Stage } from '../../../harness/init/demons
 import { usageIn } from '../../../harness/init/demonstration/requests.ts';
 import type { InitSettings } from '../../../harness/init/draft.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
+import { english } from '../../english.ts';
 
 const host = '127.0.0.1';
 
@@ -71,7 +72,7 @@ describe("the templates of a client's requests", () => {
 
   it('come with a note if the client sent a form', () => {
     assert.match(
-      usageIn([take(['PUT /a v=7', 'GET /a'], '7')])?.notes.join() ?? '',
+      english(usageIn([take(['PUT /a v=7', 'GET /a'], '7')]))?.notes.join() ?? '',
       /only an adapter can send a form/,
     );
   });
@@ -129,9 +130,20 @@ describe('the roles of demonstrated servers', () => {
 
   it('come with a warning if a peer never listened', () => {
     const { notes } = layoutOf(membersOf('./kv localhost:2,localhost:3', './kv localhost:1'), undefined);
-    assert.deepEqual(notes.slice(2), [
+    assert.deepEqual(english(notes).slice(2), [
       'the commands name port 3, where nothing listened. Is a node missing?',
     ]);
+  });
+
+  it('keep the commands that answer their questions', () => {
+    const [leader, ...twins] = membersOf('./leader', './follower', './follower');
+    const followers = twins.map((twin, at) => ({ ...twin, feeder: `echo ${at + 2} | ./follower` }));
+    const { fields, hasLeader } = layoutOf([...followers, leader!], undefined);
+    assert(hasLeader);
+    assert.deepEqual(
+      fields.processes?.map(({ run }) => run),
+      [['./leader'], ['bash', '-c', 'echo 2 | ./follower'], ['bash', '-c', 'echo 3 | ./follower']],
+    );
   });
 
   it('are refused if the nodes cannot be started one by one', () => {
@@ -207,8 +219,8 @@ describe('the questions of init', () => {
       ...client,
     ];
     writeFileSync(join(folder(), 'README.md'), ['```sh', ...block, '```'].join('\n'));
-    const settings = await interview(folder(), {}, (question) =>
-      Promise.resolve(answers.shift() ?? assert.fail(question)),
+    const settings = await interview(folder(), {}, 'en', (question) =>
+      Promise.resolve(answers.shift() ?? assert.fail(english(question))),
     );
     assert.deepEqual(answers, []);
     return settings;

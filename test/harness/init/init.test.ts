@@ -14,6 +14,7 @@ import { parseCommand } from '../../../harness/text/commandText.ts';
 import { runCommand, startCommand, type CommandResult } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { english } from '../../english.ts';
+import { assertSpanish } from '../cli/spanish.ts';
 
 const program = `
   const values = new Map();
@@ -210,6 +211,24 @@ describe('ordeal init', () => {
       ...{ env: { PORT: '{port}' }, api: { values: 'string', operations: { delete: null } } },
     });
     assert.match((await runCommand(args)).stderr, /exists already\. Use --force/);
+  });
+
+  it('takes the model from a built-in API, and says so in Spanish', async () => {
+    const source = program
+      .replace('slice(5)', 'split(/[/?]/)[2]')
+      .replace(
+        "let text = '';",
+        "if (!request.url.startsWith('/client_')) return response.writeHead(404).end(); $&",
+      );
+    writeFileSync(join(folder(), 'node.cjs'), source);
+    const flags = ['--language', 'es', '--nodes', '1', '--in-memory', '--run', 'PORT={port} node node.cjs'];
+    const { code, stdout, stderr } = await runCommand(['init', folder(), ...flags]);
+    assert.equal(code, 0, stderr);
+    assertSpanish(stdout + stderr);
+    const { model, options, api } = JSON.parse(
+      readFileSync(join(folder(), 'submission.json'), 'utf8'),
+    ) as Manifest;
+    assert.deepEqual([model, options, api], ['quorum', undefined, { values: 'string' }]);
   });
 
   it('sends null to a program that requires causal metadata, even in reads', async () => {

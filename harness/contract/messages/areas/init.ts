@@ -1,0 +1,231 @@
+/** What `init` asks, and what its trial of a program finds. */
+import { entry, type Texts } from '../message.ts';
+
+export const initMessages = {
+  'init.not-a-folder': entry<Texts<'folder'>>({
+    en: ({ folder }) => `${folder} is not a folder`,
+    es: ({ folder }) => `${folder} no es una carpeta`,
+  }),
+  'init.exists': entry<Texts<'file'>>({
+    en: ({ file }) => `${file} exists already. Use --force to replace it`,
+    es: ({ file }) => `${file} ya existe. Usa --force para sustituirlo`,
+  }),
+  'init.interrupted': entry({
+    en: () => 'interrupted; nothing was written',
+    es: () => 'interrumpido; no se escribió nada',
+  }),
+  'init.client-needs-start': entry({
+    en: () => '--client needs --start: the commands that start the nodes to which it talks',
+    es: () => '--client necesita --start: los comandos que arrancan los nodos con los que habla',
+  }),
+  'init.stopping': entry({
+    en: () => 'stopping',
+    es: () => 'deteniendo',
+  }),
+  'init.trying': entry<Texts<'file'>>({
+    en: ({ file }) => `writing ${file}, and trying a write and a read`,
+    es: ({ file }) => `creando ${file}, y probando una escritura y una lectura`,
+  }),
+  'init.untested': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) =>
+      `${file} is untested. Run init again with --force, or edit it and run: ${command}`,
+    es: ({ file, command }) =>
+      `${file} queda sin probar. Repite init con --force, o edítalo y ejecuta: ${command}`,
+  }),
+  'init.fill-in': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) => `Wrote a commented adapter. Fill in ${file}, then run: ${command}`,
+    es: ({ file, command }) => `Se creó un adaptador con comentarios. Completa ${file} y ejecuta: ${command}`,
+  }),
+  'init.responded': entry<Texts<'name'>>({
+    en: ({ name }) => `${name} started, and responded to a write and a read`,
+    es: ({ name }) => `${name} arrancó, y respondió a una escritura y a una lectura`,
+  }),
+  'init.next': entry<Texts<'command'>>({
+    en: ({ command }) => `next  ${command}`,
+    es: ({ command }) => `siguiente paso  ${command}`,
+  }),
+  'init.needs-commands': entry<Texts<'advice'>>({
+    en: ({ advice }) => `there is no compose file, so init needs --start or --run.\n${advice}`,
+    es: ({ advice }) => `no hay un archivo de Compose, así que init necesita --start o --run.\n${advice}`,
+  }),
+  'init.give-commands': entry<Texts<'command'>>({
+    en: ({ command }) => `Give it the commands with which you start the nodes:\n${command}`,
+    es: ({ command }) => `Indica los comandos con los que arrancas los nodos:\n${command}`,
+  }),
+  'init.check-commands': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) => `${file} suggests these commands. Check them, then run:\n${command}`,
+    es: ({ file, command }) => `${file} sugiere estos comandos. Revísalos y ejecuta:\n${command}`,
+  }),
+  'init.ask-suggested': entry<Texts<'file' | 'steps'>>({
+    en: ({ file, steps }) => `${file} suggests:\n${steps}\nRun these commands? (y/N)`,
+    es: ({ file, steps }) => `${file} sugiere:\n${steps}\n¿Ejecutar estos comandos? (s/N)`,
+  }),
+  'init.ask-start': entry({
+    en: () => 'Which commands start the nodes? One per line, then an empty line',
+    es: () => '¿Qué comandos arrancan los nodos? Uno por línea, y al final una línea vacía',
+  }),
+  'init.ask-run': entry<Texts<'example'>>({
+    en: ({ example }) => `Which command starts any one node? For example: ${example}`,
+    es: ({ example }) => `¿Qué comando arranca un nodo cualquiera? Por ejemplo: ${example}`,
+  }),
+  'init.ask-build': entry({
+    en: () => 'Which command builds the program? (Enter for none)',
+    es: () => '¿Qué comando compila el programa? (Intro si no hace falta)',
+  }),
+  'init.ask-client': entry({
+    en: () => 'Which commands write a key, then read it? (Enter to let init search)',
+    es: () => '¿Qué comandos escriben una clave y luego la leen? (Intro para que init los busque)',
+  }),
+  'init.ask-promise': entry({
+    en: () => 'What does the program promise? (Enter to let init choose)',
+    es: () => '¿Qué promete el programa? (Intro para que init elija)',
+  }),
+  'init.ask-again': entry<Texts<'max'>>({
+    en: ({ max }) => `Type a name, or a number from 1 to ${max}`,
+    es: ({ max }) => `Escribe un nombre, o un número del 1 al ${max}`,
+  }),
+  'init.not-tried': entry<Texts<'why'>>({
+    en: ({ why }) =>
+      `the program was not tried, because only namespaces keep it from other hosts, and ${why}`,
+    es: ({ why }) =>
+      `no se probó el programa, porque solo los espacios de nombres lo aíslan de otros hosts, y ${why}`,
+  }),
+  'init.unconfined': entry<Texts<'why'>>({
+    en: ({ why }) => `the trial could reach other hosts, because ${why}`,
+    es: ({ why }) => `la prueba tenía acceso a otros hosts, porque ${why}`,
+  }),
+  'init.logs': entry<Texts<'folder'>>({
+    en: ({ folder }) => `the logs of the trial are in ${folder}`,
+    es: ({ folder }) => `los registros de la prueba están en ${folder}`,
+  }),
+  'init.run-steps': entry({
+    en: () =>
+      'init does not execute the RUN steps of a Dockerfile. Install what the program needs, or pass --build:',
+    es: () =>
+      'init no ejecuta los pasos RUN de un Dockerfile. Instala lo que necesite el programa, o usa --build:',
+  }),
+  'init.built-in': entry<Texts<'route' | 'api'>>({
+    en: ({ route, api }) => `the program responds to ${route}, as in the built-in API ${api}`,
+    es: ({ route, api }) => `el programa responde a ${route}, como en la API incluida ${api}`,
+  }),
+  'init.unfinished-api': entry<Texts<'route' | 'api'>>({
+    en: ({ route, api }) =>
+      `the program has ${route} of the built-in API ${api}, but nothing that was sent to it could be read back. If clients should use that route, make it work and run init again with --force`,
+    es: ({ route, api }) =>
+      `el programa tiene la ruta ${route} de la API incluida ${api}, pero no se pudo leer nada de lo que se le envió. Si los clientes deben usarla, haz que funcione y repite init con --force`,
+  }),
+  'init.kv-proto': entry({
+    en: () => 'the program speaks gRPC, and was tried with the service of kv.proto',
+    es: () => 'el programa habla gRPC, y se probó con el servicio de kv.proto',
+  }),
+  'init.own-proto': entry<Texts<'proto'>>({
+    en: ({ proto }) => `the program speaks gRPC, as in ${proto}`,
+    es: ({ proto }) => `el programa habla gRPC, según ${proto}`,
+  }),
+  'init.no-method': entry({
+    en: () => 'the program speaks gRPC, but none of its methods was seen to write a key and a value:',
+    es: () =>
+      'el programa habla gRPC, pero no se vio que ninguno de sus métodos escribiera una clave y un valor:',
+  }),
+  'init.unmapped': entry({
+    en: () => 'no written value could be read back, so the manifest has no mapping. Among the writes tried:',
+    es: () =>
+      'no se pudo leer ninguno de los valores escritos, así que submission.json no describe la API. Algunas de las escrituras probadas:',
+  }),
+  'init.write': entry<Texts<'request'>>({
+    en: ({ request }) => `write: ${request}`,
+    es: ({ request }) => `escritura: ${request}`,
+  }),
+  'init.read': entry<Texts<'request'>>({
+    en: ({ request }) => `read: ${request}`,
+    es: ({ request }) => `lectura: ${request}`,
+  }),
+  'init.accepted': entry<Texts<'route' | 'status'>>({
+    en: ({ route, status }) => `${route}; status ${status} counts as done`,
+    es: ({ route, status }) => `${route}; el código ${status} cuenta como éxito`,
+  }),
+  'init.null-metadata': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `clients always send "${name}": null. To test causal consistency, send it back with "contexts"`,
+    es: ({ name }) =>
+      `los clientes siempre envían "${name}": null. Para probar la consistencia causal, haz que lo devuelvan con "contexts"`,
+  }),
+  'init.unserved': entry<Texts<'kind' | 'exchange'>>({
+    en: ({ kind, exchange }) => `"${kind}" is null, so runs leave it out: ${exchange}`,
+    es: ({ kind, exchange }) => `"${kind}" es null, así que las ejecuciones lo omiten: ${exchange}`,
+  }),
+  'init.not-durable': entry({
+    en: () => '"durable" is false: the value was gone after all nodes were killed',
+    es: () => '"durable" es false: el valor se perdió al matar todos los nodos',
+  }),
+  'init.slow': entry<Texts<'timeoutMs' | 'ms'>>({
+    en: ({ timeoutMs, ms }) => `"timeoutMs" is ${timeoutMs}: a request took ${ms} ms`,
+    es: ({ timeoutMs, ms }) => `"timeoutMs" es ${timeoutMs}: una solicitud tardó ${ms} ms`,
+  }),
+  'init.missed': entry<Texts<'nodes'>>({
+    en: ({ nodes }) =>
+      `a write reached ${nodes} only when it was repeated, so a run may find that replicas diverge`,
+    es: ({ nodes }) =>
+      `una escritura solo llegó a ${nodes} al repetirla, así que una ejecución puede encontrar réplicas que divergen`,
+  }),
+  'init.check-peers': entry<Texts<'apart'>>({
+    en: ({ apart }) => `${apart}. Check how the command passes the peers`,
+    es: ({ apart }) => `${apart}. Revisa cómo indica el comando los demás nodos`,
+  }),
+  'init.needs-join': entry<Texts<'apart'>>({
+    en: ({ apart }) => `${apart}. The nodes may need a request that joins them`,
+    es: ({ apart }) => `${apart}. Puede que los nodos necesiten una solicitud que los una`,
+  }),
+  'init.unclear-missing': entry<Texts<'exchange'>>({
+    en: ({ exchange }) =>
+      `a read of a missing key counts as failed, so a lost write may go unnoticed: ${exchange}. Respond with 404 or a null value, or describe this response in the read's "answers": {"nothing": …}`,
+    es: ({ exchange }) =>
+      `leer una clave inexistente cuenta como un fallo, así que una escritura perdida puede pasar inadvertida: ${exchange}. Responde con 404 o con un valor nulo, o describe esta respuesta en la lectura con "answers": {"nothing": …}`,
+  }),
+  'init.never-reached': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `a written value never reached ${nodes}`,
+    es: ({ nodes }) => `un valor escrito nunca llegó a ${nodes}`,
+  }),
+  'init.no-traffic': entry({
+    en: () => 'no node ever connected to another',
+    es: () => 'ningún nodo llegó a conectarse con otro',
+  }),
+  'init.through-proxy': entry({
+    en: () => 'through the proxy',
+    es: () => 'a través del proxy',
+  }),
+  'init.at-every-node': entry({
+    en: () => 'at every node',
+    es: () => 'en todos los nodos',
+  }),
+  'init.fresh-claim': entry<Texts<'model' | 'readers'>>({
+    en: ({ model, readers }) =>
+      `"model" is ${model}. Reads are made ${readers}, and none may be stale: a node that lags must forward or reject them. Runs check:`,
+    es: ({ model, readers }) =>
+      `"model" es ${model}. Las lecturas se hacen ${readers}, y ninguna puede ser obsoleta: un nodo rezagado debe reenviarlas o rechazarlas. Se comprueba:`,
+  }),
+  'init.stale-claim': entry<Texts<'model' | 'readers'>>({
+    en: ({ model, readers }) =>
+      `"model" is ${model}. Reads are made ${readers}, and may be stale. Runs check:`,
+    es: ({ model, readers }) =>
+      `"model" es ${model}. Las lecturas se hacen ${readers}, y pueden ser obsoletas. Se comprueba:`,
+  }),
+  'init.claim-less': entry({
+    en: () => 'to claim less, pass --model',
+    es: () => 'para prometer menos, usa --model',
+  }),
+  'init.claim-more': entry<Texts<'readers'>>({
+    en: ({ readers }) =>
+      `if your program promises more for reads ${readers}, run init again with --force and:`,
+    es: ({ readers }) =>
+      `si tu programa promete más para las lecturas ${readers}, repite init con --force y:`,
+  }),
+  'init.not-simulated': entry<Texts<'what'>>({
+    en: ({ what }) => `test it with jepsen or grade: sim does not support ${what}`,
+    es: ({ what }) => `pruébalo con jepsen o grade: sim no admite ${what}`,
+  }),
+  'init.gunicorn': entry({
+    en: () => 'gunicorn, which forks',
+    es: () => 'gunicorn, que crea procesos hijos',
+  }),
+};
