@@ -1,6 +1,7 @@
 /** System programs that some tests need, and skipping those tests where they are missing. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { inEnglish, type Phrase } from '../harness/contract/messages/message.ts';
 
 /** The Debian package of each program. */
 const packages = {
@@ -28,9 +29,9 @@ export function missingProgram(program: keyof typeof packages): readonly string[
 }
 
 /** Skips a test if anything is missing, and lists it in the title. */
-export function needs(context: Mocha.Context, missing: readonly string[]): void {
+export function needs(context: Mocha.Context, missing: readonly Phrase[]): void {
   if (missing.length === 0) return;
   const { test } = context;
-  if (test) test.title += ` (needs ${missing.join(', ')})`;
+  if (test) test.title += ` (needs ${missing.map(inEnglish).join(', ')})`;
   context.skip();
 }

@@ -12,22 +12,31 @@ import { findProgram } from '../runtime/netns/systemPath.ts';
 import { withTemporaryFolder } from '../runtime/temporaryFolder.ts';
 import { databases } from '../targets/database/index.ts';
 import { isLinux, requirePosix, stateOf } from '../runtime/platform.ts';
-import { installProblem, versionOf } from '../targets/database/installed.ts';
+import { whyNotInstalled, versionOf } from '../targets/database/installed.ts';
 import type { Database } from '../targets/database/database.ts';
-import { HarnessError, messageOf } from '../contract/exit.ts';
-import { inEnglish, type Phrase } from '../contract/messages/index.ts';
+import { HarnessError } from '../contract/exit.ts';
+import {
+  isPhrase,
+  joined,
+  message,
+  phrase,
+  phraseIn,
+  phraseOfError,
+  type Phrase,
+} from '../contract/messages/index.ts';
+import type { Language } from '../contract/language.ts';
 import { flag } from './sharedFlags.ts';
 import { print } from './terminal.ts';
 
 /**
  * One line of the diagnosis. `note` affects only optional features; `bad` breaks runs or invalidates measurements.
  */
-interface Finding {
-  readonly name: string;
-  readonly value: string | number | null;
+interface Finding<Words = Phrase> {
+  readonly name: Words;
+  readonly value: Words | number | null;
   readonly state: 'good' | 'note' | 'bad';
   /** The consequence for the user. */
-  readonly so: string;
+  readonly so: Words;
 }
 
 /** As in package.json. */
@@ -38,11 +47,11 @@ const labelColumns = 18;
 
 /** System programs that optional features need. */
 const programs = [
-  { name: 'chromium', package: 'chromium', so: 'needed only for the browser tests' },
+  { name: 'chromium', package: 'chromium', so: message('doctor.chromium') },
   {
     name: 'cc',
     package: 'gcc',
-    so: 'needed only for clock and disk faults on real programs, for simulating compiled programs, and for submissions in C',
+    so: message('doctor.compiler'),
   },
 ] as const;
 
@@ -53,11 +62,19 @@ export function doctorCommand(): Command {
     .action(async (_: unknown, command: Command) => {
       // In `jepsen doctor`, the parent parses the flag before this command sees it.
       const flags = command.optsWithGlobals<{ json?: boolean }>();
+      const { language } = command.opts<{ language: Language }>();
       const findings = await examine();
-      if (flags.json === true) process.stdout.write(`${JSON.stringify(findings)}\n`);
-      else print(asText(findings));
+      if (flags.json === true)
+        process.stdout.write(`${JSON.stringify(findings.map((each) => findingIn(each, 'en')))}\n`);
+      else print(asText(findings, language));
       const bad = findings.filter(({ state }) => state === 'bad');
-      if (bad.length > 0) throw new HarnessError(bad.map(({ name, so }) => `${name}: ${so}`).join('; '));
+      if (bad.length > 0)
+        throw new HarnessError(
+          joined(
+            bad.map(({ name, so }) => phrase`${name}: ${so}`),
+            '; ',
+          ),
+        );
     });
 }
 
@@ -75,24 +92,24 @@ async function examine(): Promise<readonly Finding[]> {
     ...databases.map(database),
     faketime(),
     isolation(
-      'power loss',
+      message('doctor.power-loss'),
       '--faults disk',
       await whyNoPowerLoss(),
-      "a program's unsynced writes can be undone",
+      message('doctor.can-undo'),
     ),
     isolation(
-      'tracing',
-      'sim with compiled programs',
+      message('doctor.tracing'),
+      message('doctor.compiled'),
       await whyNoTracing(),
-      'their system calls can be simulated',
+      message('doctor.can-trace'),
     ),
     isolation(
-      'namespaces',
+      message('doctor.namespaces'),
       '--network netns',
       whyNoNamespaces(),
-      'each node can get its own network namespace',
+      message('doctor.own-network'),
     ),
-    isolation('sandbox', '--sandbox', whyNoSandbox(), 'nodes can be isolated from the rest of this machine'),
+    isolation(message('doctor.sandbox'), '--sandbox', whyNoSandbox(), message('doctor.can-isolate')),
   ];
 }
 
@@ -103,41 +120,39 @@ function nodeVersion(): Finding {
     name: 'node',
     value: process.version,
     state: isOld ? 'bad' : 'good',
-    so: isOld ? `install Node ${nodeMin.join('.')} or newer` : 'supported',
+    so: isOld ? message('doctor.old-node', { version: nodeMin.join('.') }) : message('doctor.supported'),
   };
 }
 
 function cores(): Finding {
   const value = availableParallelism();
-  const so =
-    value < 2
-      ? 'nodes and harness share one core: expect slow runs'
-      : 'enough cores for a cluster and the harness';
-  return { name: 'cores', value, state: value < 2 ? 'note' : 'good', so };
+  const so = value < 2 ? message('doctor.one-core') : message('doctor.enough-cores');
+  return { name: message('doctor.cores'), value, state: value < 2 ? 'note' : 'good', so };
 }
 
 function load(): Finding {
   const value = Math.round((loadavg()[0] ?? 0) * 100) / 100;
   const isHigh = value > availableParallelism();
-  const so = isHigh
-    ? 'the machine is busy: latency and throughput will be inaccurate'
-    : 'the load is low enough for accurate measurements';
-  return { name: 'load average', value, state: isHigh ? 'note' : 'good', so };
+  const so = isHigh ? message('doctor.busy') : message('doctor.idle');
+  return { name: message('doctor.load'), value, state: isHigh ? 'note' : 'good', so };
 }
 
 /** Measures the median fdatasync latency. Every write that a node acknowledges waits for one. */
 async function syncLatency(folder: string): Promise<Finding> {
-  const name = `fdatasync in ${folder} (ms)`;
+  const name = message('doctor.sync', { folder });
   try {
     const ms = await withTemporaryFolder(resolve(folder, '.ordeal-doctor-'), medianSyncMs);
     const value = Math.round(ms * 100) / 100;
     const isSlow = value > slowSyncMs;
-    const so = isSlow
-      ? 'the disk is slow: its latency will dominate writes and benchmarks'
-      : 'no durable write can be faster than this';
+    const so = isSlow ? message('doctor.slow-disk') : message('doctor.fast-disk');
     return { name, value, state: isSlow ? 'note' : 'good', so };
   } catch (error) {
-    return { name, value: null, state: 'bad', so: `cannot be written: ${(error as Error).message}` };
+    return {
+      name,
+      value: null,
+      state: 'bad',
+      so: message('doctor.unwritable', { error: phraseOfError(error) }),
+    };
   }
 }
 
@@ -156,33 +171,30 @@ function medianSyncMs(folder: string): number {
 async function ports(): Promise<Finding> {
   try {
     const value = await freePort();
-    return { name: 'free port', value, state: 'good', so: 'nodes and the harness can listen on 127.0.0.1' };
+    return { name: message('doctor.port'), value, state: 'good', so: message('doctor.can-listen') };
   } catch (error) {
-    return { name: 'free port', value: null, state: 'bad', so: (error as Error).message };
+    return { name: message('doctor.port'), value: null, state: 'bad', so: phraseOfError(error) };
   }
 }
 
 function platform(): Finding {
-  const found = { name: 'platform', value: process.platform };
+  const found = { name: message('doctor.platform'), value: process.platform };
   try {
-    requirePosix('running a cluster');
+    requirePosix(message('doctor.cluster'));
   } catch (error) {
-    return { ...found, state: 'note', so: (error as Error).message };
+    return { ...found, state: 'note', so: phraseOfError(error) };
   }
-  if (isLinux) return { ...found, state: 'good', so: 'all features are supported' };
+  if (isLinux) return { ...found, state: 'good', so: message('doctor.linux') };
   return {
     ...found,
     state: 'note',
-    so: 'you need Linux for network namespaces, for the sandbox, for power loss, and to skew the clock of your own program',
+    so: message('doctor.not-linux'),
   };
 }
 
 function processFiles(): Finding {
   const value = stateOf(process.pid) === null ? null : isLinux ? '/proc' : 'ps';
-  const so =
-    value === null
-      ? 'Ordeal cannot confirm that a node is paused, or find processes that leave their process group'
-      : 'Ordeal can confirm that a node is paused, and find processes that leave their process group';
+  const so = value === null ? message('doctor.no-process-files') : message('doctor.process-files');
   return { name: '/proc', value, state: value === null ? 'note' : 'good', so };
 }
 
@@ -192,14 +204,15 @@ function program({ name, so, package: install }: (typeof programs)[number]): Fin
     name,
     value,
     state: value === null ? 'note' : 'good',
-    so: value === null ? `${so} (package ${install})` : so,
+    so: value === null ? message('doctor.package', { so, name: install }) : so,
   };
 }
 
 function database(definition: Database): Finding {
   const { name } = definition;
-  const line = installProblem(definition);
-  const so = `needed only for --system ${name}${line === null ? '' : `; ${line}`}`;
+  const line = whyNotInstalled(definition);
+  const use = message('doctor.only-for', { use: `--system ${name}` });
+  const so = line === null ? use : phrase`${use}; ${line}`;
   return {
     name,
     value: line === null ? versionOf(definition) : null,
@@ -210,35 +223,43 @@ function database(definition: Database): Finding {
 
 function faketime(): Finding {
   const value = faketimeLibrary();
-  const so = 'needed only for clock faults on submissions and databases';
-  const install = value !== null ? '' : isLinux ? ' (package libfaketime)' : ' (Linux only)';
-  return { name: 'libfaketime', value, state: value === null ? 'note' : 'good', so: so + install };
+  const so = message('doctor.faketime');
+  const name = 'libfaketime';
+  if (value !== null) return { name, value, state: 'good', so };
+  const remedy = isLinux ? message('doctor.package', { so, name }) : message('doctor.linux-only', { so });
+  return { name, value, state: 'note', so: remedy };
 }
 
-function whyNoPowerLoss(): Promise<string | null> {
-  return withTemporaryFolder('ordeal-doctor-', compileUnplug).then(() => null, messageOf);
+function whyNoPowerLoss(): Promise<Phrase | null> {
+  return withTemporaryFolder('ordeal-doctor-', compileUnplug).then(() => null, phraseOfError);
 }
 
-function whyNoTracing(): Promise<string | null> {
+function whyNoTracing(): Promise<Phrase | null> {
   return installation().then(
     () => null,
-    (error: unknown) => `it cannot run ${messageOf(error)}`,
+    (error: unknown) => message('doctor.cannot-run', { what: phraseOfError(error) }),
   );
 }
 
-function isolation(name: string, flag: string, why: Phrase | null, good: string): Finding {
-  const so = why === null ? good : `needed only for ${flag}; ${inEnglish(why)}`;
+function isolation(name: Phrase, flag: Phrase, why: Phrase | null, good: Phrase): Finding {
+  const so = why === null ? good : phrase`${message('doctor.only-for', { use: flag })}; ${why}`;
   return { name, value: why === null ? flag : null, state: why === null ? 'good' : 'note', so };
 }
 
-function asText(findings: readonly Finding[]): string {
-  const marks = { good: 'ok ', note: '-  ', bad: 'BAD' };
-  const lines = findings.map(({ name, value, state, so }) => {
+function findingIn({ name, value, state, so }: Finding, language: Language): Finding<string> {
+  const shown = isPhrase(value) ? phraseIn(value, language) : value;
+  return { name: phraseIn(name, language), value: shown, state, so: phraseIn(so, language) };
+}
+
+function asText(findings: readonly Finding[], language: Language): string {
+  const marks = { good: 'ok ', note: '-  ', bad: phraseIn(message('doctor.bad'), language) };
+  const lines = findings.map((finding) => {
+    const { name, value, state, so } = findingIn(finding, language);
     const label = `${marks[state]} ${name}`;
     // A name with a path in it would leave no room for the second column.
     const start =
       label.length + 2 > labelColumns ? `${label}\n${' '.repeat(labelColumns)}` : label.padEnd(labelColumns);
-    return `${start}${value ?? 'not found'}: ${so}`;
+    return `${start}${value ?? phraseIn(message('doctor.not-found'), language)}: ${so}`;
   });
   return lines.join('\n');
 }

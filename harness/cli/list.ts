@@ -17,9 +17,14 @@ import { databases, isSimulated } from '../targets/database/index.ts';
 import { challenges } from '../targets/maelstrom/challenges.ts';
 import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
-import { networkForms } from '../latency/networks.ts';
 import { metricNames } from '../results/traffic.ts';
 import { choose } from '../text/choice.ts';
+import type { Claim } from '../contract/claim.ts';
+import { modelTexts } from '../playground/modelTexts.ts';
+import { localized, phraseIn } from '../contract/messages/index.ts';
+import type { Language } from '../contract/language.ts';
+import type { Registry } from './listEs.ts';
+import { listWords, type ListWords } from './listWords.ts';
 import { flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSupport.ts';
@@ -27,51 +32,59 @@ import { applicableFaults } from '../engine/faultChoice.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { print } from './terminal.ts';
 
-function describeOption(option: OptionSpec): string {
-  if (option.type === 'text') return `--set ${option.name}=${option.form}  ${option.meaning}`;
+function describeOption(option: OptionSpec, meaning: string, words: ListWords): string {
+  if (option.type === 'text') return `--set ${option.name}=${option.form}  ${meaning}`;
   const values = option.type === 'choice' ? option.choices.join('|') : `${option.min}..${option.max}`;
-  return `--set ${option.name}=${values}  (default ${option.default})  ${option.meaning}`;
+  return `--set ${option.name}=${values}  (${words.byDefault} ${option.default})  ${meaning}`;
 }
 
-function describeModel(model: NodeModel): string[] {
+function describeClaim(claim: Claim, words: ListWords): string {
+  const { guarantees: claimed, because } = localized(claim, words.language);
+  return `${claimed.length === 0 ? words.nothing : `${words.claims} ${claimed.join(', ')}`}: ${because}`;
+}
+
+function describeModel(model: NodeModel, words: ListWords): string[] {
   const options = defaultOptions(model);
-  const { guarantees: claimed, because } = model.claim(options);
+  const texts = modelTexts(model, words.language);
   return [
-    `  ${model.name}: ${model.summary}`,
-    `    claims ${claimed.join(', ')}: ${because}`,
-    `    survives ${survivedBy(model, options).join(', ')}; workloads ${namesOf(workloadsOf(model)).join(', ')}; ${model.nodesDefault} nodes`,
-    '    options',
-    ...model.options.map((option) => `      ${describeOption(option)}`),
-    '    planted bugs',
-    ...plantableBugs(model).map((bug) => `      --bug ${bug.name}  ${bug.mistake}; ${bug.revealedBy}`),
+    `  ${model.name}: ${texts.summary}`,
+    `    ${describeClaim(model.claim(options), words)}`,
+    `    ${words.survives} ${survivedBy(model, options).join(', ')}; ${words.workloads} ${namesOf(workloadsOf(model)).join(', ')}; ${model.nodesDefault} ${words.nodes}`,
+    `    ${words.options}`,
+    ...model.options.map((option) => `      ${describeOption(option, texts.option(option), words)}`),
+    `    ${words.bugs}`,
+    ...plantableBugs(model).map((bug) => `      --bug ${bug.name}  ${texts.bug(bug)}`),
   ];
 }
 
-function describeDatabase(database: Database): string[] {
+function describeDatabase(database: Database, words: ListWords): string[] {
   const system = systemOf(database);
   const options = defaultOptions(system);
-  const { guarantees: claimed, because } = system.claim(options);
+  const meaning = (option: OptionSpec): string =>
+    words.meaning('databases', `${system.name} ${option.name}`, option.meaning);
   const injectable = applicableFaults(
     { model: system, access: accessOf(database), network: 'netns' },
     options,
     processRuntime,
   );
   return [
-    `  ${system.name}: ${system.summary}`,
-    `    claims ${claimed.join(', ') || 'nothing'}: ${because}`,
-    `    faults ${injectable.join(', ')}; workloads ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} nodes`,
-    ...(isSimulated(database) ? [`    also in virtual time: sim --system ${system.name}`] : []),
-    ...(system.options.length === 0 ? [] : ['    options']),
-    ...system.options.map((option) => `      ${describeOption(option)}`),
+    `  ${system.name}: ${words.meaning('databases', system.name, system.summary)}`,
+    `    ${describeClaim(system.claim(options), words)}`,
+    `    ${words.faults} ${injectable.join(', ')}; ${words.workloads} ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} ${words.nodes}`,
+    ...(isSimulated(database) ? [`    ${words.simulated}: sim --system ${system.name}`] : []),
+    ...(system.options.length === 0 ? [] : [`    ${words.options}`]),
+    ...system.options.map((option) => `      ${describeOption(option, meaning(option), words)}`),
   ];
 }
 
 /** Throws UsageError for an unknown name. */
-function descriptionOf(name: string): string {
-  if (Object.hasOwn(topics, name)) return topics[name]!().join('\n');
+function descriptionOf(name: string, words: ListWords): string {
+  if (Object.hasOwn(topics, name)) return topics[name]!(words).join('\n');
   const database = databases.find((one) => one.name === name);
   const lines =
-    database === undefined ? describeModel(choose('model', models, name)) : describeDatabase(database);
+    database === undefined
+      ? describeModel(choose('model', models, name), words)
+      : describeDatabase(database, words);
   return `${lines.map((line) => line.slice(2)).join('\n')}\n`;
 }
 
@@ -79,51 +92,54 @@ function namesOf(items: readonly { readonly name: string }[]): readonly string[]
   return items.map(({ name }) => name);
 }
 
-function named(items: readonly { readonly name: string; readonly meaning: string }[]): string[] {
-  return items.map((item) => `  ${item.name}: ${item.meaning}`);
+function named(
+  registry: Registry,
+  items: readonly { readonly name: string; readonly meaning: string }[],
+  words: ListWords,
+): string[] {
+  return items.map((item) => `  ${item.name}: ${words.meaning(registry, item.name, item.meaning)}`);
 }
 
 /** The lines of each part of the list, by the name that selects it. */
-const topics: Readonly<Record<string, () => readonly string[]>> = {
-  models: () => ['models', ...models.flatMap(describeModel)],
-  workloads: () => [
-    'workloads',
-    ...named(workloads),
-    'what each workload checks, for each model with its default options',
+const topics: Readonly<Record<string, (words: ListWords) => readonly string[]>> = {
+  models: (words) => [words.models, ...models.flatMap((model) => describeModel(model, words))],
+  workloads: (words) => [
+    words.workloads,
+    ...named('workloads', workloads, words),
+    words.judged,
     ...workloadLines(workloadTable(models)),
   ],
-  faults: () => [
-    `faults (default: ${faultsDefault.join(', ')}, except any that the system does not claim to survive)`,
-    ...named(faults),
+  faults: (words) => [
+    `${words.faults} (${words.byDefault}: ${faultsDefault.join(', ')}, ${words.unlessUnclaimed})`,
+    ...named('faults', faults, words),
   ],
-  tests: () => [
-    'directed tests (--test), and the mistake in a program that each one catches',
-    ...directedTests.map(({ name, mistake, models }) => `  ${name}: ${mistake.text} (${models.join(', ')})`),
+  tests: (words) => [
+    words.tests,
+    ...directedTests.map(
+      ({ name, mistake, models }) => `  ${name}: ${phraseIn(mistake, words.language)} (${models.join(', ')})`,
+    ),
   ],
-  specs: () => ['sequential specs (check --spec)', ...named(specs)],
-  guarantees: () => [
-    'guarantees (--guarantee)',
-    ...guarantees.map((level) => `  ${level}: ${meaningOf(level)}`),
+  specs: (words) => [words.specs, ...named('specs', specs, words)],
+  guarantees: (words) => [
+    words.guarantees,
+    ...guarantees.map((level) => `  ${level}: ${words.guarantee(level, meaningOf(level))}`),
   ],
-  systems: () => [
-    'real databases (--system; harness/docs/databases.md)',
-    ...databases.flatMap(describeDatabase),
-  ],
-  maelstrom: () => [
-    'Maelstrom programs (--maelstrom)',
+  systems: (words) => [words.systems, ...databases.flatMap((database) => describeDatabase(database, words))],
+  maelstrom: (words) => [
+    words.maelstrom,
     `  --workload: ${namesOf(dialects).join(', ')}`,
     `  --topology: ${topologies.join(', ')}`,
     `  --challenge: ${namesOf(challenges).join(', ')}`,
     `  --fail-if: ${metricNames.join(', ')}`,
   ],
-  networks: () => ['networks (--latency)', `  ${networkForms}`],
+  networks: (words) => [words.networks, `  ${words.networkForms}`],
 };
 
-function asText(): string {
+export function wholeList(words: ListWords): string {
   return [
-    ...Object.values(topics).flatMap((lines) => lines()),
-    'your own programs',
-    '  --submission DIR: a folder with a submission.json (harness/docs/your-program.md; examples in test/submissions)',
+    ...Object.values(topics).flatMap((lines) => lines(words)),
+    words.programs,
+    `  --submission DIR: ${words.submission}`,
     '',
   ].join('\n');
 }
@@ -172,8 +188,8 @@ export function listCommand(): Command {
     .action((name: string | undefined, _: unknown, command: Command) => {
       // In `jepsen list`, the parent parses the flag before this command sees it.
       const { json } = command.optsWithGlobals<{ json?: boolean }>();
-      const text = name === undefined ? asText : () => descriptionOf(name);
+      const words = listWords[command.opts<{ language: Language }>().language];
       if (json) process.stdout.write(`${JSON.stringify(asJson())}\n`);
-      else print(spelled(text()));
+      else print(spelled(name === undefined ? wholeList(words) : descriptionOf(name, words)));
     });
 }

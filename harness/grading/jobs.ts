@@ -1,4 +1,5 @@
 /** Parallel jobs, cancellation and progress events, shared by grading and calibration. */
+import type { Phrase } from '../contract/messages/index.ts';
 
 /** All `seconds` are estimates of wall time. */
 export type GradingProgress =
@@ -21,7 +22,7 @@ export type GradingProgress =
   | { readonly kind: 'calibrating'; readonly runs: number; readonly bugs: number; readonly seconds: number }
   /** Calibration goes on to grade the catalogue's correct styles. */
   | { readonly kind: 'styles'; readonly total: number; readonly seconds: number }
-  | { readonly kind: 'step'; readonly label: string }
+  | { readonly kind: 'step'; readonly label: Phrase }
   /** A submission starts, after `done` others have finished. */
   | { readonly kind: 'submission'; readonly name: string; readonly done: number; readonly total: number }
   /** Advances the progress by this many of the estimated seconds. */

@@ -40,8 +40,10 @@ const defaultRegions = regions.slice(0, 5);
 
 const delayForm = /^(?:(constant|uniform|exponential):)?(\d+\.?\d*|\.\d+)(us|ms|s)$/;
 
+export const namedNetworks: readonly string[] = [...uniformNetworks.keys(), 'wan'];
+
 /** The accepted network names, for help text. */
-export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${[...uniformNetworks.keys()].join(', ')}, wan, a list of regions (wan:virginia,ireland,tokyo), or a JSON or CSV file with round trips between regions or with percentiles`;
+export const networkForms = `a constant delay (5ms, 0.5ms), a distribution with its mean (uniform:5ms, exponential:5ms), ${namedNetworks.join(', ')}, a list of regions (wan:virginia,ireland,tokyo), or a JSON or CSV file with round trips between regions or with percentiles`;
 
 /** Whether the text is meant as a network's name. A name takes precedence over a file that is called the same. */
 export function isNetworkName(text: string): boolean {

@@ -6,9 +6,15 @@ interface ModelTexts {
   readonly bugs: Readonly<Record<string, string>>;
 }
 
+const transport =
+  'el protocolo de los clientes: JSON sobre HTTP, o gRPC según nodes/host/kv.proto (sin efecto en el simulador)';
+
 /** What the models with a replicated log share. */
 const ofLog = {
   options: {
+    transport,
+    machine:
+      'la máquina de estados replicada: un almacén de clave y valor, o SQLite (POST /sql), que solo admite las cargas register, bank, session y leader',
     proxy: 'pone dos proxies delante de los nodos; los clientes solo hablan con ellos',
     snapshotEntries:
       'entradas del log entre instantáneas; tras una, el log conserva la mitad para los seguidores rezagados',
@@ -16,6 +22,8 @@ const ofLog = {
       'máximo de clientes en la tabla de deduplicación; se descarta el que lleva más tiempo sin usarse',
   },
   bugs: {
+    'statements-split':
+      'cada sentencia de una solicitud va en su propia transacción (machine=sql); falla snapshot-isolation en cuanto una transferencia queda a medias (carga bank)',
     'retries-unsafe':
       'un proxy omite el Request-Id al reintentar una escritura de resultado desconocido (proxy=on); falla linearizable cuando se pierde una respuesta y la escritura se aplica dos veces (carga append)',
     'definite-error-after-send':
@@ -39,6 +47,10 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
       checkQuorum: 'un líder renuncia tras dos plazos de elección sin contacto con una mayoría',
       proxyReads:
         'quién atiende las lecturas de un proxy: un seguidor, el líder, o cualquier nodo tras consultar a un quórum. Un seguidor pide antes al líder su índice confirmado, salvo con reads=follower',
+      commitQuorum: 'nodos que confirman una entrada o una lectura, incluido el líder; 0 para una mayoría',
+      electionQuorum: 'votos que eligen a un líder; 0 para el mínimo que es seguro con commitQuorum',
+      voters: 'el número de nodos para el que están pensados estos dos quórums; 0 lo toma de --nodes',
+      firstLeader: 'el primer líder: los demás nodos le dan diez plazos de elección para ganar',
       heartbeatMs: 'milisegundos entre latidos',
       electionTimeoutMs: 'plazo de elección mínimo; cada plazo es aleatorio, hasta el doble de este valor',
       snapshotChunkBytes: 'tamaño de los fragmentos en que se envía una instantánea',
@@ -95,6 +107,12 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
         'la concesión dura tanto como el plazo de elección más largo (reads=lease); falla linearizable cuando un líder queda aislado',
       'restart-votes-at-once':
         'un nodo reiniciado vota de inmediato, aunque la concesión del líder puede seguir vigente (reads=lease); falla linearizable cuando los seguidores se reinician y el líder queda aislado',
+      'lease-survives-transfer':
+        'un líder conserva su concesión mientras cede el liderazgo (reads=lease); falla linearizable cuando se cede el liderazgo',
+      'members-changed-before-own-commit':
+        'un líder cambia los miembros antes de confirmar una entrada de su propio término (un defecto que Ongaro corrigió en 2015); fallan election-safety y state-machine-safety cuando el líder cambia durante un cambio de miembros',
+      'two-changes-at-once':
+        'un cambio de miembros empieza antes de confirmarse el anterior; fallan leader-completeness y election-safety cuando coinciden particiones y cambios de miembros (sim --profile members)',
       'commit-not-journaled':
         'el índice confirmado se pierde al reiniciar (reads=follower); falla monotonic-reads cuando los seguidores se reinician',
     },
@@ -140,11 +158,15 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
     summary:
       'registros replicados por quórum: por defecto ABD con varios escritores, con opciones al estilo de Dynamo',
     options: {
+      transport,
       n: 'réplicas por clave, elegidas por hash consistente; 0 para todos los nodos',
       r: 'quórum de lectura; 0 para una mayoría de n',
       w: 'quórum de escritura; 0 para una mayoría de n',
       level:
         'nivel de consistencia por defecto: una réplica (ONE), r o w (QUORUM), o las n (ALL); una o la mayoría en la región local (LOCAL_), o la mayoría en cada región (EACH_)',
+      readLevel: 'nivel de consistencia solo para el quórum de lectura',
+      writeLevel: 'nivel de consistencia solo para el quórum de escritura',
+      regions: 'las regiones de n1, n2, etc., repetidas si hace falta; por defecto, las de --latency',
       sloppy: 'quórums laxos: otros nodos sustituyen a las réplicas inalcanzables',
       handoff:
         'guarda como encargos (hints) las escrituras que se perdió una réplica, y se las entrega después',
@@ -183,6 +205,7 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
     summary:
       'un almacén de clave y valor con consistencia eventual, vectores de versiones y antientropía; todos los nodos atienden lecturas y escrituras',
     options: {
+      transport,
       resolve:
         'escrituras concurrentes: gana la última (lww), o se conservan todas (siblings) hasta que un cliente las sobrescribe',
       sync: 'enviar todo el estado (full), o comparar hashes y enviar solo las diferencias (digest)',
@@ -211,6 +234,7 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
     summary:
       'contadores, conjuntos y registros CRDT: cada nodo actualiza su réplica, y las réplicas se fusionan sin conflictos',
     options: {
+      transport,
       type: 'el tipo de datos; si no se indica, lo elige la carga de trabajo',
       syncInterval: 'tiempo entre rondas de antientropía',
       sync: 'enviar todo el estado, o solo los deltas que el otro nodo no ha confirmado',
@@ -241,6 +265,7 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
     summary:
       'un almacén causal+ de clave y valor: todos los nodos atienden lecturas y escrituras, y las aplican en orden causal',
     options: {
+      transport,
       sessions:
         'sticky: una sesión no cambia de nodo; roaming: lleva un testigo de sesión y puede usar cualquiera',
       syncInterval:

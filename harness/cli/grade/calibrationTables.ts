@@ -2,34 +2,42 @@
 import { wilson } from '../../bench/statistics/wilson.ts';
 import type { Calibration } from '../../grading/calibration/calibrate.ts';
 import type { StyleGrade, StyleResults } from '../../grading/calibration/gradeStyles.ts';
-import type { Flaw, ItemStats } from '../../grading/calibration/itemStats.ts';
+import type { ItemStats } from '../../grading/calibration/itemStats.ts';
+import { textIn, type Text } from '../../contract/grading.ts';
+import type { Language } from '../../contract/language.ts';
+import { calibrationWords, type CalibrationWords } from './calibrationWords.ts';
 
 type Row = readonly string[];
 
-const flawLabels: Readonly<Record<Flaw, string>> = {
-  'blames a right program': 'fails a correct program',
-  'catches nothing': 'catches no bugs',
-};
-
 export function calibrationJson({ items, missed, misattributions, styles }: Calibration): string {
   const { falseFailures, runs } = styleRate(styles);
+  const inEnglish = (part: { readonly why: Text }): object => ({ ...part, why: textIn(part.why, 'en') });
   return `${JSON.stringify({
     items: items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) })),
     missed: missed.map(({ name, revealedBy }) => ({ name, revealedBy })),
     misattributions,
-    styles: { runs, falseFailures, interval: wilson(falseFailures, runs), ...styles },
+    styles: {
+      runs,
+      falseFailures,
+      interval: wilson(falseFailures, runs),
+      graded: styles.graded,
+      leftOut: styles.leftOut.map(inEnglish),
+      untested: styles.untested.map(inEnglish),
+    },
   })}\n`;
 }
 
 export function calibrationTables(
   { rubric, model, items, bugs, missed, misattributions, styles }: Calibration,
+  language: Language,
   columns = Infinity,
 ): string {
+  const words = calibrationWords[language];
   const isRandom = ({ id }: ItemStats): boolean =>
     rubric.items.some((item) => item.id === id && item.random !== undefined);
   const random = items.filter(isRandom);
   const foundBy = (subset: readonly ItemStats[], tried: number): string =>
-    `${new Set(subset.flatMap(({ catches }) => catches)).size} of ${tried}`;
+    words.of(new Set(subset.flatMap(({ catches }) => catches)).size, tried);
   const directly = foundBy(
     items.filter((item) => !isRandom(item)),
     bugs.length,
@@ -39,34 +47,28 @@ export function calibrationTables(
   const runs = sum(items.map((item) => item.runs - item.withheld));
   const itemRows = items.map(({ id, falseFailures, withheld, flaws, tried, catches, ...item }) => [
     id,
-    shareOf(falseFailures, item.runs - withheld),
-    `${catches.length} of ${tried}`,
-    [...flaws.map((flaw) => `**${flawLabels[flaw]}**`), ...catches].join(', '),
+    shareOf(falseFailures, item.runs - withheld, words),
+    words.of(catches.length, tried),
+    [...flaws.map((flaw) => `**${words.flaws[flaw]}**`), ...catches].join(', '),
   ]);
-  const rubricRow = [`\`${model}\``, directly, randomly, shareOf(failures, runs)];
+  const rubricRow = [`\`${model}\``, directly, randomly, shareOf(failures, runs, words)];
   return [
-    ...table(['item', 'false failures', 'bugs caught', 'details'], itemRows, columns),
+    ...table(words.itemHeader, itemRows, columns),
     '',
-    ...table(
-      ['rubric', 'caught by directed tests', 'caught by random runs', 'false failures'],
-      [rubricRow],
-      columns,
-    ),
-    ...missed.map(
-      ({ name, revealedBy }, at) =>
-        `${at === 0 ? '\n' : ''}No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
-    ),
-    ...misattributionLines(misattributions),
-    ...styleLines(styles, columns),
+    ...table(words.rubricHeader, [rubricRow], columns),
+    ...missed.map((bug, at) => `${at === 0 ? '\n' : ''}${words.missed(bug, model)}`),
+    ...misattributionLines(misattributions, words),
+    ...styleLines(styles, language, columns),
     '',
   ].join('\n');
 }
 
-function misattributionLines(misattributions: Calibration['misattributions']): readonly string[] {
+function misattributionLines(
+  misattributions: Calibration['misattributions'],
+  words: CalibrationWords,
+): readonly string[] {
   const lines = misattributions.map(({ mistake, item, kind }) =>
-    kind === 'kept'
-      ? `The bug ${mistake} contradicts the item ${item}, but keeps its points.`
-      : `The bug ${mistake} costs the unrelated item ${item}.`,
+    kind === 'kept' ? words.kept(mistake, item) : words.unrelated(mistake, item),
   );
   return lines.length === 0 ? [] : ['', ...lines];
 }
@@ -81,26 +83,27 @@ function keepsEveryPoint({ lost, withheld }: StyleGrade): boolean {
   return lost.length === 0 && withheld.length === 0;
 }
 
-function styleLines(styles: StyleResults, columns: number): readonly string[] {
+function styleLines(styles: StyleResults, language: Language, columns: number): readonly string[] {
+  const words = calibrationWords[language];
   const { graded, leftOut, untested } = styles;
   const { falseFailures, runs } = styleRate(styles);
-  const rows = graded.filter((style) => !keepsEveryPoint(style)).map(styleRow);
-  const header = ['correct style', 'the program', 'lost items', 'withheld items', 'report'];
+  const rows = graded.filter((style) => !keepsEveryPoint(style)).map((style) => styleRow(style, words));
   const paragraphs = [
-    runs === 0 ? [] : [`Correct styles that lose points: ${shareOf(falseFailures, runs)}`],
-    rows.length === 0 ? [] : table(header, rows, columns),
-    leftOut.map(({ name, why }) => `The style ${name} was not graded: ${why}.`),
+    runs === 0 ? [] : [`${words.losingStyles}: ${shareOf(falseFailures, runs, words)}`],
+    rows.length === 0 ? [] : table(words.styleHeader, rows, columns),
+    leftOut.map(({ name, why }) => words.leftOut(name, textIn(why, language))),
     untested.map(({ item, test, why }) => {
-      const part = test === undefined ? `the item ${item}` : `the test ${test} of the item ${item}`;
-      return `No style was graded on ${part}: it ${why}.`;
+      const reason = textIn(why, language);
+      return test === undefined ? words.untestedItem(item, reason) : words.untestedTest(test, item, reason);
     }),
   ];
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }
 
-function styleRow({ name, description, lost, withheld, report }: StyleGrade): Row {
-  const items = lost.map(({ id, status }) => `${id} (${status})`).join(', ');
-  return [name, description, items, withheld.join(', '), report];
+function styleRow(style: StyleGrade, words: CalibrationWords): Row {
+  const { name, lost, withheld, report } = style;
+  const items = lost.map(({ id, status }) => `${id} (${words.status(status)})`).join(', ');
+  return [name, words.style(style), items, withheld.join(', '), report];
 }
 
 /** If the table is wider than the terminal, each row becomes a list. */
@@ -114,10 +117,10 @@ function table(header: Row, rows: readonly Row[], columns: number): readonly str
 }
 
 /** A rate with its 95 % Wilson interval. */
-function shareOf(count: number, runs: number): string {
+function shareOf(count: number, runs: number, words: CalibrationWords): string {
   const { low, high } = wilson(count, runs);
   const percent = (share: number): string => (100 * share).toFixed(share > 0 && share < 0.1 ? 1 : 0);
-  return `${count} of ${runs} (${percent(low)} to ${percent(high)} %)`;
+  return `${words.of(count, runs)} (${words.range(percent(low), percent(high))})`;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);

@@ -24,6 +24,7 @@ import { addAlias, addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { columnsOf, print, printNote } from '../terminal.ts';
 import { formatSeconds } from '../workProgress.ts';
+import { message } from '../../contract/messages/index.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
 import { dryRunSummary, wrapped } from './dryRunSummary.ts';
 import { noticeOf, printNotice, withProgress } from './progress.ts';
@@ -173,17 +174,23 @@ function calibrateCommand(): Command {
 
 async function runCalibration(
   path: string | undefined,
-  { seeds, json, ...flags }: CalibrateOptions & { readonly seeds: number; readonly json?: boolean },
+  {
+    seeds,
+    json,
+    language,
+    ...flags
+  }: CalibrateOptions & Pick<GradeOutput, 'language'> & { readonly seeds: number; readonly json?: boolean },
 ): Promise<void> {
   if (path !== undefined && flags.reference !== undefined)
-    throw new UsageError(`both ${path} and --reference name the correct program: omit one`);
+    throw new UsageError(message('calibrate.two-references', { path }));
   const options = { ...flags, runs: seeds, ...(path !== undefined && { reference: path }) };
   await withProgress(
     (control) => calibrate({ ...options, ...control }),
     (result) =>
       json === true
         ? process.stdout.write(calibrationJson(result))
-        : print(calibrationTables(result, columnsOf(process.stdout))),
+        : print(calibrationTables(result, language, columnsOf(process.stdout))),
+    language,
   );
 }
 

@@ -1,5 +1,4 @@
 /** Prints the progress of grading or calibration on stderr, and stops it on Ctrl-C. */
-import { plural } from '../../../reports/data/format.ts';
 import { truncated } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
@@ -7,13 +6,14 @@ import type { GradingProgress, JobOptions } from '../../grading/jobs.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
+import { phraseIn } from '../../contract/messages/index.ts';
 import { noticeWords } from './words.ts';
 
 /** An interrupted run still prints its partial result, then exits with 130. */
 export async function withProgress<Result>(
   run: (control: JobOptions) => Promise<Result>,
   print: (result: Result) => void,
-  language: Language = 'en',
+  language: Language,
 ): Promise<void> {
   const words = noticeWords[language];
   let bar: WorkProgress | undefined;
@@ -24,7 +24,7 @@ export async function withProgress<Result>(
     if (startsWork) bar = new WorkProgress(event.seconds, language);
     if (event.kind === 'submission')
       bar?.start(`${truncated(event.name, Infinity)} (${words.done(event.done, event.total)})`);
-    if (event.kind === 'step') bar?.start(truncated(event.label, Infinity));
+    if (event.kind === 'step') bar?.start(truncated(phraseIn(event.label, language), Infinity));
     if (event.kind === 'advance') bar?.end(event.seconds);
   };
   const stop = stopOnSignals(() => printNote(words.stopping));
@@ -59,11 +59,9 @@ export function noticeOf(event: GradingProgress, language: Language): readonly s
     case 'grading':
       return [words.grading(event.total, formatSeconds(event.seconds))];
     case 'calibrating':
-      return [
-        `Calibrating with ${plural(event.runs, 'correct run')} and ${plural(event.bugs, 'bug')}, at most ${formatSeconds(event.seconds)}`,
-      ];
+      return [words.calibrating(event.runs, event.bugs, formatSeconds(event.seconds))];
     case 'styles':
-      return [`Grading ${plural(event.total, 'correct style')}, about ${formatSeconds(event.seconds)}`];
+      return [words.styles(event.total, formatSeconds(event.seconds))];
     case 'step':
     case 'submission':
     case 'advance':

@@ -3,9 +3,11 @@ import { anomalyMessages } from './areas/anomaly.ts';
 import { benchAssessmentMessages } from './areas/benchAssessment.ts';
 import { benchRunMessages } from './areas/benchRun.ts';
 import { benchUsageMessages } from './areas/benchUsage.ts';
+import { calibrationMessages } from './areas/calibration.ts';
 import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
+import { doctorMessages } from './areas/doctor.ts';
 import { gapMessages } from './areas/gap.ts';
 import { generalMessages } from './areas/general.ts';
 import { gradingMessages } from './areas/grading.ts';
@@ -41,9 +43,11 @@ export const catalogue = {
   ...benchAssessmentMessages,
   ...benchRunMessages,
   ...benchUsageMessages,
+  ...calibrationMessages,
   ...checkMessages,
   ...circumstanceMessages,
   ...commandLineMessages,
+  ...doctorMessages,
   ...gapMessages,
   ...generalMessages,
   ...gradingMessages,

@@ -20,6 +20,7 @@ import { Journal } from '../trials/journal.ts';
 import { rulesFor, trialsOf } from '../trials/plan.ts';
 import { runItems } from '../trials/runItems.ts';
 import { flagsOf } from '../trials/trialOptions.ts';
+import { message } from '../../contract/messages/index.ts';
 import { gradeStyles, selectStyles, type StyleChoice, type StyleResults } from './gradeStyles.ts';
 import { itemStats, type ItemStats } from './itemStats.ts';
 import { knownPrograms } from './knownPrograms.ts';
@@ -74,7 +75,8 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const graded: KnownGrade[] = [];
   const grading = scheduler.runAll(programs, signal, async (known) => {
     const { bug, name, hidesState } = known;
-    onProgress?.({ kind: 'step', label: bug === null ? `correct program, ${name}` : name });
+    const number = programs.filter((program) => program.bug === null).indexOf(known) + 1;
+    onProgress?.({ kind: 'step', label: bug === null ? message('calibrate.correct-run', { number }) : name });
     const grades = await runItems(known.rubric, {
       name: bug === null ? 'reference' : name,
       runs: join(out, 'runs'),
@@ -134,11 +136,10 @@ function misattributionsIn(
 /** If the rubric covers several programs, keeps only the items for the chosen model. */
 function chooseRubric(options: CalibrateOptions): { readonly rubric: Rubric; readonly model: NodeModel } {
   const source = options.rubric ?? options.model;
-  if (source === undefined) throw new UsageError('calibrate needs --model or --rubric');
+  if (source === undefined) throw new UsageError(message('calibrate.needs-rubric'));
   const rubric = (options.rubric === undefined ? rubrics[source] : undefined) ?? loadRubric(source);
   const name = options.model ?? rubric.model;
-  if (name === undefined)
-    throw new UsageError(`${source} does not name a single model. Choose one with --model`);
+  if (name === undefined) throw new UsageError(message('calibrate.needs-model', { rubric: source }));
   const model = choose('model', models, name);
   const items = rubric.items.filter((item) => (rulesFor(rubric, item).model ?? model.name) === model.name);
   // Default rubrics are recognised by object identity, so do not copy an unchanged rubric.

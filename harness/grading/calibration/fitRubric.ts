@@ -2,13 +2,7 @@
  * Adapts a teacher's rubric to the programs of the catalogue. They keep their own commands and API, as the reference
  * models do. What they do not implement is left out, since failing it would be no false failure.
  */
-import {
-  textIn,
-  type ProgramRules,
-  type RandomRuns,
-  type Rubric,
-  type RubricItem,
-} from '../../contract/grading.ts';
+import type { ProgramRules, RandomRuns, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { mismatches, type ProgramTraits } from '../../directed/applicable.ts';
 import { nodesMinDefault } from '../../directed/directedTest.ts';
@@ -18,12 +12,13 @@ import { variantManifest } from '../catalogue/variant.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { filterTests } from '../rubrics/omissions.ts';
 import { rulesFor } from '../trials/plan.ts';
+import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
 
 /** An item, or one of its tests, on which no style is graded. */
 export interface Untested {
   readonly item: string;
   readonly test?: string;
-  readonly why: string;
+  readonly why: Text;
 }
 
 export interface FittedRubric {
@@ -60,7 +55,7 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
   for (const item of rubric.items) {
     const why = whyUnfit(item, rulesFor(rubric, item), family, program);
     if (why !== undefined) {
-      untested.push({ item: item.id, why });
+      untested.push({ item: item.id, why: inEveryLanguage(why) });
       continue;
     }
     // The programs run on any number of nodes, and each test sets the number that it needs.
@@ -68,10 +63,10 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
       mismatches(test, program).find(({ kind }) => kind !== 'nodes'),
     );
     for (const test of filtered.omission.tests)
-      untested.push({ item: item.id, test: test.name, why: textIn(test.why, 'en') });
+      untested.push({ item: item.id, test: test.name, why: test.why });
     if (filtered.isEmpty) continue;
     if (typeof item.policy === 'object' && filtered.omission.tests.length > 0)
-      untested.push({ item: item.id, why: 'counts the passes of tests that are left out' });
+      untested.push({ item: item.id, why: inEveryLanguage(message('calibrate.counts-passes')) });
     else items.push(requiringOnly(items, filtered.item));
   }
   return { rubric: withItems(rubric, items), untested };
@@ -107,14 +102,14 @@ function whyUnfit(
   rules: ProgramRules,
   family: Family,
   program: ProgramTraits,
-): string | undefined {
+): Phrase | undefined {
   const option = foreignOption({ ...rules.options, ...options }, family, program);
-  if (option !== undefined) return `sets ${option}, which the styles do not implement`;
+  if (option !== undefined) return message('calibrate.option', { option });
   if (rules.nodes !== undefined && rules.nodes < nodesMinDefault)
-    return `has fewer than ${nodesMinDefault} nodes`;
+    return message('calibrate.few-nodes', { nodes: nodesMinDefault });
   const claimed = program.model.claim(program.options).guarantees;
   if (guarantee !== undefined && !claimed.some((level) => implies(level, guarantee)))
-    return `checks the ${guarantee} guarantee, which the styles do not claim`;
+    return message('calibrate.guarantee', { guarantee });
   return random === undefined ? undefined : whyRunsUnfit(random, program);
 }
 
@@ -122,18 +117,16 @@ function whyUnfit(
 const durationName = /(Ms|Interval|Timeout)$/;
 
 /** An option whose value the family's programs do not implement, as `name=value`. */
-function foreignOption(options: OptionValues, family: Family, program: ProgramTraits): string | undefined {
+function foreignOption(options: OptionValues, family: Family, program: ProgramTraits): Phrase | undefined {
   return Object.entries(options)
     .filter(([name]) => !durationName.test(name) && !family.toleratedOptions.includes(name))
     .filter(([name, value]) => String(value) !== String(program.options[name]))
     .map(([name, value]) => `${name}=${value}`)[0];
 }
 
-function whyRunsUnfit({ workload, faults = [] }: RandomRuns, program: ProgramTraits): string | undefined {
+function whyRunsUnfit({ workload, faults = [] }: RandomRuns, program: ProgramTraits): Phrase | undefined {
   if (workload !== undefined && workload !== program.model.workloads[0])
-    return `runs the ${workload} workload, for which the styles were not written`;
+    return message('calibrate.workload', { workload });
   const fault = faults.find((name) => !program.faults.includes(name));
-  return fault === undefined
-    ? undefined
-    : `injects the ${fault} fault, which the styles do not claim to survive`;
+  return fault === undefined ? undefined : message('calibrate.fault', { fault });
 }

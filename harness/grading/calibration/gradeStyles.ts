@@ -1,7 +1,7 @@
 /** Grades the catalogue's correct styles as a class, so that every point they lose is a false failure with a report. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ItemGrade, ItemStatus, Rubric, SubmissionGrade } from '../../contract/grading.ts';
+import type { ItemGrade, ItemStatus, Rubric, SubmissionGrade, Text } from '../../contract/grading.ts';
 import { whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { choose } from '../../text/choice.ts';
 import type { Family, Style } from '../catalogue/family.ts';
@@ -11,6 +11,7 @@ import { grade } from '../grade.ts';
 import type { GradingProgress, JobOptions } from '../jobs.ts';
 import { missingPackages } from '../submissions/missingPackages.ts';
 import { rulesFor } from '../trials/plan.ts';
+import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
 import { fitRubric, type Untested } from './fitRubric.ts';
 
 /** A number of styles, or their names. */
@@ -33,7 +34,7 @@ export interface StyleGrade {
 
 export interface LeftOutStyle {
   readonly name: string;
-  readonly why: string;
+  readonly why: Text;
 }
 
 export interface StyleResults {
@@ -53,10 +54,11 @@ export function selectStyles(model: string, choice: StyleChoice = Infinity): Sel
 }
 
 /** Why this machine cannot grade the variant, which has been written to `folder`. */
-export function whyNotGradable(variant: Variant, folder: string): string | undefined {
+export function whyNotGradable(variant: Variant, folder: string): Phrase | undefined {
   const missing = missingPackages(folder, variantManifest(variant)).map(({ name }) => name);
-  if (missing.length > 0) return `this machine lacks ${missing.join(' and ')}`;
-  if (variant.style?.needsSandbox === true && whyNoSandbox() !== null) return 'it needs the sandbox';
+  if (missing.length > 0) return message('calibrate.lacks', { packages: message('and', { parts: missing }) });
+  if (variant.style?.needsSandbox === true && whyNoSandbox() !== null)
+    return message('calibrate.needs-sandbox');
   return undefined;
 }
 
@@ -100,7 +102,7 @@ export async function gradeStyles(
     const folder = writeVariant(variant, join(out, 'programs'));
     const why = whyNotGradable(variant, folder);
     if (why === undefined) folders.push(folder);
-    else leftOut.push({ name: style.name, why });
+    else leftOut.push({ name: style.name, why: inEveryLanguage(why) });
   }
   if (folders.length === 0) return { graded: [], leftOut, untested };
 

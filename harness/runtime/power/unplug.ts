@@ -9,6 +9,7 @@ import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { findProgram } from '../netns/systemPath.ts';
 import { isLinux } from '../platform.ts';
+import { joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 
 const sources = ['unplug.c', 'launch.c', 'watch.c', 'calls.c', 'unsynced.c', 'strays.c', 'undo.c'];
 const timeoutMs = 60_000;
@@ -16,37 +17,35 @@ const timeoutMs = 60_000;
 const kernelMin = '5.5';
 
 /** The missing prerequisites that show without compiling anything. */
-export function missingForPowerLoss(): readonly string[] {
+export function missingForPowerLoss(): readonly Phrase[] {
   if (!isLinux) return ['Linux'];
   const actions = orElse(() => readFileSync('/proc/sys/kernel/seccomp/actions_avail', 'utf8'), '');
   const isOld = release().localeCompare(kernelMin, 'en', { numeric: true }) < 0;
   return [
-    ...(['x64', 'arm64'].includes(process.arch) ? [] : ['an x86-64 or ARM64 processor']),
-    ...(isOld || !actions.includes('user_notif') ? [`Linux ${kernelMin} or newer, with seccomp`] : []),
-    ...(findProgram('cc') === null ? ['a C compiler (apt-get install gcc libc6-dev)'] : []),
+    ...(['x64', 'arm64'].includes(process.arch) ? [] : [message('power.processor')]),
+    ...(isOld || !actions.includes('user_notif') ? [message('power.kernel', { version: kernelMin })] : []),
+    ...(findProgram('cc') === null ? [message('power.compiler')] : []),
   ];
 }
 
 /** Returns the path of the program, which is known to work here. Throws UsageError with the reason otherwise. */
 export async function compileUnplug(folder: string): Promise<string> {
   const missing = missingForPowerLoss();
-  if (missing.length > 0) throw new UsageError(`power loss needs ${missing.join(', ')}`);
+  if (missing.length > 0) throw new UsageError(message('power.missing', { missing: joined(missing, ', ') }));
   const program = join(folder, 'unplug');
   const files = sources.map((name) => fileURLToPath(new URL(name, import.meta.url)));
   const compiler = findProgram('cc') ?? 'cc';
-  await succeed('needs a C compiler with the headers of libc6-dev', compiler, ['-o', program, ...files]);
-  await succeed('is unavailable on this machine', program, ['probe']);
+  await succeed(message('power.headers'), compiler, ['-o', program, ...files]);
+  await succeed(message('power.unavailable'), program, ['probe']);
   return program;
 }
 
-async function succeed(problem: string, program: string, args: readonly string[]): Promise<void> {
+async function succeed(problem: Phrase, program: string, args: readonly string[]): Promise<void> {
   try {
     await promisify(execFile)(program, args, { timeout: timeoutMs });
   } catch (error) {
-    const { stderr = '', message } = error as Error & { readonly stderr?: string };
-    const lines = (stderr.trim() || message).split('\n');
-    throw new UsageError(
-      `power loss ${problem}: ${lines.find((line) => line.includes('error')) ?? lines[0]}`,
-    );
+    const { stderr = '', message: summary } = error as Error & { readonly stderr?: string };
+    const lines = (stderr.trim() || summary).split('\n');
+    throw new UsageError(phrase`${problem}: ${lines.find((line) => line.includes('error')) ?? lines[0]!}`);
   }
 }

@@ -5,6 +5,7 @@ import { basename, dirname } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { findProgram } from '../../runtime/netns/systemPath.ts';
 import { installCommand } from '../../runtime/platform.ts';
+import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { ServerProgram } from './database.ts';
 
 interface Programs {
@@ -15,8 +16,14 @@ const versionTimeoutMs = 10_000;
 /** Cached versions, keyed by executable path. */
 const versions = new Map<string, string | null>();
 
+/** `whyNotInstalled`, in English. */
+export function installProblem(programs: Programs): string | null {
+  const why = whyNotInstalled(programs);
+  return why === null ? null : inEnglish(why);
+}
+
 /** A message that lists missing or outdated executables and how to install them; null if all are usable. */
-export function installProblem({ programs }: Programs): string | null {
+export function whyNotInstalled({ programs }: Programs): Phrase | null {
   const missing = programs.filter((program) => whereIs(program) === null);
   if (missing.length === 0) return programs.map(whyTooOld).find((why) => why !== null) ?? null;
   const packages = missing.flatMap((program) =>
@@ -26,16 +33,19 @@ export function installProblem({ programs }: Programs): string | null {
     ...(packages.length > 0 ? [installCommand(packages)] : []),
     ...missing.flatMap(({ install }) => install ?? []),
   ]);
-  return `${missing.map(({ name }) => name).join(' and ')} cannot be found: ${[...commands].join(' && ')}`;
+  return message('install.missing', {
+    programs: message('and', { parts: missing.map(({ name }) => name) }),
+    commands: [...commands].join(' && '),
+  });
 }
 
-function whyTooOld(program: ServerProgram): string | null {
+function whyTooOld(program: ServerProgram): Phrase | null {
   const { name, minVersion, install } = program;
   if (minVersion === undefined) return null;
   const version = versionOf({ programs: [program] });
   if (version === null || compareVersions(version, minVersion) >= 0) return null;
   const how = install === undefined ? '' : `: ${install}`;
-  return `${name} ${version} is too old: put version ${minVersion} or newer first on the PATH${how}`;
+  return message('install.too-old', { name, version, min: minVersion, how });
 }
 
 /** The path of a program; null if it is not installed. */

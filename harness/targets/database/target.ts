@@ -11,7 +11,7 @@ import { databaseNetwork } from '../networks.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import { accessOf, systemOf, type DatabaseSummary } from './asSystem.ts';
 import type { Database } from './database.ts';
-import { installProblem, versionOf } from './installed.ts';
+import { whyNotInstalled, versionOf } from './installed.ts';
 import { databaseDeployment } from './deployment.ts';
 
 const excluded = {
@@ -46,7 +46,7 @@ export function summaryTarget(
   deploymentAt: (nodes: number) => Deployment,
 ): Omit<SystemUnderTest, 'start'> {
   rejectConflicts(settings);
-  const install = installProblem(database);
+  const install = whyNotInstalled(database);
   if (install !== null) throw new UsageError(message('database-missing', { name: database.name, install }));
   const timings = timingsOf(database);
   const network = databaseNetwork(settings);

@@ -3,6 +3,11 @@ import { Command } from 'commander';
 import { commandNamed, commandNames } from '../../../harness/cli/commands.ts';
 import { rewriteHelp, translated, translatedPage } from '../../../harness/cli/help/translate.ts';
 import { commandFirst, withLanguage } from '../../../harness/cli/language.ts';
+import { stylesEs } from '../../../harness/cli/grade/stylesEs.ts';
+import { wholeList } from '../../../harness/cli/list.ts';
+import { listWords } from '../../../harness/cli/listWords.ts';
+import { families } from '../../../harness/grading/catalogue/index.ts';
+import { assertSpanish } from './spanish.ts';
 
 const familyOf = (command: Command): Command[] => [command, ...command.commands.flatMap(familyOf)];
 
@@ -55,5 +60,24 @@ describe('--language', () => {
     command.configureOutput({ outputError: (text) => (complaint = translatedPage(text, 'es')) });
     assert.throws(() => command.parse(['--nodes', 'none'], { from: 'user' }));
     assert.match(complaint, /no admite el valor 'none'\. Se esperaba un número entero entre 1 y \d+\.\n$/);
+  });
+});
+
+describe('Spanish', () => {
+  it('covers every line of list', () => {
+    const spanish = wholeList(listWords.es);
+    const english = new Set(wholeList(listWords.en).split('\n'));
+    const prose = / [a-z]+ [a-z]+ /;
+    assert.deepEqual(
+      spanish.split('\n').filter((line) => english.has(line) && prose.test(line)),
+      [],
+    );
+    // A database's documentation is quoted as it is.
+    assertSpanish(spanish.replaceAll(/[“«].*?[”»]/g, ''));
+  });
+
+  it('covers exactly the styles that calibrate grades', () => {
+    const names = families.flatMap(({ styles }) => styles.map(({ name }) => name));
+    assert.deepEqual(new Set(Object.keys(stylesEs)), new Set(names));
   });
 });

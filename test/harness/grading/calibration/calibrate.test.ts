@@ -6,6 +6,7 @@ import { calibrate } from '../../../../harness/grading/calibration/calibrate.ts'
 import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
+import { assertSpanish } from '../../cli/spanish.ts';
 
 describe('calibrating a rubric file', () => {
   const folder = temporaryFolder();
@@ -43,7 +44,8 @@ describe('calibrating a rubric file', () => {
     const lostIds = graded.map(({ lost }) => lost.map(({ id }) => id));
     assert.deepEqual(lostIds, [[], ['starts']]);
     assert(existsSync(graded[1]!.report));
-    assert.match(calibrationTables(result), /lose points: 1 of 2 \(9\.5 to 91 %\)[^]*\| slow-start \|/);
+    assert.match(calibrationTables(result, 'en'), /lose points: 1 of 2 \(9\.5 to 91 %\)[^]*\| slow-start \|/);
+    assertSpanish(calibrationTables(result, 'es'));
     assert.match(calibrationJson(result), /"styles":\{"runs":2,"falseFailures":1,/);
   });
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { commandLine } from '../../../command.ts';
+import { assertSpanish } from '../../cli/spanish.ts';
 
 const run = promisify(execFile);
 const doctor = [commandLine, 'jepsen', 'doctor', '--json'];
@@ -25,5 +26,12 @@ describe('npm run jepsen -- doctor', () => {
     assert.ok(names.some((name) => name.startsWith('fdatasync')));
     assert.ok(findings.every(({ state, so }) => ['good', 'note', 'bad'].includes(state) && so.length > 0));
     assert.equal(findings.find(({ name }) => name === 'node')?.value, process.version);
+  });
+
+  it('speaks Spanish', async () => {
+    const { stdout } = await run(process.execPath, [commandLine, 'doctor', '--language', 'es']);
+    assert.match(stdout, /núcleos/);
+    // A missing feature may come with the words of a system program.
+    assertSpanish(stdout.replaceAll(/^-.*(\n .*)*/gm, ''));
   });
 });

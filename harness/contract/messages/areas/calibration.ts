@@ -1,0 +1,53 @@
+/** What `grade calibrate` needs, and why it leaves something out. */
+import { entry, type Texts } from '../message.ts';
+
+export const calibrationMessages = {
+  'calibrate.needs-rubric': entry({
+    en: () => 'calibrate needs --model or --rubric',
+    es: () => 'calibrate necesita --model o --rubric',
+  }),
+  'calibrate.needs-model': entry<Texts<'rubric'>>({
+    en: ({ rubric }) => `${rubric} does not name a single model. Choose one with --model`,
+    es: ({ rubric }) => `${rubric} no nombra un único modelo. Elige uno con --model`,
+  }),
+  'calibrate.two-references': entry<Texts<'path'>>({
+    en: ({ path }) => `both ${path} and --reference name the correct program: omit one`,
+    es: ({ path }) => `tanto ${path} como --reference indican el programa correcto: quita uno`,
+  }),
+  'calibrate.correct-run': entry<Texts<'number'>>({
+    en: ({ number }) => `correct program, run ${number}`,
+    es: ({ number }) => `programa correcto, ejecución ${number}`,
+  }),
+  'calibrate.lacks': entry<Texts<'packages'>>({
+    en: ({ packages }) => `this machine lacks ${packages}`,
+    es: ({ packages }) => `en esta máquina falta instalar ${packages}`,
+  }),
+  'calibrate.needs-sandbox': entry({
+    en: () => 'it needs the sandbox',
+    es: () => 'necesita el aislamiento',
+  }),
+  'calibrate.counts-passes': entry({
+    en: () => 'counts the passes of tests that are left out',
+    es: () => 'cuenta los éxitos de pruebas que se omiten',
+  }),
+  'calibrate.option': entry<Texts<'option'>>({
+    en: ({ option }) => `sets ${option}, which the styles do not implement`,
+    es: ({ option }) => `fija ${option}, que los estilos no implementan`,
+  }),
+  'calibrate.few-nodes': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `has fewer than ${nodes} nodes`,
+    es: ({ nodes }) => `tiene menos de ${nodes} nodos`,
+  }),
+  'calibrate.guarantee': entry<Texts<'guarantee'>>({
+    en: ({ guarantee }) => `checks the ${guarantee} guarantee, which the styles do not claim`,
+    es: ({ guarantee }) => `comprueba la garantía ${guarantee}, que los estilos no prometen`,
+  }),
+  'calibrate.workload': entry<Texts<'workload'>>({
+    en: ({ workload }) => `runs the ${workload} workload, for which the styles were not written`,
+    es: ({ workload }) => `usa la carga ${workload}, para la que no se escribieron los estilos`,
+  }),
+  'calibrate.fault': entry<Texts<'fault'>>({
+    en: ({ fault }) => `injects the ${fault} fault, which the styles do not claim to survive`,
+    es: ({ fault }) => `provoca el fallo ${fault}, que los estilos no prometen tolerar`,
+  }),
+};
