@@ -13,6 +13,7 @@ import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/ano
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, type HistoryData } from '../data/view.ts';
+import { checkName } from './checkNames.ts';
 import { clausesOf, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
@@ -83,7 +84,7 @@ export function explainFirst(
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
     diagnosis.witness.kind === 'other' && [check, `non-${check}`, 'non-linearizable'].includes(anomaly.kind);
-  const title = headline.violation(check, isRedundant ? undefined : name, anomaly.key);
+  const title = headline.violation(checkName(check, language), isRedundant ? undefined : name, anomaly.key);
   const names = ownNamesOf(run.config ?? {});
   const damaged = powerLossIn(diagnosis).map((node) => withOwnNames(node, rolesOf(run.config ?? {})));
   const faults = test === undefined ? describeOverlap(sentences, diagnosis) : undefined;

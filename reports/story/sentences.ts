@@ -1,6 +1,6 @@
 /**
  * The text of a verdict in one language. Each language is one file, and the compiler reports any missing sentence.
- * Sentences have no final full stop. Names of guarantees, nodes and keys are not translated. Values come from the system
+ * Sentences have no final full stop. Names of nodes and keys are not translated. Values come from the system
  * under test, so callers must sanitise the result (data/text.ts).
  */
 import type { BreakpointHit } from '../../harness/contract/breakpoint.ts';

@@ -34,7 +34,7 @@ describe('the explanation of a stale read', () => {
 
   it('is also given in Spanish', () => {
     const { headline, what, rows } = explain(missedWrite, { ...deposed, language: es });
-    assert.equal(headline, 'No cumple linearizable: lectura obsoleta en x');
+    assert.equal(headline, 'No cumple la linealizabilidad: lectura obsoleta en x');
     assert.equal(
       what,
       'n3 devolvió null cuando n5 ya había confirmado la escritura de 2. n3 estaba aislado de la mayoría.',
@@ -223,7 +223,7 @@ describe('the explanation of a lost write', () => {
       level: 'no-lost-writes',
       model: 'leader-follower',
     });
-    assert.equal(headline, 'Violates no-lost-writes: lost write on x');
+    assert.equal(headline, 'Violates write retention: lost write on x');
     assert.equal(
       what,
       'n3 did not return 28 in the final read, although n1 had acknowledged add 28. n1 was partitioned from the majority 16 ms after add 28.',

@@ -63,8 +63,8 @@ describe('the report of a run', () => {
     };
     const checkers = { 'set-full': { valid: false, anomalies, stats: {} } as const };
     const html = renderReport({ ...invalid, results: { ...results, guarantee: further, checkers } });
-    assert.match(html, /<h1>Violates set-full: stale read on k1<\/h1>/);
-    assert.match(html, /<title>Violates set-full: stale read on k1 · /);
+    assert.match(html, /<h1>Violates the rules of a set: stale read on k1<\/h1>/);
+    assert.match(html, /<title>Violates the rules of a set: stale read on k1 · /);
   });
 
   it('shows the claim, its substitute checks, and the metrics of the run', () => {

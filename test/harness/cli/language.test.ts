@@ -7,6 +7,11 @@ import { stylesEs } from '../../../harness/cli/grade/stylesEs.ts';
 import { wholeList } from '../../../harness/cli/list.ts';
 import { listWords } from '../../../harness/cli/listWords.ts';
 import { families } from '../../../harness/grading/catalogue/index.ts';
+import { workloadTable } from '../../../harness/engine/workloadSupport.ts';
+import { objectCheckers } from '../../../harness/checkers/objects/index.ts';
+import { specs } from '../../../harness/specs/index.ts';
+import { models } from '../../../nodes/index.ts';
+import { checkName } from '../../../reports/story/checkNames.ts';
 import { assertSpanish } from './spanish.ts';
 
 const familyOf = (command: Command): Command[] => [command, ...command.commands.flatMap(familyOf)];
@@ -74,6 +79,15 @@ describe('Spanish', () => {
     );
     // A database's documentation is quoted as it is.
     assertSpanish(spanish.replaceAll(/[“«].*?[”»]/g, ''));
+  });
+
+  it('names every built-in check that a headline can have', () => {
+    const ofModels = workloadTable(models).flatMap(({ judged }) => judged);
+    const ofSpecs = specs.flatMap((spec) => objectCheckers(spec)).map(({ name }) => name);
+    assert.deepEqual(
+      [...ofModels, ...ofSpecs].filter((check) => checkName(check, 'es') === check),
+      [],
+    );
   });
 
   it('covers exactly the styles that calibrate grades', () => {

@@ -26,7 +26,7 @@ describe("a command's output", () => {
 
   it('follows ORDEAL_LANGUAGE in verdicts, reports and errors', async () => {
     const lines = {
-      [failing]: /No cumple linearizable[^]*--language es/,
+      [failing]: /No cumple la linealizabilidad[^]*--language es/,
       'sim --replay @': /ya no fallan: 0 de 1/,
       'runs @': /veredicto/,
       [`check ${stale} --report @/check.html`]: /linearizable no se cumple/,

@@ -45,7 +45,7 @@ describe('a built-in database in virtual time', function () {
 
   itLong('finds and replays the write that a failover of Redis loses', async () => {
     const lost = await withLeaderCutOff('--system redis --workload set --no-shrink');
-    assert.match(lost.stdout, /Violates no-lost-writes/, lost.stderr);
+    assert.match(lost.stdout, /Violates write retention/, lost.stderr);
     const replayed = await runCommand(['sim', '--replay', join(folder(), 'latest'), '--exact', '--no-store']);
     assert.equal(replayed.code, 1, replayed.stdout + replayed.stderr);
   });
