@@ -1,27 +1,18 @@
-/** The instructor's overview of a class: scores per item, what is left over, items that need review, and submissions that do not run. */
+/** The instructor's overview of a class: scores, common mistakes, what is left over, items that need review, and submissions that do not run. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import {
-  isUnscored,
-  textIn,
-  type Gradebook,
-  type ItemGrade,
-  type SubmissionGrade,
-} from '../../harness/contract/grading.ts';
+import { isUnscored, textIn, type Gradebook, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { headline, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { Panel } from '../page/panel.tsx';
+import { pageOf, type Part } from './classPart.ts';
+import { CommonMistakes, mistakesOf } from './commonMistakes.tsx';
+import { Matrix } from './matrix.tsx';
 import { accountOf, type Account } from './reconciliation.ts';
 import { sorting } from './sorting.ts';
 import { style } from './style.ts';
-import { gradeWords, type GradeWords } from './words.ts';
-
-interface Part {
-  readonly submissions: readonly SubmissionGrade[];
-  readonly words: GradeWords;
-  readonly language: string;
-}
+import { gradeWords } from './words.ts';
 
 /** Links to each submission's report at `submissions/NAME/report.html`. */
 export function renderClass(book: Gradebook, language: string): string {
@@ -37,6 +28,7 @@ export function renderClass(book: Gradebook, language: string): string {
       {rubrics.map((hash) => (
         <Matrix key={hash} {...part} submissions={submissions.filter(({ rubric }) => rubric.hash === hash)} />
       ))}
+      <CommonMistakes {...part} />
       <Reconciliation {...account} />
       <ManualReview {...part} />
       <NotRunning {...part} />
@@ -46,7 +38,12 @@ export function renderClass(book: Gradebook, language: string): string {
 }
 
 /** Also counts what is left over, since the marks of a large class would hide it. */
-function Overview({ submissions, words, account }: Part & { readonly account: Account }): JSX.Element {
+function Overview({
+  submissions,
+  words,
+  language,
+  account,
+}: Part & { readonly account: Account }): JSX.Element {
   const shares = submissions
     .filter((grade) => grade.max > 0 && !isUnscored(grade))
     .map(({ score, max }) => score / max);
@@ -61,6 +58,11 @@ function Overview({ submissions, words, account }: Part & { readonly account: Ac
         </p>
         {new Set(submissions.map(({ max }) => max)).size > 1 && (
           <p class="reason">{words.class.maximaDiffer}</p>
+        )}
+        {mistakesOf(submissions, language).length > 0 && (
+          <p>
+            <a href="#mistakes">{words.class.mistakes}</a>
+          </p>
         )}
         {leftOver > 0 && (
           <p>
@@ -198,106 +200,4 @@ function fatalProblem({ items }: SubmissionGrade): string | undefined {
   if (!items.every(({ status }) => status === 'broken' || status === 'blocked')) return undefined;
   const why = items.find(({ status }) => status === 'broken')?.why;
   return why === undefined ? undefined : textIn(why, 'en');
-}
-
-function Matrix({ submissions, words, language }: Part): JSX.Element | null {
-  const [first] = submissions;
-  if (first === undefined) return null;
-  return (
-    <section>
-      <h2>{visible(textIn(first.rubric.title, language))}</h2>
-      <div class="scroll">
-        <table class="matrix">
-          <thead>
-            <tr>
-              <Column name={words.class.submission} words={words} />
-              <Column name={words.class.score} words={words} />
-              {first.items.map((item) => (
-                <Column key={item.id} name={item.id} title={textIn(item.title, language)} words={words} />
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {submissions.map((grade) => (
-              <tr key={grade.name}>
-                <th scope="row">
-                  <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
-                </th>
-                <td data-value={grade.score}>
-                  <b>{isUnscored(grade) ? '?' : grade.score}</b> / {grade.max}
-                </td>
-                {grade.items.map((item) => (
-                  <Points key={item.id} item={item} words={words} language={language} />
-                ))}
-              </tr>
-            ))}
-          </tbody>
-          <tfoot>
-            <tr>
-              <th scope="row">{words.class.passed}</th>
-              <td />
-              {first.items.map(({ id }, at) => {
-                const full = submissions.filter(({ items }) => items[at]?.points === items[at]?.max).length;
-                return <td key={id}>{Math.round((100 * full) / submissions.length)} %</td>;
-              })}
-            </tr>
-          </tfoot>
-        </table>
-      </div>
-      <p class="note">{words.class.signs}</p>
-      <details>
-        <summary>{words.class.items}</summary>
-        <dl class="advice">
-          {first.items.map((item) => (
-            <div key={item.id}>
-              <dt>{visible(item.id, 40)}</dt>
-              <dd>{visible(textIn(item.title, language), 200)}</dd>
-            </div>
-          ))}
-        </dl>
-      </details>
-    </section>
-  );
-}
-
-function Column({
-  name,
-  title,
-  words,
-}: {
-  readonly name: string;
-  readonly title?: string;
-  readonly words: GradeWords;
-}): JSX.Element {
-  return (
-    <th scope="col">
-      <button type="button" title={title ?? words.class.sort}>
-        {visible(name, 40)}
-      </button>
-    </th>
-  );
-}
-
-function Points({
-  item: { points, max, status, why },
-  words,
-  language,
-}: {
-  readonly item: ItemGrade;
-  readonly words: GradeWords;
-  readonly language: string;
-}): JSX.Element {
-  const share = max === 0 ? 1 : points / max;
-  const className = status === 'withheld' ? 'open' : share === 1 ? 'full' : share === 0 ? 'lost' : 'part';
-  const symbol = { open: '?', full: '✓', lost: '✗', part: '~' }[className];
-  const reason = why === undefined ? words.statuses[status] : textIn(why, language);
-  return (
-    <td class={className} data-value={points} title={visible(reason, 300)}>
-      {symbol} {status !== 'withheld' && points}
-    </td>
-  );
-}
-
-function pageOf({ name }: SubmissionGrade): string {
-  return `submissions/${encodeURIComponent(name)}/report.html`;
 }

@@ -29,13 +29,21 @@ figure{margin:.8rem 0}
 .overview figure{flex:0 1 400px;margin:0;text-align:center}
 .distribution{display:block;width:100%;height:auto}
 .matrix tbody th{position:sticky;left:0;background:var(--panel)}
-@media (max-width:640px){.matrix tbody th{white-space:normal}}
 .distribution text{fill:var(--ink);font-size:11px}
 .distribution .tick{fill:var(--muted)}
 .distribution-bar{fill:var(--ok)}
+.mistakes{margin:0;padding-left:1.4rem}
+.mistakes li+li{margin-top:12px}
+.mistakes p{margin:2px 0}
+.mistakes small{color:var(--muted)}
 .matrix{width:auto}
-.matrix th,.matrix td{padding:5px 14px 5px 0;white-space:nowrap}
-.matrix button{border:0;background:none;padding:0;color:var(--muted);font-weight:600}
+.matrix th,.matrix td{padding:5px 12px 5px 0}
+.matrix th{white-space:normal}
+.matrix td{white-space:nowrap}
+.matrix thead th{vertical-align:bottom}
+.matrix thead small{display:block;font-weight:400;color:var(--muted)}
+.matrix button{display:block;border:0;background:none;padding:0;max-width:11rem;color:var(--muted);font-size:.8rem;font-weight:600;line-height:1.25;text-align:left;hyphens:auto}
+@media (min-width:1000px){.matrix button{overflow-wrap:anywhere}.matrix tbody th{min-width:9rem}}
 .matrix th[aria-sort] button{color:var(--ink)}
 .matrix th[aria-sort=descending] button::after{content:" ↓"}
 .matrix th[aria-sort=ascending] button::after{content:" ↑"}

@@ -60,7 +60,12 @@ export interface ClassWords {
   readonly mean: string;
   readonly submissions: (count: number) => string;
   readonly needsPerson: string;
-  readonly items: string;
+  readonly byItem: (unit: string) => string;
+  readonly outOf: (max: number) => string;
+  readonly mistakes: string;
+  readonly failedBy: (count: number, all: number) => string;
+  readonly likelyCause: (count: number) => string;
+  readonly examples: string;
   readonly leftOver: (count: number) => string;
   readonly distribution: string;
   readonly passed: string;
@@ -136,7 +141,12 @@ const english: GradeWords = {
     mean: 'mean',
     submissions: (count) => (count === 1 ? '1 submission' : `${count} submissions`),
     needsPerson: 'Needs manual review',
-    items: 'What each column tests',
+    byItem: (unit) => `${unit}, item by item`,
+    outOf: (max) => `out of ${max}`,
+    mistakes: 'Most common mistakes',
+    failedBy: (count, all) => `${count} of ${all} failed:`,
+    likelyCause: (count) => `Likely cause in ${count}:`,
+    examples: 'For example:',
     leftOver: (count) => `${count} to look at in the reconciliation`,
     distribution: 'Number of submissions by score',
     passed: 'full points',
@@ -218,7 +228,12 @@ const spanish: GradeWords = {
     mean: 'media',
     submissions: (count) => (count === 1 ? '1 entrega' : `${count} entregas`),
     needsPerson: 'Requiere revisión manual',
-    items: 'Qué prueba cada columna',
+    byItem: (unit) => `${unit}, criterio por criterio`,
+    outOf: (max) => `sobre ${max}`,
+    mistakes: 'Errores más frecuentes',
+    failedBy: (count, all) => `${count} de ${all} no ${count === 1 ? 'superó' : 'superaron'}:`,
+    likelyCause: (count) => `Causa probable en ${count} ${count === 1 ? 'caso' : 'casos'}:`,
+    examples: 'Por ejemplo:',
     leftOver: (count) => `${count} por revisar en el recuento`,
     distribution: 'Número de entregas por nota',
     passed: 'puntuación completa',

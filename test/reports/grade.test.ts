@@ -157,6 +157,32 @@ describe('the index of a class', () => {
       assert(page.includes(text), text);
   });
 
+  it('has a column for each unit, whose items are headed by their titles', () => {
+    const unit = { id: 'quorum', title: { en: 'Quorums', es: 'Quórums' } };
+    const counter = { id: 'counter', title: 'Contador' };
+    const items = [
+      ...grade.items.map((item) => ({ ...item, unit })).slice(0, 2),
+      itemGrade('adds', 10, { unit: counter }),
+      itemGrade('merges', 0, { unit: counter, status: 'withheld' }),
+    ];
+    const page = renderClass({ ...book, submissions: [submissionGrade('ana', items)] }, 'es');
+    const [units, quorums] = page
+      .match(/<table.*?<\/tbody>/gs)!
+      .map((table) => table.replaceAll(/(<[^>]*>)+/g, '|'));
+    assert.equal(units, '|entrega|nota|Quórums|sobre 20|Contador|sobre 20|ana|20| / 40|~ 10|? 10|');
+    assert.equal(quorums, '|entrega|Lecturas al día|sobre 10|Writes stay|sobre 10|ana|✗ 0|✓ 10|');
+  });
+
+  it('ranks the failed items, with their most common cause', () => {
+    const submissions = (['failed', 'blocked', 'withheld', 'broken'] as const).map((status, at) => {
+      const advice = { en: [{ label: 'Likely cause', text: at === 0 ? 'rare' : 'usual' }] };
+      const reads = itemGrade('reads', 0, { trials: [{ ...trial, advice }] });
+      return submissionGrade(status, [itemGrade('writes', 0, { status }), reads]);
+    });
+    const page = renderClass({ ...book, submissions }, 'en');
+    assert.match(page, /4 of 4 failed:<\/b> reads<p>Likely cause in 3: usual.*1 of 4 failed:<\/b> writes/);
+  });
+
   it('shows why a program does not run, with a hint', () => {
     const why = 'node n1 exited with code 1\n  command: python3 node.py\n  hint: install its package';
     const broken = submissionGrade('eva', [itemGrade('starts', 0, { status: 'broken', why })]);

@@ -1,0 +1,142 @@
+/** The scores of the submissions that share a rubric: a column for each unit or, without units, for each item. */
+import type { JSX } from 'preact';
+import {
+  isUnscored,
+  sumOf,
+  textIn,
+  type ItemGrade,
+  type SubmissionGrade,
+  type Text,
+} from '../../harness/contract/grading.ts';
+import { visible } from '../data/text.ts';
+import { pageOf, type Part } from './classPart.ts';
+
+interface Column {
+  readonly title: Text;
+  /** As graded in any one submission. */
+  readonly items: readonly ItemGrade[];
+}
+
+const columnOf = (item: ItemGrade): Column => ({ title: item.title, items: [item] });
+
+/** An item outside the units has a column of its own. */
+function unitsOf(items: readonly ItemGrade[]): readonly Column[] {
+  return items.flatMap((item) => {
+    const { unit } = item;
+    if (unit === undefined) return columnOf(item);
+    const own = items.filter((other) => other.unit?.id === unit.id);
+    return own[0] === item ? { title: unit.title, items: own } : [];
+  });
+}
+
+function itemsIn(column: Column, { items }: SubmissionGrade): readonly ItemGrade[] {
+  return items.filter((item) => column.items.some(({ id }) => id === item.id));
+}
+
+export function Matrix(part: Part): JSX.Element | null {
+  const { submissions, words, language } = part;
+  // Grades that an earlier release made have no units.
+  const sample = submissions.find(({ items }) => items.some(({ unit }) => unit)) ?? submissions[0];
+  if (sample === undefined) return null;
+  const units = unitsOf(sample.items);
+  const columns = units.length > 1 ? units : sample.items.map(columnOf);
+  return (
+    <section>
+      <h2>{visible(textIn(sample.rubric.title, language))}</h2>
+      <Table {...part} columns={columns} hasScore />
+      <p class="note">{words.class.signs}</p>
+      {columns
+        .filter(({ items }) => items.length > 1)
+        .map(({ title, items }) => (
+          <details key={items[0]!.id}>
+            <summary>{words.class.byItem(visible(textIn(title, language)))}</summary>
+            <Table {...part} columns={items.map(columnOf)} hasScore={false} />
+          </details>
+        ))}
+    </section>
+  );
+}
+
+function Table({
+  columns,
+  hasScore,
+  ...part
+}: Part & { readonly columns: readonly Column[]; readonly hasScore: boolean }): JSX.Element {
+  const { submissions, words, language } = part;
+  const heading = (text: string): JSX.Element => (
+    <button type="button" title={words.class.sort}>
+      {visible(text, 200)}
+    </button>
+  );
+  const fullShare = (column: Column): number => {
+    const full = submissions.filter((grade) => stateOf(itemsIn(column, grade)) === 'full');
+    return full.length / submissions.length;
+  };
+  return (
+    <div class="scroll">
+      <table class="matrix">
+        <thead>
+          <tr>
+            <th scope="col">{heading(words.class.submission)}</th>
+            {hasScore && <th scope="col">{heading(words.class.score)}</th>}
+            {columns.map(({ title, items }, at) => (
+              <th key={at} scope="col">
+                {heading(textIn(title, language))}
+                <small>{words.class.outOf(sumOf(items, 'max'))}</small>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {submissions.map((grade) => (
+            <tr key={grade.name}>
+              <th scope="row">
+                <a href={pageOf(grade)}>{visible(grade.student ?? grade.name, 60)}</a>
+              </th>
+              {hasScore && (
+                <td data-value={grade.score}>
+                  <b>{isUnscored(grade) ? '?' : grade.score}</b> / {grade.max}
+                </td>
+              )}
+              {columns.map((column, at) => (
+                <Points key={at} {...part} items={itemsIn(column, grade)} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr>
+            <th scope="row">{words.class.passed}</th>
+            {hasScore && <td />}
+            {columns.map((column, at) => (
+              <td key={at}>{Math.round(100 * fullShare(column))} %</td>
+            ))}
+          </tr>
+        </tfoot>
+      </table>
+    </div>
+  );
+}
+
+const symbols = { open: '?', full: '✓', lost: '✗', part: '~', absent: '–' } as const;
+
+function stateOf(items: readonly ItemGrade[]): keyof typeof symbols {
+  if (items.length === 0) return 'absent';
+  if (items.some(({ status }) => status === 'withheld')) return 'open';
+  if (items.every(({ points, max }) => points === max)) return 'full';
+  return sumOf(items, 'points') === 0 ? 'lost' : 'part';
+}
+
+function Points({ items, words, language }: Part & { readonly items: readonly ItemGrade[] }): JSX.Element {
+  const state = stateOf(items);
+  const points = sumOf(items, 'points');
+  const reasons = items.map(({ title, status, why }) => {
+    const verdict = words.statuses[status];
+    return items.length > 1 ? `${textIn(title, language)}: ${verdict}` : textIn(why ?? verdict, language);
+  });
+  return (
+    <td class={state} data-value={points} title={reasons.map((reason) => visible(reason, 300)).join('\n')}>
+      {symbols[state]} {items.some(({ status }) => status !== 'withheld') && points}
+    </td>
+  );
+}
