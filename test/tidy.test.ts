@@ -192,7 +192,7 @@ const mayImport: Record<string, readonly string[]> = {
   'harness/init': [
     'nodes/index.ts',
     'workloads/index.ts',
-    'reports/story/en.ts',
+    'reports/story/languages.ts',
     ...modules('base', 'contract', 'text', 'verdict', 'client', 'run', 'results', 'store'),
     ...modules('wire', 'runtime', 'guests', 'targets', 'engine'),
     'node:',

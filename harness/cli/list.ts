@@ -5,7 +5,7 @@ import { defaultOptions } from '../contract/options.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
-import type { OptionSpec } from '../contract/system.ts';
+import type { OptionSpec, System } from '../contract/system.ts';
 import { workloads } from '../../workloads/index.ts';
 import { directedTests } from '../directed/index.ts';
 import { faults, faultsDefault, survivedBy } from '../faults/index.ts';
@@ -19,7 +19,6 @@ import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
 import { metricNames } from '../results/traffic.ts';
 import { choose } from '../text/choice.ts';
-import type { Claim } from '../contract/claim.ts';
 import { modelTexts } from '../playground/modelTexts.ts';
 import { localized, phraseIn } from '../contract/messages/index.ts';
 import type { Language } from '../contract/language.ts';
@@ -38,9 +37,10 @@ function describeOption(option: OptionSpec, meaning: string, words: ListWords): 
   return `--set ${option.name}=${values}  (${words.byDefault} ${option.default})  ${meaning}`;
 }
 
-function describeClaim(claim: Claim, words: ListWords): string {
-  const { guarantees: claimed, because } = localized(claim, words.language);
-  return `${claimed.length === 0 ? words.nothing : `${words.claims} ${claimed.join(', ')}`}: ${because}`;
+function describeClaim(system: System, words: ListWords): string {
+  const { guarantees: claimed, because } = localized(system.claim(defaultOptions(system)), words.language);
+  const what = claimed.length === 0 ? words.nothing : `${words.claims} ${claimed.join(', ')}`;
+  return `${what}: ${words.meaning('claims', system.name, because)}`;
 }
 
 function describeModel(model: NodeModel, words: ListWords): string[] {
@@ -48,7 +48,7 @@ function describeModel(model: NodeModel, words: ListWords): string[] {
   const texts = modelTexts(model, words.language);
   return [
     `  ${model.name}: ${texts.summary}`,
-    `    ${describeClaim(model.claim(options), words)}`,
+    `    ${describeClaim(model, words)}`,
     `    ${words.survives} ${survivedBy(model, options).join(', ')}; ${words.workloads} ${namesOf(workloadsOf(model)).join(', ')}; ${model.nodesDefault} ${words.nodes}`,
     `    ${words.options}`,
     ...model.options.map((option) => `      ${describeOption(option, texts.option(option), words)}`),
@@ -69,7 +69,7 @@ function describeDatabase(database: Database, words: ListWords): string[] {
   );
   return [
     `  ${system.name}: ${words.meaning('databases', system.name, system.summary)}`,
-    `    ${describeClaim(system.claim(options), words)}`,
+    `    ${describeClaim(system, words)}`,
     `    ${words.faults} ${injectable.join(', ')}; ${words.workloads} ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} ${words.nodes}`,
     ...(isSimulated(database) ? [`    ${words.simulated}: sim --system ${system.name}`] : []),
     ...(system.options.length === 0 ? [] : [`    ${words.options}`]),

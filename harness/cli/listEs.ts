@@ -1,9 +1,21 @@
 /** Spanish for what `list` says about the entries of the registries, by their names. Models are in playground/modelsEs.ts. */
 
-export type Registry = 'workloads' | 'faults' | 'specs' | 'databases';
+export type Registry = 'claims' | 'workloads' | 'faults' | 'specs' | 'databases';
 
 /** The key of a database's option is both names, as in `redis wait`. */
 export const meaningsEs: Readonly<Record<Registry, Readonly<Record<string, string>>>> = {
+  // Why each model keeps its claim under its default options.
+  claims: {
+    raft: 'toda escritura pasa por el log, y el líder confirma su liderazgo con una mayoría antes de atender una lectura',
+    'leader-follower': 'un líder fijo atiende todas las lecturas y escrituras desde un log duradero',
+    quorum:
+      'todo quórum de lectura se solapa con todo quórum de escritura, y una lectura solo responde cuando un quórum de escritura tiene su valor',
+    eventual:
+      'las réplicas intercambian todas las versiones, y fusionarlas da el mismo resultado en cualquier orden; a una escritura solo la sustituye otra causalmente posterior, o una concurrente que gana en todos los nodos',
+    crdt: 'las fusiones son conmutativas, asociativas e idempotentes, y toda operación solo hace crecer el estado',
+    causal:
+      'una escritura se aplica tras todas sus dependencias, una sesión no cambia de nodo, y los conflictos se resuelven con un orden total que extiende la causalidad',
+  },
   workloads: {
     register: 'lecturas, escrituras y compare-and-set sobre varias claves',
     deletion: 'se escriben, leen y borran claves; las borradas no deben reaparecer',

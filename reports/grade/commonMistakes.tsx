@@ -58,7 +58,7 @@ export function CommonMistakes({ submissions, words, language }: Part): JSX.Elem
   const mistakes = mistakesOf(submissions, language).slice(0, shownMax);
   if (mistakes.length === 0) return null;
   return (
-    <Panel id="mistakes" title={words.class.mistakes}>
+    <Panel id="mistakes" title={words.class.mistakes} isOpen>
       <ol class="mistakes">
         {mistakes.map(({ item, madeBy, outOf, cause }, rank) => (
           <li key={rank}>

@@ -36,15 +36,14 @@ figure{margin:.8rem 0}
 .mistakes li+li{margin-top:12px}
 .mistakes p{margin:2px 0}
 .mistakes small{color:var(--muted)}
-.matrix{width:auto}
 .matrix th,.matrix td{padding:5px 12px 5px 0}
 .matrix th{white-space:normal}
 .matrix td{white-space:nowrap}
 .matrix thead th{vertical-align:bottom}
 .matrix thead small{display:block;font-weight:400;color:var(--muted)}
-.matrix button{display:block;border:0;background:none;padding:0;max-width:11rem;color:var(--muted);font-size:.8rem;font-weight:600;line-height:1.25;text-align:left;hyphens:auto}
-@media (min-width:1000px){.matrix button{overflow-wrap:anywhere}.matrix tbody th{min-width:9rem}}
-.matrix th[aria-sort] button{color:var(--ink)}
+.matrix button{display:block;border:0;background:none;padding:0;max-width:11rem;color:var(--ink);font-size:.8rem;font-weight:400;line-height:1.25;text-align:left;overflow-wrap:normal}
+@media (max-width:640px){.matrix button{width:max-content;max-width:8rem}}
+.matrix th[aria-sort] button{text-decoration:underline}
 .matrix th[aria-sort=descending] button::after{content:" ↓"}
 .matrix th[aria-sort=ascending] button::after{content:" ↑"}
 .matrix .full{color:var(--good)}

@@ -168,7 +168,7 @@ describe('the index of a class', () => {
     const page = renderClass({ ...book, submissions: [submissionGrade('ana', items)] }, 'es');
     const [units, quorums] = page
       .match(/<table.*?<\/tbody>/gs)!
-      .map((table) => table.replaceAll(/(<[^>]*>)+/g, '|'));
+      .map((table) => table.replaceAll(/(<("[^"]*"|[^>"])*>)+/g, '|'));
     assert.equal(units, '|entrega|nota|Quórums|sobre 20|Contador|sobre 20|ana|20| / 40|~ 10|? 10|');
     assert.equal(quorums, '|entrega|Lecturas al día|sobre 10|Writes stay|sobre 10|ana|✗ 0|✓ 10|');
   });

@@ -96,7 +96,7 @@ function servicesIn(file: string, { project, lookup }: Source): JsonObject {
   try {
     document = fieldsOf(parse(text, { merge: true, logLevel: 'error', maxAliasCount: 10_000 }) as Json);
   } catch (error) {
-    throw new UsageError(message('compose.not-yaml', { file, error: messageOf(error).split('\n', 1)[0] }));
+    throw new UsageError(message('compose.not-yaml', { file, error: messageOf(error).split('\n', 1)[0]! }));
   }
   // The first version of the format has only services.
   const services = Object.entries(fieldsOf(filled(document['services'] ?? document, 0)));

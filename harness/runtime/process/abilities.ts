@@ -1,8 +1,8 @@
 /** The faults that can be injected into real processes. */
 import type { Placement, RuntimeAbilities } from '../../contract/injection.ts';
-import { message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { FaultKind } from '../../contract/system.ts';
 import { missingForPowerLoss } from '../power/unplug.ts';
+import { joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { missingForFaketime } from './faketime.ts';
 
 const noPeerPlaceholder = message('no-peer-placeholder');
@@ -22,8 +22,8 @@ export const processRuntime: RuntimeAbilities = {
   },
 };
 
-function ifMissing(needs: Phrase, missing: readonly string[]): Phrase | undefined {
-  return missing.length === 0 ? undefined : phrase`${needs} ${missing.join(', ')}`;
+function ifMissing(needs: Phrase, missing: readonly Phrase[]): Phrase | undefined {
+  return missing.length === 0 ? undefined : phrase`${needs} ${joined(missing, ', ')}`;
 }
 
 function whyNoLinkFaults(kind: FaultKind, { access, network }: Placement): Phrase | undefined {

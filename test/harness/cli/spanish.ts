@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 
 /** Common words, unless they are part of a name, a flag or a path. */
 const english =
-  /(?<![\w./-])(the|of|and|was|were|is|not|with|after|at|to|from|in|seeds?|failed|returned|report|warning)(?![\w./-])/i;
+  /(?<![\p{L}\w./-])(the|of|and|was|were|is|not|with|after|at|to|from|in|seeds?|failed|returned|report|warning)(?![\p{L}\w./-])/iu;
 
 export function assertSpanish(text: string): void {
   assert.deepEqual(
