@@ -133,7 +133,10 @@ function hasSeveralEntrances(manifest: Manifest): boolean {
 }
 
 /** Where the trial cannot tell two claims apart, this is the weaker one. */
-function claimOf(manifest: Manifest, { writers, readers }: Mapped): Pick<Manifest, 'model' | 'options'> {
+export function claimOf(
+  manifest: Manifest,
+  { writers, readers }: Pick<Mapped, 'writers' | 'readers'>,
+): Pick<Manifest, 'model' | 'options'> {
   const { model } = manifest;
   const onlyFirstWrites = hasSeveralEntrances(manifest) && writers.join() === '1';
   const chosen = model === 'eventual' && onlyFirstWrites ? 'leader-follower' : model;

@@ -23,7 +23,7 @@ import { builtInsFor, updateRouteOf, withBuiltIn } from './builtInApis.ts';
 import { adapterTemplate } from './adapterTemplate.ts';
 import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
-import { conclude, type Conclusion } from './conclusion.ts';
+import { claimOf, conclude, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
 import { grpcServicesIn } from './grpc.ts';
 import { copyProgram, Project } from './project.ts';
@@ -237,7 +237,8 @@ async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSigna
     message('init.no-method'),
     ...services.flatMap(({ proto, methods }) => methods.map((method) => `${proto}: ${method}`)),
   ];
-  const manifest = { ...draft.manifest, proto: services[0]!.proto };
+  const claim = draft.settings.model === undefined && claimOf(draft.manifest, { writers: [], readers: [] });
+  const manifest = { ...draft.manifest, ...claim, proto: services[0]!.proto };
   return { manifest, notes: refusals, failure: joined(lines, '\n  '), gap: 'calls' };
 }
 
