@@ -63,7 +63,6 @@ export function CommonMistakes({ submissions, words, language }: Part): JSX.Elem
         {mistakes.map(({ item, madeBy, outOf, cause }, rank) => (
           <li key={rank}>
             <b>{words.class.failedBy(madeBy.length, outOf)}</b> {visible(textIn(item.title, language), 200)}
-            {item.unit && <small> · {visible(textIn(item.unit.title, language))}</small>}
             {cause && (
               <p>
                 {words.class.likelyCause(cause.count)} {visible(cause.text, 400)}

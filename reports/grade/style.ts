@@ -35,7 +35,6 @@ figure{margin:.8rem 0}
 .mistakes{margin:0;padding-left:1.4rem}
 .mistakes li+li{margin-top:12px}
 .mistakes p{margin:2px 0}
-.mistakes small{color:var(--muted)}
 .matrix th,.matrix td{padding:5px 12px 5px 0}
 .matrix th{white-space:normal}
 .matrix td{white-space:nowrap}
