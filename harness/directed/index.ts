@@ -13,6 +13,7 @@ import { raftVoteTests } from './tests/raftVotes.ts';
 import { quorumTests } from './tests/quorums.ts';
 import { replicaTests } from './tests/replicas.ts';
 import { serviceTests } from './tests/services.ts';
+import { staleReaderTests } from './tests/staleReaders.ts';
 import { sweepTests } from './tests/sweeps.ts';
 import { transactionTests } from './tests/transactions.ts';
 
@@ -39,6 +40,7 @@ export const directedTests: readonly DirectedTest[] = [
   ...availabilityTests,
   ...leaderTests,
   ...electionTests,
+  ...staleReaderTests,
   ...raftVoteTests,
   ...raftLogTests,
   ...quorumTests,

@@ -26,6 +26,8 @@ export interface Band {
   readonly peers?: readonly string[];
   /** The nodes that were cut off from the majority. */
   readonly cutOff: readonly string[];
+  /** The killed nodes restart without their data. */
+  readonly erases?: true;
   /** The nodes that lost unsynced data in this power loss. */
   readonly unsynced?: readonly string[];
   /** The files that it left truncated or torn. */
@@ -112,7 +114,9 @@ function identityOf(fault: string, fields: JsonObject): string {
 
 function openBand(op: Op, fault: string, language: Language): OpenBand {
   const detail = `${visible(op.f, 60)} ${visibleJson(op.value, 400)}`;
-  return { fault, fromNs: op.timeNs, ...labelsOf(fieldsOf(op.value), language), detail, index: op.index };
+  const fields = fieldsOf(op.value);
+  const band = { fault, fromNs: op.timeNs, ...labelsOf(fields, language), detail, index: op.index };
+  return fields['mode'] === 'erase' ? { ...band, erases: true } : band;
 }
 
 /** `isolate-leader n3 (hold)`, `minority n1 n4`. */

@@ -45,8 +45,10 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   const [request] = offending;
   if (expected !== undefined && request) {
     const { seconds } = anomaly;
-    // A test of repair kills nodes only to erase their data.
-    const isErased = expected === 'repair' && bands.some(({ fault }) => fault === 'kill');
+    const kills = expected === 'repair' ? bands.filter(({ fault }) => fault === 'kill') : [];
+    const isErased = kills.some(({ erases }) => erases);
+    // After an ordinary crash, the write may be lost everywhere, and not just missing at one node.
+    if (kills.length > 0 && !isErased) return genericWitness(proof);
     return {
       kind: 'outcome',
       expected,

@@ -20,9 +20,15 @@ export function mochaUnit(name: string, file: string, env: Readonly<Record<strin
   };
 }
 
+/** In seconds. */
+const slowFiles: Readonly<Record<string, number>> = { 'test/harness/grading/units/units.test.ts': 720 };
+
 const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
 
 /** The test files that do more in the long run. */
 export const deeperUnits: readonly Unit[] = allTestFiles()
   .filter((file) => deeper.has(file) && !file.startsWith('test/long/'))
-  .map((file) => mochaUnit(`in depth: ${file}`, file, { ORDEAL_LONG: 'yes' }));
+  .map((file) => {
+    const unit = mochaUnit(`in depth: ${file}`, file, { ORDEAL_LONG: 'yes' });
+    return { ...unit, seconds: slowFiles[file] ?? unit.seconds };
+  });

@@ -16,7 +16,7 @@ export const courseUnits: Readonly<Record<string, string>> = {
   leader: 'storage-node',
 };
 
-export const unitNames: readonly string[] = [...Object.values(courseUnits)];
+export const unitNames: readonly string[] = [...Object.values(courseUnits), 'election'];
 
 export function builtInUnitFolder(name: string): string {
   return projectFile(`harness/grading/units/${name}`);

@@ -40,6 +40,22 @@ describe('the directed tests', () => {
         }
       });
 
+  const handsOff = { readRepair: 'off', handoff: 'on', antiEntropyInterval: 0 };
+  const verdicts = [
+    ['never-repaired', handsOff, true],
+    ['read-does-not-repair', handsOff, false],
+    ['read-does-not-repair', { ...handsOff, readRepair: 'async', handoff: 'off' }, true],
+    ['too-few-confirmations', { ack: 'none' }, false],
+    ['lost-with-leader', { ack: 'none' }, false],
+    ['two-leaders-stay', { failover: 'none' }, false],
+  ] as const;
+  for (const [name, options, isValid] of verdicts)
+    it(`${name}: ${isValid ? 'passes' : 'fails'} with ${JSON.stringify(options)}`, () => {
+      const test = directedTestNamed(name) ?? assert.fail();
+      const model = models.find((each) => test.models.includes(each.name)) ?? assert.fail();
+      assert.equal(play(test, model, { options }).results.valid, isValid);
+    });
+
   it('never fail a correct Raft of four nodes, where cutting off two leaves no majority', () => {
     const raft = models.find(({ name }) => name === 'raft') ?? assert.fail();
     const failed = directedTests

@@ -14,6 +14,14 @@ export const circumstanceMessages = {
     en: () => 'it had been reconnected for long enough to get the write that it missed',
     es: () => 'llevaba reconectado el tiempo suficiente para recibir la escritura que se perdió',
   }),
+  'long-acknowledged': entry({
+    en: () => 'a write to that key had been acknowledged long before',
+    es: () => 'una escritura de esa clave se había confirmado mucho antes',
+  }),
+  'reads-own-copy': entry({
+    en: () => 'a running node could have served it from its own copy',
+    es: () => 'un nodo en marcha podía atenderla con su propia copia',
+  }),
   'peer-was-read': entry({
     en: () => 'an earlier read had found its peer outdated, and should have repaired it',
     es: () => 'una lectura anterior encontró desactualizado al otro nodo y debió repararlo',

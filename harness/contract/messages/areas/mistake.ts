@@ -234,6 +234,22 @@ export const mistakeMessages = {
     en: () => 'acknowledges a write that no follower has confirmed',
     es: () => 'da por buena una escritura que ningún seguidor ha confirmado',
   }),
+  'mistake-lost-with-leader': entry({
+    en: () => 'acknowledges a write that only the leader has, so that no follower ever shows it',
+    es: () => 'confirma una escritura que solo tiene el líder, así que ningún seguidor llega a mostrarla',
+  }),
+  'mistake-lost-in-election': entry({
+    en: () => 'loses an acknowledged write when nodes restart and elect a leader',
+    es: () => 'pierde una escritura confirmada cuando los nodos se reinician y eligen un líder',
+  }),
+  'mistake-two-leaders-stay': entry({
+    en: () => 'keeps using a replaced leader, or does not make it a follower',
+    es: () => 'sigue usando un líder reemplazado, o no lo convierte en seguidor',
+  }),
+  'mistake-returns-behind': entry({
+    en: () => 'does not bring a restarted follower up to date',
+    es: () => 'no pone al día a un seguidor reiniciado',
+  }),
   'mistake-never-handed-off': entry({
     en: () => 'does not deliver a missed write to a replica until a client reads it',
     es: () => 'no entrega a una réplica la escritura que se perdió hasta que un cliente la lee',

@@ -1,6 +1,6 @@
 /** CI grades a sample of the units' programs, and the long run all of them. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { textIn, type Rubric, type SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { compareLosses } from '../../../../harness/grading/calibration/misattributions.ts';
@@ -11,10 +11,11 @@ import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts'
 import { builtInUnitFolder, unitNames } from '../../../../harness/grading/units/index.ts';
 import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
 import { itLong } from '../../../depth.ts';
-import { missingProgram, needs } from '../../../programs.ts';
+import { needs } from '../../../programs.ts';
+import { missingPython, pythonWith } from '../../guests/python/running.ts';
 
 /** A mistake that loses one item also shows that the solution earns the others. */
-const sample: readonly string[] = ['storage-node counts-itself', 'read-write-quorums no-write-back'];
+const sample: readonly string[] = ['storage-node counts-itself'];
 
 /** Grades the program as a student hands it in: in the hand-out's folder, under its manifest and its rubric. */
 function gradeInHandout(unit: string, { sources }: UnitProgram): Promise<SubmissionGrade> {
@@ -27,10 +28,23 @@ function gradeInHandout(unit: string, { sources }: UnitProgram): Promise<Submiss
   });
 }
 
+/** The manifests run `python3`, and the first one on the PATH may lack gRPC. */
+function usePythonFor(unit: string, context: Mocha.Context): void {
+  const modules = unit === 'election' ? ['grpc', 'grpc_tools'] : [];
+  needs(context, missingPython(...modules));
+  const python = pythonWith(...modules)!;
+  if (isAbsolute(python)) process.env['PATH'] = dirname(python) + delimiter + process.env['PATH'];
+}
+
 for (const unit of unitNames)
   describe(`the unit ${unit}`, () => {
     const ids = loadRubric(unit).items.map(({ id }) => id);
     const programs = unitPrograms(builtInUnitFolder(unit), ids);
+
+    const path = process.env['PATH'];
+    afterEach(() => {
+      process.env['PATH'] = path;
+    });
 
     it('has a mistake for each item but the first', () => {
       const lost = programs.flatMap(({ losses }) => losses?.must ?? []);
@@ -45,7 +59,7 @@ for (const unit of unitNames)
           ? 'runs, and gets less than half'
           : `loses ${losses.must.join(', ') || 'nothing'}`;
       test(`${name}: ${expected}`, async function () {
-        needs(this, missingProgram('python3'));
+        usePythonFor(unit, this);
         this.timeout(600_000);
         const { items, score, max, needsPerson } = await gradeInHandout(unit, program);
         const reasons = items
@@ -54,6 +68,8 @@ for (const unit of unitNames)
         assert.equal(needsPerson, false, reasons);
         if (losses === undefined) assert(score > 0 && score < max / 2, reasons);
         else assert.deepEqual(compareLosses(name, losses, items), [], reasons);
+        // No test of this unit erases a disk.
+        if (unit === 'election') assert.doesNotMatch(reasons, /erased/);
         if (name === 'solution')
           assert.deepEqual(
             items.flatMap(({ uncharged = [] }) => uncharged),
