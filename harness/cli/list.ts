@@ -24,6 +24,7 @@ import { localized, phraseIn } from '../contract/messages/index.ts';
 import type { Language } from '../contract/language.ts';
 import type { Registry } from './listEs.ts';
 import { listWords, type ListWords } from './listWords.ts';
+import { listedUnits, unitLines } from './listUnits.ts';
 import { flag } from './sharedFlags.ts';
 import { spelled } from './spelling.ts';
 import { workloadLines, workloadsOf, workloadTable } from '../engine/workloadSupport.ts';
@@ -113,6 +114,7 @@ const topics: Readonly<Record<string, (words: ListWords) => readonly string[]>> 
     `${words.faults} (${words.byDefault}: ${faultsDefault.join(', ')}, ${words.unlessUnclaimed})`,
     ...named('faults', faults, words),
   ],
+  units: (words) => unitLines(words.language),
   tests: (words) => [
     words.tests,
     ...directedTests.map(
@@ -175,6 +177,7 @@ function asJson(): unknown {
     judged: workloadTable(models),
     faults: faults.map(plain),
     tests: directedTests,
+    units: listedUnits('en'),
     specs: specs.map(plain),
     guarantees,
   };

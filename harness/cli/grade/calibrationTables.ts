@@ -2,6 +2,7 @@
 import { wilson } from '../../bench/statistics/wilson.ts';
 import type { Calibration } from '../../grading/calibration/calibrate.ts';
 import type { StyleGrade, StyleResults } from '../../grading/calibration/gradeStyles.ts';
+import type { UnitProgramGrade } from '../../grading/calibration/gradeUnit.ts';
 import type { ItemStats } from '../../grading/calibration/itemStats.ts';
 import { textIn, type Text } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
@@ -9,13 +10,14 @@ import { calibrationWords, type CalibrationWords } from './calibrationWords.ts';
 
 type Row = readonly string[];
 
-export function calibrationJson({ items, missed, misattributions, styles }: Calibration): string {
+export function calibrationJson({ items, missed, misattributions, styles, unit }: Calibration): string {
   const { falseFailures, runs } = styleRate(styles);
   const inEnglish = (part: { readonly why: Text }): object => ({ ...part, why: textIn(part.why, 'en') });
   return `${JSON.stringify({
     items: items.map((item) => ({ ...item, interval: wilson(item.falseFailures, item.runs) })),
     missed: missed.map(({ name, revealedBy }) => ({ name, revealedBy })),
     misattributions,
+    unit,
     styles: {
       runs,
       falseFailures,
@@ -28,7 +30,7 @@ export function calibrationJson({ items, missed, misattributions, styles }: Cali
 }
 
 export function calibrationTables(
-  { rubric, model, items, bugs, missed, misattributions, styles }: Calibration,
+  { rubric, model, items, bugs, missed, misattributions, styles, unit = [] }: Calibration,
   language: Language,
   columns = Infinity,
 ): string {
@@ -59,8 +61,13 @@ export function calibrationTables(
     ...missed.map((bug, at) => `${at === 0 ? '\n' : ''}${words.missed(bug, model)}`),
     ...misattributionLines(misattributions, words),
     ...styleLines(styles, language, columns),
+    ...(unit.length === 0 ? [] : ['', ...table(words.unitHeader, unit.map(unitRow), columns)]),
     '',
   ].join('\n');
+}
+
+function unitRow({ name, score, lost, withheld, unexpected }: UnitProgramGrade): Row {
+  return [name, String(score), lost.join(', '), withheld.join(', '), unexpected.join(', ')];
 }
 
 function misattributionLines(

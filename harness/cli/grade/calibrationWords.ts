@@ -13,6 +13,7 @@ const english = {
   flaws: { 'blames a right program': 'fails a correct program', 'catches nothing': 'catches no bugs' },
   itemHeader: ['item', 'false failures', 'bugs caught', 'details'],
   rubricHeader: ['rubric', 'caught by directed tests', 'caught by random runs', 'false failures'],
+  unitHeader: ["unit's program", 'points', 'lost items', 'withheld items', 'not as expected'],
   styleHeader: ['correct style', 'the program', 'lost items', 'withheld items', 'report'],
   missed: ({ name, revealedBy }: BugSpec, _model: string): string =>
     `No rubric item catches the bug ${name}. With this bug, ${revealedBy}.`,
@@ -41,6 +42,13 @@ export const calibrationWords: ByLanguage<CalibrationWords> = {
     },
     itemHeader: ['criterio', 'falsos fallos', 'errores detectados', 'detalles'],
     rubricHeader: ['rúbrica', 'detectados por pruebas dirigidas', 'detectados al azar', 'falsos fallos'],
+    unitHeader: [
+      'programa de la unidad',
+      'puntos',
+      'criterios perdidos',
+      'criterios pendientes',
+      'resultado inesperado',
+    ],
     styleHeader: ['estilo correcto', 'el programa', 'criterios perdidos', 'criterios pendientes', 'informe'],
     missed: ({ name, mistake }, model) =>
       `Ningún criterio detecta el error ${name}: ${modelsEs[model]?.bugs[name] ?? mistake}.`,

@@ -22,6 +22,7 @@ import { runItems } from '../trials/runItems.ts';
 import { flagsOf } from '../trials/trialOptions.ts';
 import { message } from '../../contract/messages/index.ts';
 import { gradeStyles, selectStyles, type StyleChoice, type StyleResults } from './gradeStyles.ts';
+import { gradeUnit, programsOfUnit, type UnitProgramGrade } from './gradeUnit.ts';
 import { itemStats, type ItemStats } from './itemStats.ts';
 import { knownPrograms } from './knownPrograms.ts';
 import { misattributionsOf, type Misattribution } from './misattributions.ts';
@@ -49,6 +50,8 @@ export interface Calibration {
   /** Only the items of the model's built-in rubric have expected losses. */
   readonly misattributions: readonly Misattribution[];
   readonly styles: StyleResults;
+  /** Only if the rubric is that of a unit. */
+  readonly unit?: readonly UnitProgramGrade[];
 }
 
 /** If `signal` aborts, the result covers only the completed runs. Throws UsageError. */
@@ -56,6 +59,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const { runs, jobs, signal, onProgress } = options;
   const { rubric, model } = chooseRubric(options);
   const selected = selectStyles(model.name, options.styles);
+  const ownPrograms = programsOfUnit(options.rubric);
   const out = makeGradeFolder(options.out);
   const reference = options.reference === undefined ? undefined : resolve(options.reference);
   const hash = reference === undefined ? '' : hashFolder(reference);
@@ -108,7 +112,8 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const assignment = options.rubric === undefined ? standardAssignment(rubric) : rubric;
   const styles = await gradeStyles(selected, assignment, join(out, 'styles'), options);
   const misattributions = misattributionsIn(graded, model.name, bugs);
-  return { rubric, model: model.name, items, bugs, missed, misattributions, styles };
+  const unit = ownPrograms && (await gradeUnit(ownPrograms, join(out, 'unit'), options));
+  return { rubric, model: model.name, items, bugs, missed, misattributions, styles, ...(unit && { unit }) };
 }
 
 interface KnownGrade {

@@ -1,0 +1,38 @@
+/** The part of `ordeal list` that names the built-in units. */
+import { textIn } from '../contract/grading.ts';
+import type { ByLanguage, Language } from '../contract/language.ts';
+import { loadRubric } from '../grading/rubrics/select.ts';
+import { builtInUnitFolder, courseUnits, unitNames } from '../grading/units/index.ts';
+
+interface ListedUnit {
+  readonly name: string;
+  readonly title: string;
+  readonly folder: string;
+}
+
+const words: ByLanguage<{ readonly heading: string; readonly folder: string }> = {
+  en: {
+    heading: 'units to teach (grade init --rubric, grade --rubric)',
+    folder: 'their files, with the solutions',
+  },
+  es: {
+    heading: 'unidades didácticas (grade init --rubric, grade --rubric)',
+    folder: 'sus archivos, con las soluciones',
+  },
+};
+
+export function listedUnits(language: Language): readonly ListedUnit[] {
+  return unitNames.map((name) => {
+    const folder = builtInUnitFolder(name);
+    return { name, title: textIn(loadRubric(folder).title, language), folder };
+  });
+}
+
+export function unitLines(language: Language): readonly string[] {
+  return [
+    words[language].heading,
+    ...listedUnits(language).map(({ name, title }) => `  ${name}: ${title}`),
+    `  course: ${Object.values(courseUnits).join(' + ')}`,
+    `  ${words[language].folder}: ${builtInUnitFolder('')}`,
+  ];
+}
