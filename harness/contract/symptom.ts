@@ -4,6 +4,7 @@
  * - `stale-read`: a read missed an acknowledged write that other reads found;
  * - `unstable-read`: reads disagree on the order of writes, or on whether one took effect;
  * - `aborted-read`: a read returned a write that was reported as failed;
+ * - `misordered-read`: replicas converged and lost nothing, but a client saw writes out of causal order;
  * - `diverged`: a replica lacks an update, but none went back behind its own;
  * - `not-refused`: an operation succeeded that must not;
  * - `wrong-result`: any other anomaly;
@@ -14,6 +15,7 @@ export type Symptom =
   | 'stale-read'
   | 'unstable-read'
   | 'aborted-read'
+  | 'misordered-read'
   | 'diverged'
   | 'not-refused'
   | 'wrong-result'

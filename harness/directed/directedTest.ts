@@ -18,7 +18,7 @@ export interface DirectedTest {
   readonly name: string;
   /** The bug, as a sentence without its subject: `answers reads from its own memory`. */
   readonly mistake: Message;
-  /** The symptoms that show the bug. Any other belongs to a different one. Default: all of them. */
+  /** The symptoms that show the bug. Any other belongs to a different one. Default: all but `incidental`. */
   readonly shownBy?: readonly Symptom[];
   /** The symptom that is the bug itself. A rubric's item with this test pays for it, in whichever test it is seen. */
   readonly owns?: Symptom;
@@ -194,6 +194,13 @@ export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[]
 /** Whether a request that is not served is the mistake that a test looks for. Other tests only need it to be served. */
 export function testsAvailability(test: Pick<DirectedTest, 'steps' | 'level'>): boolean {
   return test.level === 'none' && stepsIn(test).some((step) => 'ask' in step && step.expect === 'answer');
+}
+
+/** A history is judged in full despite these, so they say nothing about most tests' bugs. */
+const incidental: readonly Symptom[] = ['aborted-read', 'misordered-read'];
+
+export function isShownBy({ shownBy }: Pick<DirectedTest, 'shownBy'>, symptom: Symptom): boolean {
+  return shownBy?.includes(symptom) ?? !incidental.includes(symptom);
 }
 
 /** Whether a test has to tell a lost write from a stale read, and so looks for a write that a read has missed. */

@@ -1,16 +1,22 @@
 /** Tests that a system goes on without one of its nodes, and that it repairs what a node has missed. */
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Start, Step, Turns } from '../directedTest.ts';
-import { failover, majority, majorityAvailable } from './singleCopy.ts';
+import { failover, majority, majorityAvailable, readByMajority } from './singleCopy.ts';
 
 const singleCopy = ['quorum', 'raft', 'leader-follower'] as const;
 
+const servedWrite: OperationStep = {
+  ask: 'write',
+  value: 1,
+  at: 'any',
+  expect: 'answer',
+  since: majorityAvailable,
+};
+const servedRead = readByMajority('any');
+
 const withoutEachNode = (fault: Start): Turns => ({
   withoutEachNode: fault,
-  steps: [
-    { ask: 'write', value: 1, at: 'any', expect: 'answer', since: majorityAvailable },
-    { ask: 'read', at: 'any', expect: 'answer', since: majorityAvailable },
-  ],
+  steps: [servedWrite, servedRead],
 });
 
 const isolation: Start = { start: 'partition', mode: 'reset' };
@@ -93,7 +99,10 @@ export const availabilityTests: readonly DirectedTest[] = [
     options: failover,
     workload: 'register',
     level: 'none',
-    steps: [{ ...withoutEachNode({ start: 'kill' }), isOnce: true }],
+    // A new leader must serve a read even if no client writes first.
+    steps: [
+      { withoutEachNode: { start: 'kill' }, steps: [servedRead, servedWrite, servedRead], isOnce: true },
+    ],
   },
   {
     name: 'missed-twice',

@@ -259,6 +259,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
     name: 'shorter-log-campaigns',
     mistake: message('mistake-shorter-log-campaigns'),
     shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
+    owns: 'lost-write',
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [
       ...depose(),
@@ -273,6 +274,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
     name: 'older-log-campaigns',
     mistake: message('mistake-older-log-campaigns'),
     shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
+    owns: 'lost-write',
     invariants: ['leader-completeness', 'state-machine-safety'],
     steps: [...depose(stranded(1, 'lost', 3)), ...campaignBehindLeader(2, 'deposed')],
   },

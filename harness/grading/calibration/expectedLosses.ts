@@ -185,7 +185,8 @@ const raft: Rows = {
   'vote-not-persisted': rarelyBreaksLogs,
   'term-not-persisted': keepsOldTerm,
   'log-not-persisted': forgetsLog,
-  'old-term-committed-by-count': loses([], [...logs, 'fresh-reads']),
+  // It also skips the no-op, so a new leader serves no read until a client writes.
+  'old-term-committed-by-count': stopsServing,
   'majority-off-by-one': acknowledgesEarly,
   'no-election-restriction': electsWrongly,
   'election-restriction-by-length': electsWrongly,

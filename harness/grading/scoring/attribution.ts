@@ -1,7 +1,7 @@
 /**
- * Charges a mistake to the item that it contradicts. One mistake shows in many directed tests. If a test saw its own property
- * hold all the same, the violation goes to the item that owns it. If the mistake hides the answer, the test's item is blocked
- * by the one that proved the mistake. Without an owner, a violation costs the item in which it was seen.
+ * Charges a mistake to the item that it contradicts. One mistake shows in many directed tests. A violation that is not a test's
+ * own goes to the item that owns it. The test passes if it saw its property hold all the same. If the mistake hides the answer,
+ * its item is blocked by the one that pays for the mistake. Without an owner, a violation costs the item in which it was seen.
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -14,6 +14,7 @@ import {
   type Text,
 } from '../../contract/grading.ts';
 import type { Symptom } from '../../contract/symptom.ts';
+import { faultsIn, isShownBy } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { isAboutAvailability, provesUnavailable } from './unavailability.ts';
 
@@ -23,14 +24,20 @@ const sideEffects: ReadonlyMap<Symptom, readonly Symptom[]> = new Map([
   ['unstable-read', ['unstable-read']],
   ['aborted-read', ['aborted-read']],
   ['diverged', ['diverged']],
+  ['lost-write', ['lost-write']],
 ] as const);
+
+/** After these, a test's own observations cannot be trusted. */
+const hiding: readonly Symptom[] = ['lost-write', 'not-refused', 'wrong-result', 'incomplete'];
+/** Many mistakes cause these, so only the owner's own tests can tell that its mistake did. */
+const ambiguous: readonly Symptom[] = ['diverged', 'lost-write'];
 
 /** Whether the trials of other items are judged by this one's result, so that it has to run before them. */
 export function runsEarly(item: RubricItem): boolean {
   return isAboutAvailability(item) || owns(item, 'diverged');
 }
 
-/** The items that pay for a trial of `item` in its place. Empty if it pays itself. `grades` are those so far. */
+/** The other items that own the violation in a trial of `item`. Empty if it pays itself. `grades` are those so far. */
 export function chargedItems(
   rubric: Rubric,
   item: RubricItem,
@@ -38,7 +45,7 @@ export function chargedItems(
   grades: readonly ItemGrade[] = [],
 ): readonly RubricItem[] {
   const test = directedTestNamed(trial.name);
-  const { outcome, brokenInvariant, symptoms = [] } = trial;
+  const { outcome, brokenInvariant } = trial;
   if (test === undefined || outcome !== 'violated') return [];
   if (brokenInvariant !== undefined) {
     const owner = catchAllAfter(rubric, item);
@@ -46,8 +53,8 @@ export function chargedItems(
     return isOwn || owner === undefined ? [] : [owner];
   }
   const owners = new Set<RubricItem>();
-  for (const symptom of symptoms) {
-    const isOwn = (test.shownBy?.includes(symptom) ?? true) || owns(item, symptom);
+  for (const symptom of anomaliesIn(trial)) {
+    const isOwn = isShownBy(test, symptom) || owns(item, symptom);
     const owner = isOwn ? undefined : ownerOf(symptom, rubric, item, grades);
     if (owner === undefined) return [];
     owners.add(owner);
@@ -61,13 +68,11 @@ function ownerOf(
   source: RubricItem,
   grades: readonly ItemGrade[],
 ): RubricItem | undefined {
-  // After any other symptom, the test's own observations cannot be trusted.
-  if (!sideEffects.has(symptom)) return undefined;
   const candidates = rubric.items.filter((item) => canPayFor(item, source));
-  // Replicas also diverge if they merge wrongly, so only the owner's own tests can tell that repair is at fault.
   const isCertain = ({ id }: RubricItem): boolean =>
-    symptom !== 'diverged' || grades.some((grade) => grade.id === id && proves(grade, symptom));
+    !ambiguous.includes(symptom) || grades.some((grade) => grade.id === id && proves(grade, symptom));
   const owner = candidates.find((item) => owns(item, symptom) && isCertain(item));
+  // Unless repair is at fault, replicas differ by how they merge, which is what their tests are about.
   if (owner !== undefined || symptom === 'diverged') return owner;
   return candidates.find((item) => item === catchAllAfter(rubric, source));
 }
@@ -100,9 +105,11 @@ export function catchAllAfter({ items }: Rubric, item: RubricItem): RubricItem |
     );
 }
 
-/** The trial, judged by its test's own property alone. */
-export function excused({ why: _, advice: __, evidence: ___, ...trial }: GradedTrial): GradedTrial {
-  return { ...trial, outcome: 'held' };
+/** The trial, judged by its test's own property alone. Unchanged if the violation hides that. */
+export function excused(trial: GradedTrial): GradedTrial {
+  if (trial.symptoms?.some((symptom) => hiding.includes(symptom)) === true) return trial;
+  const { why: _, advice: __, evidence: ___, ...rest } = trial;
+  return { ...rest, outcome: 'held' };
 }
 
 /** Marks the items whose answer another item's mistake hides. `grades` are those of one program. No points change. */
@@ -136,12 +143,30 @@ function explains(other: ItemGrade, grade: ItemGrade): boolean {
   const violations = grade.trials.filter(({ outcome }) => outcome === 'violated');
   if (grade.status !== 'failed' || grade.points > 0 || violations.length === 0) return false;
   const effects = [...sideEffects].flatMap(([symptom, caused]) => (proves(other, symptom) ? caused : []));
-  return violations.every((trial) => {
-    const seen = (trial.symptoms ?? []).filter((symptom) => symptom !== 'incomplete');
-    return (
-      seen.length > 0 && seen.every((symptom) => effects.includes(symptom) && !isProofOf(symptom, trial))
-    );
-  });
+  return violations.every((trial) => wasChargedTo(other, trial) || showsOnly(effects, trial));
+}
+
+function wasChargedTo({ trials }: ItemGrade, { name, isCharged }: GradedTrial): boolean {
+  return isCharged !== true && trials.some((charge) => charge.isCharged === true && charge.name === name);
+}
+
+function showsOnly(effects: readonly Symptom[], trial: GradedTrial): boolean {
+  const seen = anomaliesIn(trial);
+  // Whatever lost it, the write has not survived a crash.
+  if (seen.includes('lost-write') && killsNodes(trial)) return false;
+  return (
+    trial.isCharged !== true &&
+    seen.length > 0 &&
+    seen.every((symptom) => effects.includes(symptom) && !isProofOf(symptom, trial))
+  );
+}
+
+function anomaliesIn({ symptoms = [] }: GradedTrial): readonly Symptom[] {
+  return symptoms.filter((symptom) => symptom !== 'incomplete');
+}
+
+export function killsNodes({ name }: GradedTrial): boolean {
+  return faultsIn(directedTestNamed(name) ?? { steps: [] }).includes('kill');
 }
 
 function proves({ status, trials }: ItemGrade, symptom: Symptom): boolean {
@@ -149,7 +174,8 @@ function proves({ status, trials }: ItemGrade, symptom: Symptom): boolean {
 }
 
 function isProofOf(symptom: Symptom, { name, outcome, symptoms = [], isCharged }: GradedTrial): boolean {
-  const isOwned = isCharged === true || directedTestNamed(name)?.owns === symptom;
+  const isOwned =
+    isCharged === true ? !ambiguous.includes(symptom) : directedTestNamed(name)?.owns === symptom;
   return (
     outcome === 'violated' && isOwned && symptoms.includes(symptom) && !symptoms.includes('wrong-result')
   );

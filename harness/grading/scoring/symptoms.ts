@@ -5,6 +5,7 @@ import { expectations } from '../../checkers/expectations.ts';
 import { operationsOf, type Op, type Operation } from '../../contract/event.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
+import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Symptom } from '../../contract/symptom.ts';
 import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
@@ -21,6 +22,7 @@ const symptomOfExpectation: Readonly<Record<string, Symptom>> = {
 };
 /** What the checkers report of a replica that an update never reached. */
 const anomaliesOfLag: readonly string[] = ['diverged', 'lost-write', 'lost', 'missing-write', 'resurrected'];
+const causalLevels: ReadonlySet<string> = new Set<Guarantee>(['cc', 'ccv', 'cm']);
 /** Far more than the few overlapping operations of a directed test need. */
 const searchNodesMax = 100_000;
 
@@ -53,6 +55,9 @@ function symptomsOfResponses(
       looksAgain: looksAgain(test),
       isAtomic: violated.has('linearizable'),
     });
+  const hasConverged = test.level === 'convergence' && results.checkers['convergence']?.valid === true;
+  if (hasConverged && [...violated.keys()].every((name) => causalLevels.has(name)))
+    return ['misordered-read'];
   const kinds = [...violated.values()].flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
   const mayBeLag = kinds.includes('diverged') && kinds.every((kind) => anomaliesOfLag.includes(kind));
   return mayBeLag ? divergenceSymptoms(history) : ['wrong-result'];
@@ -66,17 +71,18 @@ interface Reading {
 }
 
 /** For a violation by registers that must behave as one copy. O(operations²). */
-export function singleCopySymptoms(history: readonly Op[], reading: Reading): readonly Symptom[] {
+export function singleCopySymptoms(recorded: readonly Op[], reading: Reading): readonly Symptom[] {
+  const aborted = abortedWritesIn(recorded);
+  // Their outcomes should have been unknown. What is wrong even then is a second mistake.
+  const history = recorded.map((op): Op => (aborted.has(op) ? { ...op, type: 'info' } : op));
   const operations = operationsOf(history);
   if (operations.some(({ invocation: { f } }) => f !== 'read' && f !== 'write')) return ['wrong-result'];
-  const reads = operations.filter(isSuccess).filter(isRead);
-  const attempts = operations.filter((each) => !isRead(each));
-  const possible = attempts.filter(({ completion }) => completion?.type !== 'fail');
-  const symptoms = new Set<Symptom>();
+  const possible = operations.filter(mayHaveWritten);
+  const symptoms = new Set<Symptom>(aborted.size > 0 ? ['aborted-read'] : []);
   const explained = new Set<Op>();
-  for (const read of reads) {
+  for (const read of operations.filter(isSuccess).filter(isRead)) {
     if (read.completion.value !== null && sourceOf(read, possible) === undefined) {
-      symptoms.add(sourceOf(read, attempts) === undefined ? 'wrong-result' : 'aborted-read');
+      symptoms.add('wrong-result');
       explained.add(read.completion);
     } else if (isStale(read, possible)) {
       const isFound = witnessesOf(read, history, reading).some(
@@ -88,6 +94,17 @@ export function singleCopySymptoms(history: readonly Op[], reading: Reading): re
   }
   if (reading.isAtomic && !isLinearizableWithout(explained, history)) symptoms.add('unstable-read');
   return symptoms.size === 0 ? ['wrong-result'] : [...symptoms];
+}
+
+/** The completions of the failed writes that reads returned. */
+function abortedWritesIn(history: readonly Op[]): ReadonlySet<Op> {
+  const operations = operationsOf(history);
+  const attempts = operations.filter((each) => !isRead(each));
+  const possible = operations.filter(mayHaveWritten);
+  const unexplained = operations
+    .filter(isSuccess)
+    .filter((each) => isRead(each) && sourceOf(each, possible) === undefined);
+  return new Set(unexplained.flatMap((read) => sourceOf(read, attempts)?.completion ?? []));
 }
 
 /** The reads that tell whether a missed write still exists: the last of each node, among those under the same faults. */
@@ -175,6 +192,10 @@ function hasGoneBack(
 
 function isRead({ invocation: { f } }: Operation): boolean {
   return f === 'read' || f === 'get';
+}
+
+function mayHaveWritten(operation: Operation): boolean {
+  return !isRead(operation) && operation.completion?.type !== 'fail';
 }
 
 function isSuccess(operation: Operation): operation is Success {

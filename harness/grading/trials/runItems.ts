@@ -1,9 +1,8 @@
 /** Runs the items of a rubric for one submission, in order, but those about availability and repair early. Skips trials that can no longer change the score. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
-import { directedTestNamed, faultsIn } from '../../directed/index.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
-import { chargedItems, excused, reportedOnce, runsEarly } from '../scoring/attribution.ts';
+import { chargedItems, excused, killsNodes, reportedOnce, runsEarly } from '../scoring/attribution.ts';
 import { Charges, withCharges } from '../scoring/charges.ts';
 import { requireState } from '../scoring/stateRules.ts';
 import { asPrevented, provesUnavailable } from '../scoring/unavailability.ts';
@@ -233,8 +232,4 @@ class ItemsRun {
 
 function mayCrash(item: RubricItem, grades: readonly ItemGrade[]): boolean {
   return failedPrerequisite({ ...item, requires: item.random?.crashesRequire ?? [] }, grades) === undefined;
-}
-
-function killsNodes({ name }: GradedTrial): boolean {
-  return faultsIn(directedTestNamed(name) ?? { steps: [] }).includes('kill');
 }

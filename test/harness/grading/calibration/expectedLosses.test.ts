@@ -11,7 +11,7 @@ import { itemGrade } from '../exports/grades.ts';
 import { gradeBug } from './gradeBug.ts';
 
 const sample: readonly string[] = [
-  'causal dependencies-ignored',
+  'causal context-ignored',
   'crdt delta-dropped-on-loss',
   'eventual unreachable-peer-given-up',
   'leader-follower stale-leader-read',
@@ -21,8 +21,6 @@ const sample: readonly string[] = [
 
 /** Where the directed tests fall short of the table. `grade calibrate` reports these too. */
 const shortfalls: Readonly<Record<string, readonly string[]>> = {
-  // Without an entry of its own term, a new leader serves no read, and the tests of availability write first.
-  'raft old-term-committed-by-count': ['lost majority', 'lost refusals'],
   // The candidates meet only among three nodes, and calibration uses five.
   'raft votes-twice': ['kept replaced'],
   // A write that a broken log loses looks like one that never reached a majority, or like a stale read.
@@ -30,10 +28,7 @@ const shortfalls: Readonly<Record<string, readonly string[]>> = {
   'leader-follower gap-skipped': ['lost fresh-reads'],
   // These items are blocked: one of their tests cannot tell the bug from its own.
   'raft follower-read-without-index': ['lost durable'],
-  'leader-follower definite-error-after-send': ['lost fresh-reads'],
-  // No item of these rubrics has a test that owns the anomaly.
   'quorum definite-error-after-write': ['lost versions'],
-  'causal context-ignored': ['lost conflicts'],
 };
 
 /** It fails an assertion of the model, after which a grading turns to real processes. */

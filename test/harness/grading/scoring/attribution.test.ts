@@ -64,6 +64,24 @@ describe('a violation in a directed test', () => {
       'failed, blocked by reads',
     ],
     [
+      'goes to its owner from an incomplete run too',
+      [reads, majority],
+      { 'no-majority': ['incomplete', 'stale-read'] },
+      'failed, blocked by reads',
+    ],
+    [
+      'goes to random runs, and earns nothing, if it is not recognized',
+      [majority, faults],
+      { 'no-majority': ['wrong-result'] },
+      'blocked by faults, failed',
+    ],
+    [
+      'is not about versions if a failed write took effect',
+      [versions, faults],
+      { 'late-writer': ['aborted-read'] },
+      'passed, failed',
+    ],
+    [
       'blocks only an item whose answer it hides',
       [versions, reads, majority],
       localReads,
@@ -107,6 +125,29 @@ describe('a violation in a directed test', () => {
     assert.equal(statusesOf(await graded(items, diverged, 'causal')), 'failed, passed');
     const unrepaired: Violations = { ...diverged, 'missed-while-away': ['diverged'] };
     assert.equal(statusesOf(await graded(items, unrepaired, 'causal')), 'passed, failed');
+  });
+
+  it('is put down to elections only if their tests lose a write too', async () => {
+    const items = [
+      majority,
+      item('elections', { tests: ['late-node-leads'] }),
+      item('refusals', { tests: ['failed-but-stored'] }),
+      item('durable', { tests: ['forgets-after-kill'] }),
+      faults,
+    ];
+    const lost: Violations = {
+      'no-majority': ['lost-write'],
+      'failed-but-stored': ['lost-write'],
+      'forgets-after-kill': ['lost-write'],
+    };
+    assert.equal(
+      statusesOf(await graded(items, lost, 'raft')),
+      'failed, passed, blocked by faults, failed, failed',
+    );
+    assert.equal(
+      statusesOf(await graded(items, { ...lost, 'late-node-leads': ['lost-write'] }, 'raft')),
+      'blocked by elections, failed, blocked by elections, failed, passed',
+    );
   });
 
   it('is shown at no cost if it was seen only while the pace was measured', async () => {

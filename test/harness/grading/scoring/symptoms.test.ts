@@ -33,6 +33,7 @@ describe('the symptoms of a single copy', () => {
     ['an unacknowledged write comes and goes', 'w1@1 w2@1? r2@1 r1@2', 'unstable-read'],
     ['a stale read stands beside that', 'w1@1 w2@1? r-@3 r2@1 r1@2', 'stale-read,unstable-read'],
     ['a failed write is read', 'w1@1 w2@1! r2@1', 'aborted-read'],
+    ['a failed write comes and goes', 'w1@1 w2@1! r2@1 r1@2', 'aborted-read,unstable-read'],
     ['a value is invented', 'w1@1 r2@1', 'wrong-result'],
   ] as const)
     it(`are ${expected} if ${title}`, () => {
