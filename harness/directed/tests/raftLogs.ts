@@ -147,8 +147,16 @@ export const raftLogTests: readonly DirectedTest[] = [
     shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
     invariants: ['leader-completeness', 'state-machine-safety'],
     readsAll: true,
-    // A leader goes back either to the end of a follower's log at once, or by one entry at a time.
-    steps: [...depose(), ...commitFirstBatch('a', 6, 1), ...commitFirstBatch('b', 1, 3), read('x')],
+    steps: [
+      ...depose(),
+      // For a leader that goes back to the end of a follower's log at once.
+      ...commitFirstBatch('a', 6, 1),
+      // For one that goes back by one entry at a time, or sends the whole log again entry by entry.
+      ...commitFirstBatch('b', 6, 18),
+      // One that steps down without a majority collects only a short backlog.
+      ...commitFirstBatch('c', 1, 3),
+      read('x'),
+    ],
   },
   {
     ...raftTest,

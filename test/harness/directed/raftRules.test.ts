@@ -32,6 +32,7 @@ describe("the tests of Raft's rules", () => {
 
   for (const [test, size, styles] of [
     [it, 16, []],
+    [itLong, 1, []],
     [itLong, 2, ['backs-off-by-one']],
   ] as const)
     test(`old-batch-committed finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
