@@ -10,6 +10,7 @@ import type { SituationCause } from '../contract/faultEvent.ts';
 import { distinct, type Phrase } from '../contract/messages/index.ts';
 import { stretchOf, type Pace } from '../contract/pace.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
+import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Director, Next } from '../run/director.ts';
 import { looksAgain, faultsIn, type DirectedTest } from './directedTest.ts';
@@ -17,6 +18,7 @@ import { LateReads } from './lateReads.ts';
 import { surveyLeader, type Probe } from './leaderSurvey.ts';
 import { Patience } from './patience.ts';
 import { Script, type ScriptOptions } from './script.ts';
+import { FinalLook } from './secondLook.ts';
 import { aimOf, Situation, type Aim, type AttemptEnd } from './situation.ts';
 import { waitUntil, type Waits } from '../run/waits.ts';
 
@@ -56,6 +58,7 @@ export class Attempts implements Director {
   /** The nodes that have had their turn as node 1. */
   private readonly tried = new Set<NodeId>();
   private script: Script | undefined;
+  private finalLook: FinalLook | undefined;
   private isSettled = false;
   /** An attempt has shown that a supposed leader did not lead. */
   private isMisled = false;
@@ -82,7 +85,13 @@ export class Attempts implements Director {
   }
 
   amend(invocation: Op, completion: Completion, nowNs: number): Completion {
-    return this.script?.amend(invocation, completion, nowNs) ?? completion;
+    const amended = this.script?.amend(invocation, completion, nowNs) ?? completion;
+    this.finalLook?.observe(invocation, amended);
+    return amended;
+  }
+
+  furtherReads(): readonly Invocation[] {
+    return this.finalLook?.take(this.run.entrances) ?? [];
   }
 
   onBreakpoint(report: BreakpointReport): void {
@@ -90,7 +99,10 @@ export class Attempts implements Director {
   }
 
   onEnd(isInterrupted: boolean): void {
-    const { clients, port } = this.run;
+    const { clients, port, settling } = this.run;
+    // Reads that wait for convergence ask every node anyway.
+    if (this.lateReads !== null && this.test.workload === 'register' && settling === undefined)
+      this.finalLook = new FinalLook(this.lateReads);
     // A refusal is excused only by an attempt that worked.
     const refused = this.ends.find((end) => end.kind === 'refused');
     if (refused !== undefined && this.count('played') === 0 && !isInterrupted)

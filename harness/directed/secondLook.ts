@@ -3,6 +3,9 @@
  * correct program never gets these steps.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Op } from '../contract/event.ts';
+import type { Invocation } from '../generator/generator.ts';
+import type { Completion } from '../generator/interpreter.ts';
 import type { OperationStep } from './directedTest.ts';
 import type { LateReads } from './lateReads.ts';
 import type { RetryingOperation } from './retryingOperation.ts';
@@ -22,4 +25,28 @@ export function secondLook(
     { ask: 'write', key: `after-${invocation.index}`, value: 1, ...onceAt(invocation.node!) },
     ...nodes.map((node) => ({ ask: 'read', key: step.key ?? 'x', ...onceAt(node) })),
   ];
+}
+
+/** The same for the final reads, which ask only one node for each key. */
+export class FinalLook {
+  private readonly lateReads: LateReads;
+  private readonly missedKeys = new Set<string>();
+  private isTaken = false;
+
+  constructor(lateReads: LateReads) {
+    this.lateReads = lateReads;
+  }
+
+  observe(invocation: Op, completion: Completion): void {
+    if (this.lateReads.missedBy(invocation, completion) !== undefined) this.missedKeys.add(invocation.key!);
+  }
+
+  /** Empty after the first call. */
+  take(nodes: readonly NodeId[]): readonly Invocation[] {
+    if (this.isTaken) return [];
+    this.isTaken = true;
+    return [...this.missedKeys].flatMap((key) =>
+      nodes.map((node) => ({ f: 'read', key, value: null, node })),
+    );
+  }
 }

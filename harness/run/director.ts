@@ -6,6 +6,7 @@ import type { Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { BreakpointReport, FirstWrite } from '../contract/runtime.ts';
+import type { Invocation } from '../generator/generator.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import type { LeaderWatch } from './leader/leaderWatch.ts';
@@ -25,6 +26,8 @@ export interface Director {
   onBreakpoint?(report: BreakpointReport): void;
   /** Called before healing, also if the time limit or an interrupt came before it was done. */
   onEnd?(isInterrupted: boolean): void;
+  /** Called whenever the final reads are done. Returns any further ones. */
+  furtherReads?(): readonly Invocation[];
   /** Describes what it could not cover. */
   readonly warnings: readonly Phrase[];
   /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */

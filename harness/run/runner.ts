@@ -28,6 +28,7 @@ import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
+import { list } from '../generator/leaves.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
 import { faultPolicyOf } from './faultPolicy.ts';
@@ -362,7 +363,7 @@ export class Runner implements Run {
       case 'final-reads':
         if (this.followUps !== undefined)
           return this.scheduleNext(this.followUps.dispatch(this.port.nowNs), () => this.finish());
-        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.startFollowUps(true));
+        return this.scheduleNext(this.clients.dispatch(this.port.nowNs), () => this.endFinalReads());
       case 'recovery':
         if (this.clients.busy > 0 || !(this.recovery.recovered || this.recoveryOverdue)) return;
         return this.startFinalReads();
@@ -411,6 +412,13 @@ export class Runner implements Run {
     this.finalReads = { endNs, before: clients.succeeded };
     port.timers.set('phase', port.inMs(responseMs));
     clients.startFinalReads();
+    this.advance();
+  }
+
+  private endFinalReads(): void {
+    const reads = this.director?.furtherReads?.() ?? [];
+    if (reads.length === 0) return this.startFollowUps(true);
+    this.clients.play(list(reads));
     this.advance();
   }
 

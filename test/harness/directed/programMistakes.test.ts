@@ -92,6 +92,17 @@ describe("a program's mistake", () => {
     },
   );
 
+  it('of missing a final read at one node is no lost write', async () => {
+    const hidesKey = above(
+      'if node.role != "leader":',
+      'if command["op"] == "get" and command["key"] == "another":',
+      '    return execute({} if node.role == "leader" else values, command)',
+    );
+    const variant = variantOf('raft', hidesKey);
+    const { items } = await gradeVariant(variant, rubricOf(variant.family, 'sim', ['leader-lost']));
+    assert.deepEqual(items[0]!.trials[0]!.symptoms, ['stale-read']);
+  });
+
   it('of showing writes late fails the tests about fresh reads, and no others', async () => {
     const late = variantOf(
       'raft',
