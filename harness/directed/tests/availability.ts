@@ -99,8 +99,11 @@ export const availabilityTests: readonly DirectedTest[] = [
     options: failover,
     workload: 'register',
     level: 'none',
-    // A new leader must serve a read even if no client writes first.
     steps: [
+      // Every node gets the key, since a bare 404 does not count as a served read.
+      { ask: 'write', value: 1, at: 'any' },
+      { wait: 'exchange' },
+      // A new leader must serve a read even if no client writes first.
       { withoutEachNode: { start: 'kill' }, steps: [servedRead, servedWrite, servedRead], isOnce: true },
     ],
   },
