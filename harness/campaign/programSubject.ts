@@ -5,6 +5,7 @@ import { ProgramError } from '../contract/exit.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { Unsupported } from '../guests/machine.ts';
 import { ProgramSimulator } from '../guests/simulateProgram.ts';
+import type { VirtualProgram } from '../guests/transport.ts';
 import { Watchdog } from '../guests/watchdog.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
@@ -40,8 +41,7 @@ export async function programSubject(
   if (program.isolation !== 'sandbox' || program.loadClient !== undefined) isUntouched = false;
   watchdog ??= new Watchdog();
   const simulator =
-    simulators.get(program.isNative) ??
-    new ProgramSimulator({ ...program, folder: folder ?? program.folder }, watchdog);
+    simulators.get(program.isNative) ?? new ProgramSimulator(withBuild(program, folder), watchdog);
   simulators.set(program.isNative, simulator);
 
   const simulate = ({ model, config }: TrialPlan, setup: RunSetup): Promise<Simulated> =>
@@ -59,6 +59,11 @@ export async function programSubject(
     simulate: (each, trace) =>
       simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
   };
+}
+
+function withBuild(program: VirtualProgram, folder: string | undefined): VirtualProgram {
+  if (folder === undefined) return program;
+  return program.runsInPlace === true ? { ...program, campaignFolder: folder } : { ...program, folder };
 }
 
 /** Ends the program's sandboxes, so that this process can run another. Returns false instead if anything of it could remain. */

@@ -13,7 +13,7 @@ import { specs } from '../specs/index.ts';
 import { checkerOf } from '../verdict/levels.ts';
 import { accessOf, systemOf } from '../targets/database/asSystem.ts';
 import type { Database } from '../targets/database/database.ts';
-import { databases, isSimulated } from '../targets/database/index.ts';
+import { databases } from '../targets/database/index.ts';
 import { challenges } from '../targets/maelstrom/challenges.ts';
 import { dialects } from '../targets/maelstrom/dialects.ts';
 import { topologies } from '../targets/maelstrom/topology.ts';
@@ -72,7 +72,7 @@ function describeDatabase(database: Database, words: ListWords): string[] {
     `  ${system.name}: ${words.meaning('databases', system.name, system.summary)}`,
     `    ${describeClaim(system, words)}`,
     `    ${words.faults} ${injectable.join(', ')}; ${words.workloads} ${namesOf(workloadsOf(system)).join(', ')}; ${system.nodesDefault} ${words.nodes}`,
-    ...(isSimulated(database) ? [`    ${words.simulated}: sim --system ${system.name}`] : []),
+    `    ${words.simulated}: sim --system ${system.name}`,
     ...(system.options.length === 0 ? [] : [`    ${words.options}`]),
     ...system.options.map((option) => `      ${describeOption(option, meaning(option), words)}`),
   ];

@@ -91,6 +91,7 @@ export const meaningsEs: Readonly<Record<Registry, Readonly<Record<string, strin
     postgresql: 'PostgreSQL: un servidor, o un primario con otro de reserva y relevo automático',
     'postgresql isolation': 'nivel de aislamiento de todas las transacciones',
     'postgresql standby': 'añade un servidor de reserva; si es síncrono, las confirmaciones lo esperan',
+    'postgresql synchronousCommit': 'las confirmaciones esperan a estar en el disco (synchronous_commit)',
     mariadb: 'MariaDB: un servidor con InnoDB',
     'mariadb isolation': 'nivel de aislamiento de todas las transacciones',
     'mariadb snapshotIsolation':

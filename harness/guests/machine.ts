@@ -54,6 +54,10 @@ export interface Launch {
   readonly args: readonly string[];
   /** The process's current directory, relative to the node's copy of the program. */
   readonly subfolder?: string | undefined;
+  /** The program refuses to run as root. */
+  readonly dropsRoot?: boolean | undefined;
+  /** For the native guest: a real folder, of which each new data folder is a copy. */
+  readonly firstData?: string | undefined;
 }
 
 /** The simulator calls these only while the process is alive and not paused. */

@@ -1,6 +1,7 @@
 /** The files of a node in a process of its own. They are real, in a copy of the program's folder that lasts for one run. */
 import {
   chmodSync,
+  copyFileSync,
   cpSync,
   lstatSync,
   mkdirSync,
@@ -66,6 +67,7 @@ export class NodeFiles {
       if (existing === undefined) restore(this.folder, folder);
       if (sharedFolder !== undefined) sharedCopies.set(sharedFolder, this.folder);
       for (const name of [this.data, join(root, 'tmp')]) mkdirSync(name, { recursive: true });
+      if (machine.firstData !== undefined) copyEntries(machine.firstData, this.data);
       disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
     }
     this.durable = disks.get(root);
@@ -132,6 +134,15 @@ export function isSharedFolder(folder: string): boolean {
 /** Whether a node's copy of the program lacks this entry of the original. */
 export function isLeftOut(path: string): boolean {
   return notCopied.test(basename(path)) || cargoIntermediates.test(path);
+}
+
+/** Copies what is in a folder, with the permissions of its subfolders, on which PostgreSQL insists. */
+export function copyEntries(from: string, to: string): void {
+  mkdirSync(to, { recursive: true, mode: lstatSync(from).mode });
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    const copy = entry.isDirectory() ? copyEntries : copyFileSync;
+    copy(join(from, entry.name), join(to, entry.name));
+  }
 }
 
 /** Empties the parent of `copy` too. Most programs write only to their data folder, so their copy is rarely made again. */

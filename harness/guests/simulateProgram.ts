@@ -1,15 +1,17 @@
 /** Runs a user's program in virtual time, on the same scheduler, network and faults as a reference model. */
 import { dirname } from 'node:path';
+import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { Simulation, type RunSetup, type Simulated } from '../simulator/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
+import { firstDataOf } from './firstData.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { Hosts } from './isolated/hosts.ts';
 import { HookedNode } from './hookedNode.ts';
 import { rethrowForFallback } from './languages.ts';
-import { Unsupported, type Language, type Origin } from './machine.ts';
+import { Unsupported, type Language, type Launch, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
@@ -32,10 +34,9 @@ import { timePowerLoss } from './fileCallTrap.ts';
  */
 const eventsPerSecondMax = 50_000;
 
-type LoadedNode = Pick<
-  ProcessSetup,
-  'node' | 'script' | 'args' | 'subfolder' | 'env' | 'stdin' | 'create' | 'hasFallback'
-> & { readonly language: Language };
+type LoadedNode = Pick<ProcessSetup, keyof Launch | 'node' | 'env' | 'stdin' | 'create' | 'hasFallback'> & {
+  readonly language: Language;
+};
 
 interface StartPlan {
   readonly program: VirtualProgram;
@@ -147,7 +148,23 @@ export class ProgramSimulator {
       Promise.all(launches.map(({ language, script, origin }) => this.loadHere(language, script, origin)));
     const hasFallback = launches.some((launch) => launch.hasFallback);
     const creators = await (hasFallback ? loading.catch(rethrowForFallback) : loading);
-    return launches.map((launch, at) => ({ ...launch, create: creators[at] as LoadedNode['create'] }));
+    const servers = await Promise.all(nodes.map((node) => this.loadServer(node, config)));
+    return launches.map((launch, at) => ({
+      ...launch,
+      ...servers[at],
+      create: creators[at] as LoadedNode['create'],
+    }));
+  }
+
+  private async loadServer(
+    node: NodeId,
+    config: RunConfig,
+  ): Promise<Pick<Launch, 'dropsRoot' | 'firstData'>> {
+    const { folder, campaignFolder } = this.program;
+    const { dropsRoot, initialize: command } = this.program.serverOf?.(node, config) ?? {};
+    if (command === undefined) return { dropsRoot };
+    assert(campaignFolder !== undefined, 'first data needs the folder of a campaign');
+    return { dropsRoot, firstData: await firstDataOf({ command, folder, dropsRoot }, campaignFolder) };
   }
 
   private loadHere(language: Language, script: string, origin: Origin): ReturnType<Language['load']> {

@@ -43,7 +43,7 @@ export interface VirtualProgram {
   readonly sharesFolder?: boolean;
   /**
    * Builds the program somewhere under `scratch`, and returns the folder to use instead of `folder`. In a sandbox, it has a network
-   * only if it `mayDownload`. Throws ProgramError.
+   * only if it `mayDownload`. A program that `runsInPlace` gets the result as its `campaignFolder`. Throws ProgramError.
    */
   build?(scratch: string, signal: AbortSignal, options?: { readonly mayDownload: boolean }): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
@@ -52,6 +52,13 @@ export interface VirtualProgram {
     node: NodeId,
     config: RunConfig,
   ): Pick<NodeProgram, 'command' | 'env' | 'stdin' | 'workingDirectory'>;
+  /** What a server needs besides its command. `initialize` is the command of firstData.ts, and needs `campaignFolder`. */
+  serverOf?(
+    node: NodeId,
+    config: RunConfig,
+  ): { readonly dropsRoot: boolean; readonly initialize: readonly string[] | undefined };
+  /** A temporary folder that all workers of the campaign share. */
+  readonly campaignFolder?: string | undefined;
   /** Whether the client's `hooks` are called. It then starts before the nodes, and otherwise after them. */
   usesHooks?(config: RunConfig): boolean;
   /** Throws Unsupported for what can be told from the plan. */

@@ -10,7 +10,7 @@ import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
-import { NodeFolders, peekInto, type MountedNodes, type Peek } from './nodeFolders.ts';
+import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
@@ -53,7 +53,8 @@ export const dataDirectory = '/data';
 /** The folders that start empty. */
 export const scratchDirectories: readonly string[] = [dataDirectory, '/tmp'];
 
-const epochMs = 1_750_000_000_000;
+/** The wall clock at the start of every run. */
+export const epochMs = 1_750_000_000_000;
 /** Input that arrives within this time, or during a pause, is read as one chunk, as from a real pipe. */
 const readDelayUs = 30;
 const chunkBytesMax = 64 * 1024;
@@ -92,6 +93,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
 
   readonly peek: Peek = (folder, rest) => {
     if (!this.hasNewDisk && this.lastGuest?.peek !== undefined) return this.lastGuest.peek(folder, rest);
+    const { firstData } = this.setup;
+    if (folder === 'data' && firstData !== undefined) return peekOnDisk(firstData + rest);
     return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
   };
 
@@ -247,6 +250,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return {
       ...{ script, args, env, workingDirectory },
       subfolder: this.setup.subfolder,
+      dropsRoot: this.setup.dropsRoot,
+      firstData: this.setup.firstData,
       hostname: node,
       incarnation,
       hasNewDisk: this.hasNewDisk,

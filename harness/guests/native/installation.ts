@@ -11,7 +11,7 @@ import { binaries, type Binaries } from './binaries.ts';
 import { writeSystemFiles } from './disk/systemFiles.ts';
 import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped } from './spawn.ts';
-import { loadTracer } from './tracer.ts';
+import { hostCall, loadTracer } from './tracer.ts';
 import { processor } from './x64/layouts.ts';
 import { Tracee } from './x64/tracee.ts';
 
@@ -21,6 +21,8 @@ export interface Installation {
   readonly system: string;
   readonly vdso: Buffer;
 }
+
+const ADDR_NO_RANDOMIZE = 0x40000;
 
 let installing: Promise<Installation> | undefined;
 
@@ -46,13 +48,22 @@ async function install(given: Binaries | undefined): Promise<Installation> {
   const vdso = Buffer.from(compiled.vdso, 'base64');
   try {
     loadTracer(addon);
+    requireFixedAddresses();
     probe(vdso);
   } catch (error) {
+    if (error instanceof Unsupported) throw error;
     throw new Unsupported(message('native-needs-tracing', { error: messageOf(error) }));
   }
   const system = join(scratch, 'system');
   writeSystemFiles(system);
   return { scratch, system, vdso };
+}
+
+/** Of all that the tracer needs, this is what Docker's default profile forbids. */
+function requireFixedAddresses(): void {
+  const previous = hostCall('personality', ADDR_NO_RANDOMIZE);
+  if (previous < 0) throw new Unsupported(message('native-needs-personality'));
+  hostCall('personality', previous);
 }
 
 /** Does all that needs a permission, so that a later failure to start is the program's. */

@@ -11,6 +11,7 @@ import { dispatch } from './calls/index.ts';
 import { Output, PipeReader } from './descriptors/pipe.ts';
 import { Disk, programDirectory, type DiskSettings } from './disk/disk.ts';
 import { isWithin } from './disk/paths.ts';
+import { hidesRoot } from './identity.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { SI, signals } from './kernel/signals.ts';
 import { ThreadScheduler } from './kernel/threadScheduler.ts';
@@ -31,6 +32,10 @@ export interface NativeSettings extends DiskSettings {
 
 export class NativeGuest implements Guest {
   readonly isRemote = true;
+  /** The wait status of its first process, once that has ended by itself. */
+  exitStatus: number | undefined;
+  /** It is a command and no server, so an exit with 0 needs no excuse. */
+  isMeantToEnd = false;
   private readonly machine: Machine;
   private readonly settings: NativeSettings;
   private readonly kernel: Kernel;
@@ -64,7 +69,7 @@ export class NativeGuest implements Guest {
     if (typeof pid === 'string')
       return this.machine.exit(message('cannot-execute', { program: start.program, error: pid }).text);
     const { tracee, process } = kernel.addProcess(pid);
-    intercept(tracee, kernel.page, kernel.randomBytes(16));
+    intercept(tracee, kernel.page, kernel.randomBytes(16), hidesRoot(this.machine));
     [this.stdin, this.output('stdout'), this.output('stderr')].forEach((file, fd) =>
       process.descriptors.set(fd, file),
     );
@@ -96,6 +101,11 @@ export class NativeGuest implements Guest {
     this.kernel.shutDown();
     this.kernel.page.release();
     releaseCpu();
+  }
+
+  /** A real path. */
+  get dataFolder(): string {
+    return this.kernel.disk.files.data;
   }
 
   get isMidUpdate(): boolean {
@@ -131,12 +141,14 @@ export class NativeGuest implements Guest {
 
   private exited(status: number): void {
     const { machine, kernel, lastWords } = this;
+    this.exitStatus = status;
     const { env } = this.start();
     // For real, only a Maelstrom node inherits the user's environment.
     const inherited = machine.hasEndlessInput ? Object.keys(process.env) : [];
     const withheld = inherited.filter((name) => !(name in env));
     const omission = kernel.omissions.behind(lastWords.lines().join('\n'), withheld);
-    if (omission !== undefined && !this.isTerminating) throw new Unsupported(omission);
+    const isExpected = this.isTerminating || (this.isMeantToEnd && status === 0);
+    if (omission !== undefined && !isExpected) throw new Unsupported(omission);
     machine.exit(lastWords.explain(status));
   }
 

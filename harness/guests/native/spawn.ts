@@ -26,8 +26,13 @@ export function spawnStopped({ folder, program, args, env }: Start, page: Shared
 }
 
 /** From now on, the process and all that it starts stop at their system calls. */
-export function intercept(tracee: Tracee, page: SharedPage, random: Buffer): void {
+export function intercept(
+  tracee: Tracee,
+  page: SharedPage,
+  random: Buffer,
+  hidesRoot: boolean = false,
+): void {
   tracee.traceDescendants();
-  const filter = filterAllowing(unobservedCalls);
+  const filter = filterAllowing(unobservedCalls(hidesRoot));
   prepareImage(tracee, random, page.pass(longs(filter.length / instructionBytes, page.pass(filter, 1))));
 }

@@ -4,7 +4,6 @@ import { UsageError } from '../../contract/exit.ts';
 import { systemOf } from '../database/asSystem.ts';
 import type { Database } from '../database/database.ts';
 import { clientGroupOf, countOf, type ServerGroup } from '../database/deployment.ts';
-import { dropRoot } from '../database/dropRoot.ts';
 import { databases } from '../database/index.ts';
 import type { RoleNode } from '../deployment/deployment.ts';
 import { optionsForWorkload, sizedFor } from '../modelOptions.ts';
@@ -32,7 +31,7 @@ export function declaredRoles({ test, folder }: LoadedTest): readonly DeclaredRo
     const { readySeconds } = test;
     const hooks = guardedServer(role);
     const limit = readySeconds !== undefined && { readySeconds };
-    const user = role.dropRoot === true && { commandPrefix: dropRoot };
+    const user = role.dropRoot === true && { dropRoot: true };
     return { name, count, server: { port, programs, workingDirectory: folder, ...limit, ...user, ...hooks } };
   });
   return roles.map((role) => (role.name === test.clients ? { ...role, servesClients: true } : role));

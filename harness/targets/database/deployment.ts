@@ -11,15 +11,17 @@ import {
 } from '../deployment/deployment.ts';
 import type { Database } from './database.ts';
 
+/** What a built-in database may have besides the public fields of a `Database`. */
+export type ServerNeeds = Pick<Role, 'dropRoot' | 'initialize'>;
+
 /** How to run one kind of server. Every `Database` is one. */
 export interface Server
   extends
     Hooks,
+    ServerNeeds,
     Pick<Database, 'programs' | 'readySeconds' | 'first' | 'workingDirectory' | 'syncsInstantly' | 'url'> {
   /** A worker has none. */
   readonly port?: number | undefined;
-  /** Precedes `command`, and those of `node.run`. Only real processes get it. */
-  readonly commandPrefix?: () => readonly string[];
   command(node: RoleNode): readonly string[];
   env?(node: RoleNode): Readonly<Record<string, string>>;
 }
@@ -73,7 +75,8 @@ function roleOf({ name, server, count, options, client }: ServerGroup, before: n
     ...{ name, options, programs, client },
     members: nodesAfter(before, count).map((node) => ({ node, port: port ?? 0 })),
     readyMs: readyMsOf(server),
-    commandPrefix: server.commandPrefix,
+    dropRoot: server.dropRoot,
+    initialize: server.initialize,
     readyWhen: port === undefined ? 'runs' : 'accepts',
     url: server.url?.bind(server),
     program: (_, node) => ({

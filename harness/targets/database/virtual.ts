@@ -2,20 +2,18 @@
 import { dirname } from 'node:path';
 import { simulatedDatabasesModule } from '../../build/processes.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { message } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { System } from '../../contract/system.ts';
 import { faultOf, faultsDefault, survivedBy } from '../../faults/index.ts';
 import { loadLibrary, type LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
-import { Unsupported, type Machine } from '../../guests/machine.ts';
+import type { Machine } from '../../guests/machine.ts';
 import type { VirtualProgram } from '../../guests/transport.ts';
 import { readyMsOf, type Deployment } from '../deployment/deployment.ts';
 import { virtualClient } from '../deployment/virtualClient.ts';
-import { virtualServers } from '../deployment/virtualServers.ts';
+import { shareScratch, virtualServers } from '../deployment/virtualServers.ts';
 import type { SystemUnderTest } from '../systemUnderTest.ts';
 import type { Database } from './database.ts';
 import { databaseDeployment } from './deployment.ts';
-import { isSimulated } from './index.ts';
 import { databaseTarget } from './target.ts';
 
 /** The module from which a simulated client gets its own copy of a definition. */
@@ -41,7 +39,6 @@ export async function virtualDatabaseTarget(
   settings: RunSettings,
 ): Promise<SystemUnderTest> {
   const { name } = database;
-  if (!isSimulated(database)) throw new Unsupported(message('own.database', { name }));
   const target = databaseTarget(database, name, withoutNetwork(settings));
   const file = await simulatedDatabasesModule();
   const program = databaseProgram(database, {
@@ -50,7 +47,7 @@ export async function virtualDatabaseTarget(
     definitionIn: (exported) => builtInCopy(exported, database),
   });
   return {
-    ...inVirtualTime(target, settings, program),
+    ...inVirtualTime(target, settings, { ...program, build: shareScratch }),
     runnerOptions(config) {
       const options = target.runnerOptions?.(config);
       return { ...options, timings: { ...options?.timings, leaderPollMs } };

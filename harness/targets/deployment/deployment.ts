@@ -36,8 +36,10 @@ export type StreamPeering = Required<Pick<ClusterOptions, 'wiring' | 'handshake'
 
 /** A group of nodes that run the same server. */
 export interface Role {
-  /** Precedes its nodes' commands on real processes. */
-  readonly commandPrefix?: (() => readonly string[]) | undefined;
+  /** Its nodes' commands must not run as root. */
+  readonly dropRoot?: boolean | undefined;
+  /** For the simulator, which has no `node.run`: the command that creates a node's first data, before any `prepare`. */
+  readonly initialize?: ((node: RoleNode) => readonly string[]) | undefined;
   readonly name: string;
   readonly members: readonly Member[];
   /** The limit for each hook. A node may take the longest limit of all roles to listen, since it may wait for them. */

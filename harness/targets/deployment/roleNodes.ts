@@ -5,6 +5,7 @@ import { HarnessError, UsageError } from '../../contract/exit.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { whereIs } from '../database/installed.ts';
 import type { Deployment, Role, RoleNode } from './deployment.ts';
+import { dropRoot } from '../database/dropRoot.ts';
 
 /** What a runtime provides to the nodes. */
 export interface Site {
@@ -79,7 +80,7 @@ export class RoleNodes {
       urlOf: (other) => this.urlOf(other),
       nodesOf: (other) => this.inRole(other),
       program: (wanted) => pathOf(role, wanted),
-      run: (command) => run(name, [...(role.commandPrefix?.() ?? []), ...command]),
+      run: (command) => run(name, [...(role.dropRoot === true ? dropRoot() : []), ...command]),
     };
   }
 }

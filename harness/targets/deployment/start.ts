@@ -22,6 +22,7 @@ import { HeldNodes } from './heldNodes.ts';
 import { keptIn, Lifecycle } from './lifecycle.ts';
 import { RoleMembers } from './roleMembers.ts';
 import type { PlacedNode } from './roleNodes.ts';
+import { dropRoot } from '../database/dropRoot.ts';
 
 export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency'>;
 
@@ -132,7 +133,7 @@ function programOf(
   return {
     ...files,
     ...program,
-    command: [...(role.commandPrefix?.() ?? []), ...program.command],
+    command: [...(role.dropRoot === true ? dropRoot() : []), ...program.command],
     env: { ...files?.env, ...program.env },
     reads: [...(files?.reads ?? []), ...libraries],
     listens: { host: seen.host, port: seen.port },

@@ -12,7 +12,7 @@ import type { VirtualProgram } from '../../guests/transport.ts';
 import { dataDirectory } from '../../guests/virtualProcess.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { membersOf, type Deployment, type Role } from './deployment.ts';
-import { RoleNodes } from './roleNodes.ts';
+import { RoleNodes, type PlacedNode } from './roleNodes.ts';
 
 const firstPort = 8001;
 
@@ -33,16 +33,20 @@ export function programIn(
   node: NodeId,
   config: RunConfig,
 ): ReturnType<Role['program']> {
+  const { role, own } = plannedNode(deployment, node, config);
+  return role.program(placesOf(deployment).get(node)!, own);
+}
+
+/** The node as it is seen outside the simulator. */
+export function plannedNode(deployment: Deployment, node: NodeId, config: RunConfig): PlacedNode {
   const places = placesOf(deployment);
-  const placeOf = (name: NodeId): NodePlace => places.get(name) as NodePlace;
   const nodes = new RoleNodes(deployment, {
     clients: config.concurrency,
     losesPower: losesPower(config.faults),
-    placeOf,
+    placeOf: (name) => places.get(name)!,
     run: () => Promise.reject(new HarnessError('the simulator cannot run commands')),
   });
-  const { role, own } = nodes.at(node);
-  return role.program(placeOf(node), own);
+  return nodes.at(node);
 }
 
 export function placesOf(deployment: Deployment): ReadonlyMap<NodeId, NodePlace & NodeAddress> {

@@ -8,7 +8,10 @@ import { native } from '../../guests/native/language.ts';
 import { nodeLaunchOf } from '../../guests/nodeLaunch.ts';
 import type { VirtualProgram } from '../../guests/transport.ts';
 import type { Deployment, Role } from './deployment.ts';
-import { virtualDeployment } from './virtual.ts';
+import { plannedNode, virtualDeployment } from './virtual.ts';
+
+/** The `build` of servers that have `initialize`. The workers do that, and need only a folder to share. */
+export const shareScratch: NonNullable<VirtualProgram['build']> = (scratch) => Promise.resolve(scratch);
 
 /** The caller adds `loadClient`, with virtualClient.ts. */
 export function virtualServers(
@@ -24,12 +27,21 @@ export function virtualServers(
     hasDurableSetup: true,
     // A command may have the size of its role built in.
     isResizable: false,
+    serverOf(node, config) {
+      const { role, own } = plannedNode(deploymentOf(config), node, config);
+      return { dropsRoot: role.dropRoot === true, initialize: role.initialize?.(own) };
+    },
     usesHooks(config) {
       return deploymentOf(config).roles.some((role) => usesHooks(role, this, config));
     },
     requireSupported(config) {
       requireSimulatedFaults(config);
-      for (const role of deploymentOf(config).roles) requireSimulatedCommands(role, this, config);
+      for (const role of deploymentOf(config).roles) {
+        // A standby copies its data from the primary, and a failover changes the files of running nodes.
+        if (role.initialize !== undefined && role.members.length > 1)
+          throw new Unsupported(message('own.standby', { name: role.name }));
+        requireSimulatedCommands(role, this, config);
+      }
     },
   };
 }

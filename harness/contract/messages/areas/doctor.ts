@@ -33,8 +33,8 @@ export const doctorMessages = {
     es: () => 'se pueden simular sus llamadas al sistema',
   }),
   'doctor.cannot-run': entry<Texts<'what'>>({
-    en: ({ what }) => `it cannot run ${what}`,
-    es: ({ what }) => `no puede ejecutar ${what}`,
+    en: ({ what }) => `sim does not support ${what}`,
+    es: ({ what }) => `sim no admite ${what}`,
   }),
   'doctor.namespaces': entry({
     en: () => 'namespaces',

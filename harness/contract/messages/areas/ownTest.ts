@@ -7,9 +7,17 @@ const unsupported = {
     en: () => 'a cluster that is already running',
     es: () => 'un clúster que ya está en marcha',
   }),
-  'own.database': entry<Texts<'name'>>({
-    en: ({ name }) => `the database ${name}`,
-    es: ({ name }) => `la base de datos ${name}`,
+  'own.standby': entry<Texts<'name'>>({
+    en: ({ name }) => `more than one server of ${name}`,
+    es: ({ name }) => `más de un servidor de ${name}`,
+  }),
+  'own.first-data': entry<Texts<'how'>>({
+    en: ({ how }) => `this server: the command that creates its data ${how}`,
+    es: ({ how }) => `este servidor: el comando que crea sus datos ${how}`,
+  }),
+  'own.never-ended': entry({
+    en: () => 'did not end',
+    es: () => 'no terminó',
   }),
   'own.role': entry<Texts<'role' | 'what'>>({
     en: ({ role, what }) => `the role ${role}, which needs ${what}`,

@@ -208,6 +208,12 @@ export const refusalMessages = {
     es: ({ error }) =>
       `simular ejecutables sin permiso para ptrace, seccomp, personality y 4096 archivos abiertos (${error})`,
   }),
+  'native-needs-personality': entry({
+    en: () =>
+      'running executables where the call personality(ADDR_NO_RANDOMIZE) is forbidden (in Docker, allow personality(0x40000) in the seccomp profile, or pass --security-opt seccomp=unconfined)',
+    es: () =>
+      'simular ejecutables donde está prohibida la llamada personality(ADDR_NO_RANDOMIZE) (en Docker, permite personality(0x40000) en el perfil de seccomp, o usa --security-opt seccomp=unconfined)',
+  }),
   'blocks-in-c': entry<Texts<'where'>>({
     en: ({ where }) => `a call that blocks in C code${where}`,
     es: ({ where }) => `una llamada que se bloquea en código C${where}`,

@@ -112,7 +112,8 @@ function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
   if (file !== null && isSink(file.location)) return -errno.EINVAL;
   if (kernel.machine.losesPowerAtCall()) return untilPowerFails;
   return kernel.after(kernel.machine.prng.int(syncNs.shortest, syncNs.longest), () => {
-    kernel.disk.files.durable?.fsync(file && file.inode.realNumber);
+    // The entries of a folder are durable already.
+    if (file?.listing === undefined) kernel.disk.files.durable?.fsync(file && file.inode.realNumber);
     return result;
   });
 }

@@ -8,11 +8,13 @@ import { descriptorCalls } from './descriptors.ts';
 import { fileCalls } from './files.ts';
 import { folderCalls } from './folders.ts';
 import { futexCalls } from './futex.ts';
+import { identityCalls, identityQueries } from './identity.ts';
 import { machineCalls } from './machine.ts';
 import { memoryCalls } from './memory.ts';
 import { metadataCalls } from './metadata.ts';
 import { pollCalls } from './poll.ts';
 import { processCalls } from './processes.ts';
+import { segmentCalls } from './segments.ts';
 import { signalCalls } from './signals.ts';
 import { socketOptionCalls } from './socketOptions.ts';
 import { socketCalls } from './sockets.ts';
@@ -25,11 +27,13 @@ export const families: readonly Calls[] = [
   fileCalls,
   folderCalls,
   futexCalls,
+  identityCalls,
   machineCalls,
   memoryCalls,
   metadataCalls,
   pollCalls,
   processCalls,
+  segmentCalls,
   signalCalls,
   socketCalls,
   socketOptionCalls,
@@ -44,7 +48,11 @@ const byNumber = new Map<number, Calls[CallName]>(
     .map(([name, entry]) => [callNumbers[name as CallName], entry]),
 );
 
-export const unobservedCalls = [...byNumber.keys()].filter((number) => byNumber.get(number) === 'unobserved');
+export function unobservedCalls(hidesRoot: boolean): readonly number[] {
+  const always = [...byNumber.keys()].filter((number) => byNumber.get(number) === 'unobserved');
+  if (hidesRoot) return always;
+  return [...always, ...Object.keys(identityQueries).map((name) => callNumbers[name as CallName])];
+}
 
 /** Carries out the call at which the thread has stopped. */
 export function dispatch(kernel: Kernel, thread: Thread): Outcome {

@@ -41,11 +41,6 @@ function limitFiles({ kernel, process, tracee, memory }: Caller, wanted: number,
   return 0;
 }
 
-/** The user cannot be changed, but shells and `posix_spawn` set it to what it is. */
-function keepIdentity(name: string, current: number, wanted: readonly number[]): Outcome {
-  return wanted.every((id) => id === -1 || id === current) ? 0 : refuseCall(name);
-}
-
 export const machineCalls: Calls = {
   uname: call([pointer], (caller, address) => {
     const fields = ['Linux', caller.kernel.machine.hostname, '6.1.0', '#1', processor.uname, '(none)'];
@@ -94,17 +89,4 @@ export const machineCalls: Calls = {
     if (id !== 0 && id !== caller.process.id) refuseCall('prlimit64', `pid ${id}`);
     return limit(caller, resource, wanted, previous);
   }),
-
-  getuid: 'unobserved',
-  geteuid: 'unobserved',
-  getresuid: 'unobserved',
-  getgid: 'unobserved',
-  getegid: 'unobserved',
-  getresgid: 'unobserved',
-  getgroups: 'unobserved',
-  capget: absent,
-  setuid: call([int], (_, ...ids) => keepIdentity('setuid', process.getuid!(), ids)),
-  setgid: call([int], (_, ...ids) => keepIdentity('setgid', process.getgid!(), ids)),
-  setresuid: call([int, int, int], (_, ...ids) => keepIdentity('setresuid', process.getuid!(), ids)),
-  setresgid: call([int, int, int], (_, ...ids) => keepIdentity('setresgid', process.getgid!(), ids)),
 };

@@ -48,6 +48,7 @@ const options: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
     2: { name: 'IP_TTL', initial: ints(64) },
     10: { name: 'IP_MTU_DISCOVER', initial: ints(1) },
     11: { name: 'IP_RECVERR' },
+    15: { name: 'IP_FREEBIND' },
     24: { name: 'IP_BIND_ADDRESS_NO_PORT' },
     49: { name: 'IP_MULTICAST_ALL', initial: ints(1) },
   },
@@ -122,12 +123,10 @@ export const socketOptionCalls: Calls = {
   getsockopt: call(
     [anySocket, int, int, pointer, pointer],
     (caller, socket, level, number, address, lengthAt) => {
-      const {
-        name,
-        initial = ints(0),
-        read,
-        isAbsent,
-      } = options[level]?.[number] ?? refuseCall('getsockopt', `${level}, ${number}`);
+      const option = options[level]?.[number];
+      if (option === undefined)
+        return caller.kernel.omissions.declineOption(`getsockopt (${level}, ${number})`);
+      const { name, initial = ints(0), read, isAbsent } = option;
       if (!hasLevel(socket, level)) return -errno.EOPNOTSUPP;
       if (isAbsent === true) return -errno.ENOPROTOOPT;
       const value = read ? ints(read(socket)) : (socket.options.get(name) ?? initial);

@@ -7,6 +7,7 @@ import { dataDirectory } from '../../virtualProcess.ts';
 import { longs } from '../bytes.ts';
 import { OpenFile, readable, writable } from '../descriptors/openFile.ts';
 import { errno, fail } from '../errors.ts';
+import { shownId } from '../identity.ts';
 import { hostCall } from '../tracer.ts';
 import { pageBytes, type FileStatus } from '../x64/layouts.ts';
 import { Paths, type Location } from './paths.ts';
@@ -52,12 +53,17 @@ const inodesOfSharedFolders = new WeakMap<object, Inodes>();
 export class Disk {
   readonly files: NodeFiles;
   readonly paths: Paths;
+  private readonly machine: Machine;
+  /** The real one of its /dev/shm. */
+  private readonly memoryFolderInode: bigint;
   private readonly inodes: Inodes;
 
   constructor(machine: Machine, settings: DiskSettings) {
+    this.machine = machine;
     this.files = new NodeFiles(machine, settings, endOfData);
     const { root } = this.files;
     for (const name of Object.values(temporaryFolders)) mkdirSync(join(root, name), { recursive: true });
+    this.memoryFolderInode = lstatSync(join(root, temporaryFolders['/dev/shm']), { bigint: true }).ino;
     this.paths = new Paths(mountsOf(this.files, settings));
     const { sharedFolder, hasNewDisk } = machine;
     if (hasNewDisk) inodesOfNodes.delete(root);
@@ -83,12 +89,13 @@ export class Disk {
     // The caches of Python and Java compare the times of installed files.
     const keepsTime = origin === 'installed' && stats.isFile();
     return {
-      device: 2,
+      // MariaDB never syncs a log that is on the same device as /dev/shm.
+      device: origin === 'own' && stats.ino === this.memoryFolderInode ? 3 : 2,
       inode: inode.number,
       links: isFolder ? 1 : Number(stats.nlink) - Number(isPinned),
       mode: Number(stats.mode),
-      uid: Number(stats.uid),
-      gid: Number(stats.gid),
+      uid: shownId(this.machine, Number(stats.uid)),
+      gid: shownId(this.machine, Number(stats.gid)),
       rdev: Number(stats.rdev),
       size: isFolder ? pageBytes : Number(stats.size),
       modified: keepsTime ? longs(Number(stats.mtimeMs / 1000n), 0) : inode.modified,

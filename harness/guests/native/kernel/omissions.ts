@@ -22,11 +22,19 @@ export class Omissions {
   private readonly declined = new Map<Excuse, string>();
   /** The latest paths that were looked up, oldest first. */
   private readonly locations: Location[] = [];
+  /** The latest query for a socket option that is not simulated. */
+  private unknownOption: string | undefined;
 
   /** Returns the result of the call. */
   decline(call: string, excuse: Excuse): number {
     this.declined.set(excuse, call);
     return -errno[excuse];
+  }
+
+  /** Returns the result of the call. Linux may well have the option, so the node is not blamed for any later death. */
+  declineOption(call: string): number {
+    this.unknownOption = call;
+    return -errno.ENOPROTOOPT;
   }
 
   lookedUp(location: Location): void {
@@ -39,6 +47,7 @@ export class Omissions {
   behind(lastWords: string, withheld: readonly string[]): Phrase | undefined {
     for (const [excuse, call] of this.declined)
       if (complaints[excuse].test(lastWords)) return message('system-call', { call });
+    if (this.unknownOption !== undefined) return message('system-call', { call: this.unknownOption });
     const words = lastWords.split(/\W+/);
     // Rust mentions RUST_BACKTRACE in every panic.
     const name = withheld.find((one) => /^(?!RUST_BACKTRACE)[A-Z]\w\w/.test(one) && words.includes(one));

@@ -7,11 +7,10 @@ import type { RunSettings } from '../../../contract/runOptions.ts';
 import { Unsupported } from '../../../guests/machine.ts';
 import type { VirtualProgram } from '../../../guests/transport.ts';
 import type { Database } from '../../database/database.ts';
-import { isSimulated } from '../../database/index.ts';
 import { rejectConflicts } from '../../database/target.ts';
 import { databaseProgram, inVirtualTime, withoutNetwork } from '../../database/virtual.ts';
 import { readyMsOf, type Deployment } from '../../deployment/deployment.ts';
-import { virtualServers } from '../../deployment/virtualServers.ts';
+import { shareScratch, virtualServers } from '../../deployment/virtualServers.ts';
 import type { SystemUnderTest } from '../../systemUnderTest.ts';
 import { fileAt, loadDefinition, systemWithDefaults, type LoadedTest } from '../load.ts';
 import { declaredRoles, type DeclaredRole } from '../roles.ts';
@@ -52,6 +51,7 @@ function testProgram(loaded: LoadedTest, file: string, copy: CurrentCopy): Virtu
   const readyMs = Math.max(...roles.map(({ server }) => readyMsOf(server)));
   return {
     ...virtualServers(deploymentOf, folder, readyMs),
+    ...(roles.some(({ server }) => server.initialize) && { build: shareScratch }),
     loadClient: () => loadClient({ file, name: loaded.name, roles, copy }),
     ...(loaded.replicas && { loadNode: () => loadReplica(file), timeLimitDefault: replicaSeconds }),
   };
@@ -59,11 +59,5 @@ function testProgram(loaded: LoadedTest, file: string, copy: CurrentCopy): Virtu
 
 function simulatedRoles(loaded: LoadedTest): readonly DeclaredRole[] {
   if (Array.isArray(loaded.test.nodes)) throw new Unsupported(message('own.running-cluster'));
-  const roles = declaredRoles(loaded);
-  for (const { name: role, database } of roles) {
-    if (database === undefined || isSimulated(database)) continue;
-    const what = message('own.database', { name: database.name });
-    throw new Unsupported(message('own.role', { role, what }));
-  }
-  return roles;
+  return declaredRoles(loaded);
 }

@@ -3,10 +3,11 @@ import type { Guarantee } from '../../../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../../../contract/messages/index.ts';
 import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
+import type { ServerNeeds } from '../deployment.ts';
 import { compareVersions, versionOf } from '../installed.ts';
 import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection } from './connection.ts';
-import { command, port, prepare } from './server.ts';
+import { command, initialize, port, prepare } from './server.ts';
 
 /** Each isolation level's guarantee, with a quotation from the documentation. */
 const levels = {
@@ -23,7 +24,7 @@ const detectsConflicts = ({ isolation, snapshotIsolation }: OptionValues): boole
 
 const programs = ['mariadbd', 'mariadb-install-db'].map((name) => ({ name, package: 'mariadb-server' }));
 
-export const mariadb: Database<Connection> = {
+export const mariadb: Database<Connection> & ServerNeeds = {
   name: 'mariadb',
   summary: 'MariaDB: one server with InnoDB',
   programs,
@@ -64,6 +65,8 @@ export const mariadb: Database<Connection> = {
   judged: (workload, { isolation }) =>
     expectedGuarantees[workload] ?? (isolation === 'repeatable-read' ? 'snapshot-isolation' : null),
   readySeconds: 60,
+  dropRoot: true,
+  initialize,
   prepare,
   command,
   syncsInstantly: true,

@@ -1,7 +1,6 @@
 /** Initializes, configures and starts a MariaDB server. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 3306;
@@ -22,14 +21,23 @@ const appArmorHint = `
 export async function prepare(node: DatabaseNode): Promise<void> {
   const file = join(node.folder, 'schema.sql');
   if (existsSync(file)) return;
-  const flags = ['--skip-test-db', '--auth-root-authentication-method=normal'];
   try {
-    await node.run([...commandFor('mariadb-install-db', node), ...flags]);
+    if (!existsSync(join(node.folder, 'database'))) await node.run(initialize(node));
   } catch (error) {
     if (existsSync('/etc/apparmor.d/mariadbd')) (error as Error).message += appArmorHint;
     throw error;
   }
   writeFileSync(file, schema);
+}
+
+/** With `--force`, it does not look up the machine's name. */
+export function initialize(node: DatabaseNode): readonly string[] {
+  return [
+    ...commandFor('mariadb-install-db', node),
+    '--force',
+    '--skip-test-db',
+    '--auth-root-authentication-method=normal',
+  ];
 }
 
 export function command(node: DatabaseNode): readonly string[] {
@@ -58,7 +66,7 @@ export function command(node: DatabaseNode): readonly string[] {
  */
 function commandFor(program: string, node: DatabaseNode): readonly string[] {
   return [
-    ...[...dropRoot(), 'env', `TMPDIR=${node.folder}`, node.program(program)],
+    ...['env', `TMPDIR=${node.folder}`, node.program(program)],
     ...['--no-defaults', `--datadir=${join(node.folder, 'database')}`, '--innodb-log-file-size=16M'],
   ];
 }

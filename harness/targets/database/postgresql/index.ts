@@ -3,10 +3,11 @@ import type { Guarantee } from '../../../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../../../contract/messages/index.ts';
 import type { OptionValues } from '../../../contract/system.ts';
 import type { Database } from '../database.ts';
+import type { ServerNeeds } from '../deployment.ts';
 import { operations, expectedGuarantees } from '../sql.ts';
 import { Connection, status } from './connection.ts';
 import { operate } from './failover.ts';
-import { command, port, prepare } from './server.ts';
+import { command, initialize, port, prepare } from './server.ts';
 
 /** Install locations for Debian, PostgreSQL's own RPMs, and Homebrew on ARM and Intel. */
 const folder = [
@@ -30,7 +31,7 @@ const levels = {
 const levelOf = ({ isolation }: OptionValues): readonly [Guarantee, Phrase] =>
   levels[isolation as keyof typeof levels];
 
-export const postgresql: Database<Connection> = {
+export const postgresql: Database<Connection> & ServerNeeds = {
   name: 'postgresql',
   summary: 'PostgreSQL: one server, or a primary with a standby and automatic failover',
   programs: programs.map((name) => ({ name, package: 'postgresql', folder })),
@@ -52,6 +53,13 @@ export const postgresql: Database<Connection> = {
       default: 'none',
       meaning: 'add a standby server; if it is synchronous, commits wait for it',
     },
+    {
+      name: 'synchronousCommit',
+      type: 'choice',
+      choices: ['on', 'off'],
+      default: 'on',
+      meaning: 'commits wait until they are on disk (synchronous_commit)',
+    },
   ],
   workloads: ['list-append', 'rw-register', 'bank', 'register'],
   claim: (options) => {
@@ -62,19 +70,28 @@ export const postgresql: Database<Connection> = {
         because:
           '“some transactions that were committed may not have been replicated to the standby server, causing data loss”',
       };
+    if (options['synchronousCommit'] === 'off')
+      return {
+        guarantees: [],
+        writeOrder: 'log',
+        because: '“the most recent transactions may be lost if the database should crash”',
+      };
     const [level, because] = levelOf(options);
     return withCoded({ guarantees: [level], writeOrder: 'log', because });
   },
   judged: (workload, options) => {
     const level = expectedGuarantees[workload];
     if (level !== undefined) return level;
-    const [[isolationLevel], isLossy] = [levelOf(options), options['standby'] === 'asynchronous'];
+    const [isolationLevel] = levelOf(options);
+    const isLossy = options['standby'] === 'asynchronous' || options['synchronousCommit'] === 'off';
     // The bank workload cannot check levels weaker than snapshot isolation.
     if (workload === 'bank' && (isLossy || isolationLevel === 'read-committed')) return 'snapshot-isolation';
     return isLossy ? isolationLevel : null;
   },
   readySeconds: 60,
   first: 1,
+  dropRoot: true,
+  initialize,
   prepare,
   command,
   syncsInstantly: true,

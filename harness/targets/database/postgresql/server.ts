@@ -1,8 +1,7 @@
 /** Initializes, configures and starts a PostgreSQL server, as a primary or a standby. */
-import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '../../../text/shellQuote.ts';
-import { dropRoot } from '../dropRoot.ts';
 import type { DatabaseNode } from '../database.ts';
 
 export const port = 5432;
@@ -16,14 +15,23 @@ export async function prepare(node: DatabaseNode): Promise<void> {
   const { number, folder, addresses } = node;
   if (existsSync(join(folder, 'database')) || isFollowPending(node)) return;
   if (number > 1) return follow(node, addresses[0] ?? '');
-  const [initdb, postgres] = [node.program('initdb'), node.program('postgres')];
-  await node.run([
-    ...[...dropRoot(), initdb, '--pgdata=database', `--username=${user}`, '--auth=trust', '--encoding=UTF8'],
-    ...['--locale=C', '--no-sync', '--no-instructions'],
-  ]);
-  const single = `echo ${shellQuote(schema)} | ${shellQuote(postgres)} --single -F -D database ${user}`;
-  await node.run([...dropRoot(), 'sh', '-c', single]);
-  appendFileSync(join(folder, 'database', 'pg_hba.conf'), 'host all,replication all all trust\n');
+  await node.run(['sh', '-ec', creation(node)]);
+}
+
+/** The simulator reads the whole of a file at each sync, so the segments of the log are small. */
+export function initialize(node: DatabaseNode): readonly string[] {
+  // Otherwise each restart syncs a thousand files, one by one. Versions before 14 have no such line.
+  const syncAtOnce = String.raw`sed -n 's/^#\(recovery_init_sync_method\) = fsync/\1 = syncfs/p' database/postgresql.conf >>database/postgresql.auto.conf`;
+  return ['sh', '-ec', `${creation(node, '--wal-segsize=1')}\n${syncAtOnce}`];
+}
+
+/** A shell script. */
+function creation(node: DatabaseNode, flags: string = ''): string {
+  const [initdb, postgres] = ['initdb', 'postgres'].map((name) => shellQuote(node.program(name)));
+  return `
+${initdb} --pgdata=database --username=${user} --auth=trust --encoding=UTF8 --locale=C --no-sync --no-instructions ${flags}
+echo ${shellQuote(schema)} | ${postgres} --single -F -D database ${user}
+echo 'host all,replication all all trust' >>database/pg_hba.conf`;
 }
 
 /** Requests that a server discard its data and become a standby of `leader`. */
@@ -73,7 +81,7 @@ export function command(node: DatabaseNode): readonly string[] {
   const settings = Object.entries(settingsOf(node)).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
   const helpers = [node.program('pg_basebackup'), node.program('pg_isready')];
   return [
-    ...[...dropRoot(), 'sh', '-c', agent, 'agent', ...helpers, node.losesPower === true ? '' : '--no-sync'],
+    ...['sh', '-c', agent, 'agent', ...helpers, node.losesPower === true ? '' : '--no-sync'],
     ...[node.program('postgres'), '-D', 'database', ...settings],
   ];
 }
@@ -93,6 +101,7 @@ function settingsOf(node: DatabaseNode): Readonly<Record<string, string | number
     wal_sender_timeout: '1s',
     wal_receiver_timeout: '1s',
     wal_retrieve_retry_interval: '100ms',
+    ...(options['synchronousCommit'] === 'off' && { synchronous_commit: 'off' }),
     ...(options['standby'] === 'synchronous' && { synchronous_standby_names: standbyName }),
   };
 }

@@ -87,12 +87,22 @@ describe('a Linux program in the simulator', () => {
     ['execl("./cargo", "cargo", "run", NULL);', /^"cargo run", which compiles/],
     ['if (memfd_create("log", 0) < 0) perror("log");', /^the system call memfd_create$/],
     ['if (open("/proc/uptime", O_RDONLY) < 0) perror("open");', /needs this machine's \/proc\/uptime/],
+    [
+      'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_INFO, 0, 0); abort();',
+      /^the system call getsockopt \(6, 11\)$/,
+    ],
     ['while (dup(0) > 0);', /^4095 open files/],
     // Its registers repeat, but its memory does not.
     ['static long count; for (;;) __sync_fetch_and_add(&count, 1);', /^a thread that computes/],
   ] as const;
   for (const [body, message] of refusals)
     it(`is refused for ${body}`, () => assert.rejects(outcomeOf(body), { name: 'Unsupported', message }));
+
+  it('goes on after asking for a socket option that is not simulated', async () => {
+    const query = 'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_INFO, 0, 0)';
+    const { stdout } = await outcomeOf(`show("query", ${query}); pause();`);
+    assert.equal(stdout, 'query: Protocol not available\n');
+  });
 
   it('cannot change its original folder, even through a link', () =>
     withMain('symlink(argv[1], "link"); creat("link/new", 0600);', async ({ folder }) => {

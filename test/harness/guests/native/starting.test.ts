@@ -1,7 +1,8 @@
 /** A command that starts for real either starts in the simulator too, or is refused with advice. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import { refuseBuildTool } from '../../../../harness/guests/native/buildTools.ts';
 import { Omissions } from '../../../../harness/guests/native/kernel/omissions.ts';
@@ -51,6 +52,27 @@ describe('the start of a Linux program', () => {
     const omissions = new Omissions();
     assert.match(inEnglish(omissions.behind('run.sh: USER: unbound variable', ['USER'])!), /env USER=/);
     assert.equal(omissions.behind('run with `RUST_BACKTRACE=1`', ['USER', 'RUST_BACKTRACE']), undefined);
+  });
+
+  it("names the call that Docker's default profile forbids", () => {
+    const forbidding = `#include "show.h"
+      #include <linux/filter.h>
+      #include <linux/seccomp.h>
+      #include <sys/prctl.h>
+      int main(int argc, char **argv) {
+        struct sock_filter rules[] = {
+          BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0), BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_personality, 0, 1),
+          BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | EPERM), BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)};
+        prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+        prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){4, rules});
+        execv(argv[1], argv + 1);
+      }`;
+    const script = `import('./harness/guests/native/installation.ts').then((it) => it.installation()).catch((error) => console.log(error.message))`;
+    const command = [process.execPath, '--import', './harness/build/loader.js', '-e', script];
+    return withBuilt('main.c', forbidding, async ({ folder }) => {
+      const { stdout } = await promisify(execFile)(`${folder}/main`, command);
+      assert.match(stdout, /personality\(ADDR_NO_RANDOMIZE\) is forbidden.*--security-opt/);
+    });
   });
 
   it('is told to build in the folder in which it compiles', () =>

@@ -8,11 +8,19 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
 import { simulated, written } from '../custom/virtual/simulated.ts';
+import type { Database } from '../../../../harness/targets/database/database.ts';
+import { whereIs } from '../../../../harness/targets/database/installed.ts';
+import { mariadb } from '../../../../harness/targets/database/mariadb/index.ts';
+import { postgresql } from '../../../../harness/targets/database/postgresql/index.ts';
 
 /** A fixed fault and many operations, so that the verdicts do not depend on the timing of one build of a server. */
 const leaderCutOff = [
   { fault: 'partition', atMs: 200, durationMs: 5500, params: { shape: 'isolate-leader' } },
 ];
+
+function missingServer({ programs }: Pick<Database, 'programs'>): readonly string[] {
+  return programs.filter((program) => whereIs(program) === null).map(({ name }) => name);
+}
 
 describe('a built-in database in virtual time', function () {
   this.timeout(300_000);
@@ -66,13 +74,40 @@ describe('a built-in database in virtual time', function () {
     assert.equal((await simulated(written(folder(), 'test.mjs', test), { seeds: 1 })).seeds, 1);
   });
 
-  for (const system of ['postgresql', 'mariadb'])
-    it(`refuses ${system}`, async () => {
-      const refusal = new RegExp(
-        `sim does not support the database ${system}.*\n.*jepsen -- --system ${system}$`,
+  function withPowerLosses(flags: string): Promise<CommandResult> {
+    const line = `sim ${flags} --faults disk --seed 1 --jobs 2 --no-shrink`;
+    return runCommand([...line.split(' '), '--out', folder()], 280);
+  }
+
+  for (const database of [postgresql, mariadb])
+    itLong(`keeps the commits of ${database.name} through power losses`, async function () {
+      needs(this, missingServer(database));
+      const { code, stdout, stderr } = await withPowerLosses(
+        `--system ${database.name} --workload register --seeds 4`,
       );
-      await assert.rejects(openCampaign({ system }), refusal);
+      assert.equal(code, 0, stdout + stderr);
     });
+
+  itLong('finds and replays the write that PostgreSQL loses without synchronous commits', async function () {
+    needs(this, missingServer(postgresql));
+    const lost = await withPowerLosses(
+      '--system postgresql --set synchronousCommit=off --workload register --seeds 4',
+    );
+    assert.match(lost.stdout, /Violates no-lost-writes/, lost.stderr);
+    const replayed = await runCommand(
+      ['sim', '--replay', join(folder(), 'latest'), '--exact', '--no-store'],
+      120,
+    );
+    assert.equal(replayed.code, 1, replayed.stdout + replayed.stderr);
+  });
+
+  it('refuses a standby of PostgreSQL', async function () {
+    needs(this, missingServer(postgresql));
+    await assert.rejects(
+      openCampaign({ system: 'postgresql', set: ['standby=synchronous'] }),
+      /sim does not support more than one server of postgresql.*\n.*jepsen -- --system postgresql/,
+    );
+  });
 
   it("refuses changes of etcd's members", async function () {
     needs(this, missingProgram('etcd'));

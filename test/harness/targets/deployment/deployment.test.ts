@@ -179,8 +179,13 @@ describe('the deployment of a test', () => {
   it('shows the test its options on a built-in database too, without reconfiguring the database', () => {
     const nodes = nodesOf(deployment);
     const { node, own } = nodes.at(nodeId(1));
-    assert.deepEqual(node.options, { isolation: 'serializable', sale: 'locked', standby: 'of the test' });
-    assert.deepEqual(own.options, { isolation: 'serializable', standby: 'none' });
+    assert.deepEqual(node.options, {
+      isolation: 'serializable',
+      sale: 'locked',
+      standby: 'of the test',
+      synchronousCommit: 'on',
+    });
+    assert.deepEqual(own.options, { isolation: 'serializable', standby: 'none', synchronousCommit: 'on' });
     assert.equal(nodes.at(nodeId(2)).node.nodesOf('db')[0], node);
   });
 });

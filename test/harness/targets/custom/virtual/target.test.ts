@@ -86,7 +86,6 @@ describe('an own test in virtual time', function () {
 
   const unsupported: Readonly<Record<string, string>> = {
     "nodes: ['http://127.0.0.1:8080']": 'a cluster that is already running',
-    "nodes: { db: 'postgresql', app }": 'the role db, which needs the database postgresql',
     "nodes: { app: { ...app, command: () => ['node', '--env-file=.env', 'server.mjs'] } }":
       'the role app, which needs --env-file',
     "faults: [{ name: 'wipe', start() {} }]": 'the fault wipe',
