@@ -182,7 +182,7 @@ describe('every page', function () {
     it('explains overselling in Spanish', async () => {
       const page = await opened(`#session=${await encodeSession(oversold())}`);
       await page.waitForSelector('.verdict.invalid');
-      assert.match(await page.innerText('.verdict h2'), /never-oversold/);
+      assert.match(await page.innerText('.verdict h2'), /el límite de existencias/);
       assert.deepEqual(await englishIn(page), []);
     });
   });

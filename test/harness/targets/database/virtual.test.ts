@@ -93,7 +93,7 @@ describe('a built-in database in virtual time', function () {
     const lost = await withPowerLosses(
       '--system postgresql --set synchronousCommit=off --workload register --seeds 4',
     );
-    assert.match(lost.stdout, /Violates no-lost-writes/, lost.stderr);
+    assert.match(lost.stdout, /Violates write retention/, lost.stderr);
     const replayed = await runCommand(
       ['sim', '--replay', join(folder(), 'latest'), '--exact', '--no-store'],
       120,
