@@ -152,7 +152,7 @@ function fileIdentity(entry: string): Plugin {
       const text = readFileSync(path, 'utf8');
       const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
       if (!/__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/.test(text))
-        return { contents: text, loader };
+        return { contents: withPlainRequires(text), loader };
       const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
       const meta = {
         url: pathToFileURL(path).href,
@@ -177,9 +177,17 @@ function fileIdentity(entry: string): Plugin {
         ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
         ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },
       });
-      return { contents: outputFiles?.[0]?.text ?? '', loader: 'js' };
+      return { contents: withPlainRequires(outputFiles?.[0]?.text ?? ''), loader: 'js' };
     });
   return { name: 'file-identity', setup };
+}
+
+/**
+ * wasm-bindgen's glue tags the names of its files with `String.raw`, and the bundler follows only plain literals. Without a
+ * backslash or a substitution, the tag changes nothing. Spaces replace it, so that columns stay the same.
+ */
+function withPlainRequires(code: string): string {
+  return code.replaceAll(/(?<=\brequire\()String\.raw(?=`[^`$\\]*`\))/g, (tag) => ' '.repeat(tag.length));
 }
 
 function compileError({ errors = [], message: complaint }: Partial<BuildFailure>): ProgramError {
