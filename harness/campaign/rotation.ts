@@ -6,7 +6,7 @@ import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
 import { suits } from './trials/ownFaults.ts';
-import { failover, simProfiles, timedProfiles } from './trials/profiles.ts';
+import { conflicts, failover, simProfiles, timedProfiles } from './trials/profiles.ts';
 import { roundsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 
@@ -22,6 +22,9 @@ const timingFlags = [
   'challenge',
   'latency',
 ] as const;
+
+/** The other seeds remain for the bugs that need a long history or another fault. */
+const conflictsPerOtherSeed = 2;
 
 interface Flags extends Partial<Record<(typeof timingFlags)[number], string | number>> {
   readonly profile?: string;
@@ -42,8 +45,21 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   }
   const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
   const hasRounds = timing.length === 0 && planned.config.nodes > 1 && suits(roundsProfile, planned);
-  const profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
+  let profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
+  if (timing.length === 0 && mergesConflicts(planned))
+    profiles = profiles.flatMap((profile) => [
+      profile,
+      ...Array<SimProfile>(conflictsPerOtherSeed).fill(conflicts),
+    ]);
   return needsHeldFault(planned, hasRounds) ? [...profiles, failover] : profiles;
+}
+
+/** Whether the target is a library whose replicas accept updates by themselves, and have to converge. */
+function mergesConflicts(planned: Planned): boolean {
+  const { target, model, config } = planned;
+  const { guarantees, writeOrder } = model.claim(config.options);
+  const merges = guarantees.includes('convergence') && writeOrder === 'merged';
+  return target.isLibrary === true && merges && suits(conflicts, planned);
 }
 
 /** Whether a pass needs a failover that the other profiles may not bring about. */
@@ -82,7 +98,8 @@ function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags):
   const isIdle = ({ name }: SimProfile): boolean =>
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
   const profiles = timedProfiles.filter(
-    (one) => one !== failover && (!one.changesMembers || model.membership) && !isIdle(one),
+    (one) =>
+      ![failover, conflicts].includes(one) && (!one.changesMembers || model.membership) && !isIdle(one),
   );
   // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
   const isRevealing = ({ name }: SimProfile): boolean =>

@@ -46,6 +46,8 @@ export interface SystemUnderTest<Model extends System = System> {
    * Set if the system must tolerate duplicated messages. Other programs may rely on TCP never delivering duplicates.
    */
   readonly toleratesDuplicates?: true;
+  /** Set for a test from `defineReplicas`. */
+  readonly isLibrary?: true;
   /** Set if the simulator's profiles must choose among these faults. */
   readonly onlyFaults?: readonly string[];
   /** Set if Ordeal does not start the nodes: the address and port of each. */

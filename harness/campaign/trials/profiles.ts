@@ -147,6 +147,32 @@ export const failover: SimProfile = {
   }),
 };
 
+/**
+ * Replicas are compared only at the end, and a later update often repairs a divergence. So these seeds make a few updates on
+ * each of many keys, faster than messages travel. Three clients share a key.
+ */
+export const conflicts: SimProfile = {
+  name: 'conflicts',
+  meaning: 'a short burst of concurrent updates on many keys',
+  timeShare: 1 / 8,
+  generate: (prng) => ({
+    nodes: 3,
+    faults: ['partition'],
+    faultIntervalSeconds: between(prng, 0.1, 0.3),
+    rate: 700,
+    concurrency: prng.pick([30, 45, 60]),
+    personality: {
+      ...randomDisk(prng),
+      network: {
+        ...reliableNetwork(prng),
+        latency: { minUs: 1_000, meanUs: prng.pick([10_000, 20_000, 40_000]), tailRatio: 0 },
+      },
+      client: fastClient,
+      wallSkewMs: 0,
+    },
+  }),
+};
+
 /** The profiles whose faults follow a schedule. */
 export const timedProfiles: readonly SimProfile[] = [
   swarm,
@@ -157,6 +183,7 @@ export const timedProfiles: readonly SimProfile[] = [
   members,
   messages,
   failover,
+  conflicts,
 ];
 export const simProfiles: readonly SimProfile[] = [...timedProfiles, roundsProfile];
 

@@ -23,6 +23,8 @@ export interface SimProfile {
   readonly changesMembers?: true;
   /** Its seeds end with a held fault (harness/faults/heldFault.ts). */
   readonly holdsFault?: true;
+  /** Its seeds last only this share of the time limit, unless their schedule is given. */
+  readonly timeShare?: number;
   generate(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];

@@ -140,6 +140,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
       ...(burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare) && { nodes: 3 }),
       faultInterval: faultIntervalSeconds,
       ...settings,
+      ...shortenedBy(simProfile, settings),
       seed,
       set: [...randomOptions(campaign, prng.fork('options')), ...(settings.set ?? [])],
       mix: {
@@ -172,6 +173,14 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     personality: { ...world, network },
     prng: prng.fork('world'),
   };
+}
+
+function shortenedBy(
+  { timeShare }: SimProfile,
+  { timeLimit, entries }: PlanSettings,
+): { timeLimit?: number } {
+  if (timeShare === undefined || timeLimit === undefined || entries !== undefined) return {};
+  return { timeLimit: timeShare * timeLimit };
 }
 
 /** A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing. */

@@ -36,7 +36,7 @@ export function loadedTarget(loaded: Loaded, given: string, settings: RunSetting
 function targetOf(loaded: Loaded, given: string, settings: RunSettings): SystemUnderTest {
   if ('system' in loaded) return databaseTarget(guardedSystem(loaded.system), given, settings);
   const target = testTarget(loaded, given, settings);
-  if (loaded.replicas) return withTransportKept(target, loaded.replicas);
+  if (loaded.replicas) return withTransportKept({ ...target, isLibrary: true }, loaded.replicas);
   return loaded.test.hosts === undefined ? target : withHostFaults(target, loaded.test.hosts);
 }
 

@@ -69,6 +69,32 @@ describe('defineReplicas', function () {
       assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
     });
 
+  it('finds a divergence that the next write would hide, and replays it', async () => {
+    // Of two writes with the same count, each replica keeps the one that it saw first.
+    const file = fileWith(`convergeSeconds: 1,
+      start(node) {
+        const cells = {};
+        node.onMessage(([key, theirs]) => { if (theirs.count > (cells[key]?.count ?? 0)) cells[key] = theirs; });
+        return cells;
+      },
+      operations: { add(cells, _, key, node) {
+        cells[key] = { by: node.name, count: (cells[key]?.count ?? 0) + 1 };
+        node.broadcast([key, cells[key]]);
+      } },
+      view: (cells, key) => cells[key] ?? null`);
+    const [failure] = (await errorOf(simulated(file, { seeds: 1, seed: 1, shrink: isLong }))).result.failures;
+    assert.deepEqual([failure?.profile, failure?.kind], ['conflicts', 'convergence']);
+    const replay = await runCommand(['sim', '--replay', failure!.folder!, '--exact', '--no-store']);
+    assert.equal(replay.code, 1, replay.stdout + replay.stderr);
+  });
+
+  it("loads a file that wasm-bindgen's glue requires", async () => {
+    written(folder(), 'snippet.cjs', 'exports.one = 1;');
+    written(folder(), 'glue.cjs', 'exports.at = __dirname + require(String.raw`./snippet.cjs`).one;');
+    const file = written(folder(), 'glued.mjs', `import './glue.cjs';\n${logs('faults: []')}`);
+    assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
+  });
+
   it('runs on real processes too', async () => {
     const options = { timeLimit: 1, rate: 30, faults: [], seed: 1, out: folder() };
     assert.equal((await verify(fileWith(''), options)).valid, true);
