@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { gradeUnit, programsOfUnit } from '../../../../harness/grading/calibration/gradeUnit.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 describe("the calibration of a teacher's unit", () => {
   const folder = temporaryFolder();
 
-  it('names the item that a mistake should lose, and keeps', async function () {
+  itLong('names the item that a mistake should lose, and keeps', async function () {
     needs(this, missingProgram('python3'));
     const unit = join(folder(), 'unit');
     const items = [{ id: 'starts', title: 'Starts', points: 1, tests: ['count-and-read'] }];
