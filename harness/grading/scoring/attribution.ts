@@ -81,12 +81,15 @@ function owns({ tests = [], random }: RubricItem, symptom: Symptom): boolean {
   return random === undefined && tests.some((name) => directedTestNamed(name)?.owns === symptom);
 }
 
-/** Whether one violation is sure to cost the item, was found under its settings, and discloses no hidden test there. */
+/** Whether one violation is sure to cost the item, and may move there. */
 function canPayFor(item: RubricItem, source: RubricItem): boolean {
+  return (item.policy ?? 'all') === 'all' && item.points > 0 && sharesSettings(item, source);
+}
+
+/** Whether a trial of `source` ran under the item's settings, and discloses no hidden test there. */
+export function sharesSettings(item: RubricItem, source: RubricItem): boolean {
   const { visibility = 'visible' } = source;
   return (
-    (item.policy ?? 'all') === 'all' &&
-    item.points > 0 &&
     item.program === source.program &&
     item.guarantee === source.guarantee &&
     isDeepStrictEqual(item.options, source.options) &&

@@ -4,6 +4,7 @@ import type { Pace } from '../../contract/pace.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
 import { chargedItems, excused, killsNodes, reportedOnce, runsEarly } from '../scoring/attribution.ts';
 import { Charges, withCharges } from '../scoring/charges.ts';
+import { withMeasurement, type MeasuredViolation } from '../scoring/measurement.ts';
 import { requireState } from '../scoring/stateRules.ts';
 import { asPrevented, provesUnavailable } from '../scoring/unavailability.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
@@ -64,6 +65,7 @@ class ItemsRun {
 
   /** By program, once it has been measured. */
   private readonly paces = new Map<string | undefined, Pace | undefined>();
+  private readonly measuredViolations = new Map<string | undefined, MeasuredViolation>();
   /** In the order in which they ran. */
   private readonly graded: ItemGrade[] = [];
 
@@ -112,7 +114,9 @@ class ItemsRun {
       const entered = grade.trials.filter(({ isCharged }) => isCharged === true).length;
       return withCharges(item, grade, this.chargesAgainst(item).slice(entered));
     });
-    return this.charges.withUncharged(reportedOnce(grades), this.rubric.items);
+    const violation = this.measuredViolations.get(program);
+    const charged = violation === undefined ? grades : withMeasurement(this.rubric, grades, violation);
+    return this.charges.withUncharged(reportedOnce(charged), this.rubric.items);
   }
 
   /** In the order in which they were found. A lack of durability is paid for once. */
@@ -156,7 +160,10 @@ class ItemsRun {
     const { trial, context } = measurement;
     const runs = trial && (await runPlanned(trial, context));
     const measured = runs?.at(-1);
-    if (measured?.outcome === 'violated') this.charges.add(measured, item, []);
+    if (measured?.outcome === 'violated') {
+      this.charges.add(measured, item, []);
+      this.measuredViolations.set(program, { trial: measured, source: item });
+    }
     this.paces.set(program, measured && paceFrom(measured, context.program));
     for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
   }

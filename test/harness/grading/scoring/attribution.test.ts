@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
+import type { GradedTrial, ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
 import type { Symptom } from '../../../../harness/contract/symptom.ts';
 import { unchargedLines } from '../../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
@@ -163,4 +163,53 @@ describe('a violation in a directed test', () => {
     assert.equal(statusesOf(owned), 'passed, failed');
     assert.deepEqual(unchargedLines(owned, gradeWords('en'), 'en'), []);
   });
+});
+
+describe('a violation while the pace is measured', () => {
+  const available = item('available', {
+    points: 6,
+    tests: ['leader-away', 'leader-down'],
+    policy: 'proportional',
+  });
+  const durable = item('durable', { points: 1, tests: ['forgets-after-kill'] });
+  const random = { ...faults, points: 3 };
+  const outage = { isUnavailable: true, symptoms: ['incomplete'] } as const;
+  type Failures = Readonly<
+    Record<string, Pick<GradedTrial, 'isUnavailable' | 'symptoms' | 'brokenInvariant'>>
+  >;
+  const stalls: Failures = { 'one-node-down': outage };
+  const rows: readonly (readonly [string, readonly RubricItem[], Failures, readonly number[]])[] = [
+    ['costs a share of availability', [available, durable, random], stalls, [4, 1, 3]],
+    ['costs that share once', [available, durable], { ...stalls, 'leader-away': outage }, [3, 1]],
+    ['is free if no item demands restarts', [available, random], stalls, [6, 3]],
+    [
+      'is free if no item demands a failover',
+      [{ ...available, tests: ['follower-down'] }, durable],
+      stalls,
+      [6, 1],
+    ],
+    [
+      'is free if the program pays for its restarts',
+      [available, durable],
+      { ...stalls, 'forgets-after-kill': { symptoms: ['lost-write'] } },
+      [6, 0],
+    ],
+    [
+      'goes to random runs if it breaks an invariant',
+      [available, durable, random],
+      { 'one-node-down': { brokenInvariant: 'election-safety' } },
+      [6, 1, 0],
+    ],
+  ];
+  for (const [name, items, failures, expected] of rows)
+    it(name, async () => {
+      const grades = await gradeWith({ runtime: 'sim', items }, (task) => {
+        const failure = failures[task.options.test ?? ''];
+        return recorded(failure === undefined ? 'correct' : 'stale', failure)(task);
+      });
+      assert.deepEqual(
+        grades.map(({ points }) => points),
+        expected,
+      );
+    });
 });
