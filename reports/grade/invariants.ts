@@ -2,6 +2,7 @@
 import type { GradedTrial } from '../../harness/contract/grading.ts';
 import { inEveryLanguage, phraseOf } from '../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
+import { invariantName } from '../story/invariantNames.ts';
 
 type Advice = readonly [rule: string, check: string];
 
@@ -89,8 +90,8 @@ export function invariantAdvice(
   ];
   return {
     why: {
-      en: `The nodes' state breaks the invariant ${kind}: ${explanation.en}.`,
-      es: `El estado de los nodos incumple el invariante ${kind} (${explanation.es}).`,
+      en: `The nodes' state breaks the invariant “${invariantName(kind, 'en')}”: ${explanation.en}.`,
+      es: `El estado de los nodos incumple el invariante «${invariantName(kind, 'es')}» (${explanation.es}).`,
     },
     advice: { en: rows(['Rule', 'Check'], en), es: rows(['Regla', 'Revisa'], es) },
   };

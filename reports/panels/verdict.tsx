@@ -8,6 +8,7 @@ import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
+import { invariantName } from '../story/invariantNames.ts';
 import { languages } from '../story/languages.ts';
 import { Advice } from './advice.tsx';
 import { Fact, type FactProps } from './fact.tsx';
@@ -149,7 +150,9 @@ export function headline({ view: { results, language = 'en' }, explanation }: Ve
   if (failure?.kind === stallKind) return words.stalled;
   if (failure)
     return visible(
-      failure.kind === 'crash' ? `${failure.node} ${words.crashed}` : `${words.invariant}: ${failure.kind}`,
+      failure.kind === 'crash'
+        ? `${failure.node} ${words.crashed}`
+        : `${words.invariant}: ${invariantName(failure.kind, language)}`,
     );
   if (results.valid === true) return capitalised(headlines.clean(ok + fail + info));
   if (results.valid === false) return capitalised(headlines.violated());

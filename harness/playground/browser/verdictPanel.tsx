@@ -6,6 +6,7 @@ import { visible } from '../../../reports/data/text.ts';
 import { Advice } from '../../../reports/panels/advice.tsx';
 import { validityClass, VerdictIcon } from '../../../reports/panels/validity.tsx';
 import { en } from '../../../reports/story/en.ts';
+import { invariantName } from '../../../reports/story/invariantNames.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import type { Sentences } from '../../../reports/story/sentences.ts';
 import type { Explanation } from '../../contract/explanation.ts';
@@ -75,7 +76,9 @@ function summaryOf(
   if (failure !== undefined)
     return {
       headline:
-        failure.kind === 'crash' ? words.crashed(failure.node) : `${words.invariant}: ${failure.kind}`,
+        failure.kind === 'crash'
+          ? words.crashed(failure.node)
+          : `${words.invariant}: ${invariantName(failure.kind, language)}`,
       what: `${failure.explanation}.`,
     };
   const why = capitalised(gaps[0]?.text ?? reasons[0] ?? '');

@@ -12,6 +12,7 @@ import { objectCheckers } from '../../../harness/checkers/objects/index.ts';
 import { specs } from '../../../harness/specs/index.ts';
 import { models } from '../../../nodes/index.ts';
 import { checkName } from '../../../reports/story/checkNames.ts';
+import { invariantName } from '../../../reports/story/invariantNames.ts';
 import { assertSpanish } from './spanish.ts';
 
 const familyOf = (command: Command): Command[] => [command, ...command.commands.flatMap(familyOf)];
@@ -86,6 +87,14 @@ describe('Spanish', () => {
     const ofSpecs = specs.flatMap((spec) => objectCheckers(spec)).map(({ name }) => name);
     assert.deepEqual(
       [...ofModels, ...ofSpecs].filter((check) => checkName(check, 'es') === check),
+      [],
+    );
+  });
+
+  it('names every invariant of the models', () => {
+    const kinds = models.flatMap(({ invariants }) => invariants.map(({ name }) => name));
+    assert.deepEqual(
+      kinds.filter((kind) => invariantName(kind, 'es') === kind),
       [],
     );
   });

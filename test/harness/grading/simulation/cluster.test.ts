@@ -50,10 +50,7 @@ describe('grading a cluster in virtual time', () => {
       assert.deepEqual(summary(grades[0]), ['durable passed, sim held', 'faults failed, sim violated']);
       const [charged] = grades[0]?.items[1]?.trials ?? [];
       assert.match(charged?.repeat ?? '', /--test forgets-after-kill/);
-      assert.match(
-        textIn(charged?.why ?? '', 'en'),
-        /breaks the invariant (election-safety|one-vote-per-term)/,
-      );
+      assert.match(textIn(charged?.why ?? '', 'en'), /breaks the invariant “one (leader|vote) per term”/);
     });
 
     itLong('charges a correct program nothing', async () => {
