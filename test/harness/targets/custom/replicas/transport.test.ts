@@ -18,9 +18,11 @@ describe('defineReplicas', function () {
   for (const liberty of ['loses', 'duplicates', 'reorders'])
     it(`${liberty} messages if it may, and does nothing else to them`, async () => {
       const file = fileWith(`transport: { ${liberty}: true }`);
-      const { result } = await errorOf(simulated(file, { shrink: false }));
+      // With a fixed concurrency, every seed goes to the profiles with long faults.
+      const concurrency = 6;
+      const { result } = await errorOf(simulated(file, { concurrency, shrink: false }));
       assert.equal(result.failures[0]?.kind, 'convergence');
-      await simulated(file, { seeds: passingSeeds, set: { repair: liberty } });
+      await simulated(file, { concurrency, seeds: passingSeeds, set: { repair: liberty } });
     });
 
   it('kills replicas only if messages may be lost', async () => {
