@@ -7,9 +7,10 @@
  * relying on it.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, sep } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
+import type { FileUse } from './fileLimits.ts';
 import { cutPower, type FileAtRisk, type PowerCut } from './powerCut.ts';
 
 export class VirtualFile {
@@ -96,14 +97,19 @@ export class VirtualFiles {
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
     this.folder = folder;
-    this.directories = directories;
-    for (const directory of [folder, ...directories])
+    this.directories = directories.map((directory) => this.locate(directory));
+    for (const directory of [folder, ...this.directories])
       for (let at = directory; !this.entries.has(at); at = dirname(at)) this.entries.set(at, 'directory');
+  }
+
+  /** Normalises a path as the program's own calls do. On Windows, `/data` is on the program's drive. */
+  locate(path: string): string {
+    return resolve(this.folder, path);
   }
 
   /** Makes the real folders of the program's packages visible too. */
   expose(packages: readonly string[]): void {
-    this.packages = packages;
+    this.packages = [...new Set([...this.packages, ...packages])];
   }
 
   get(path: string): Entry | null {
@@ -141,6 +147,13 @@ export class VirtualFiles {
 
   sync(): void {
     for (const entry of this.entries.values()) if (entry instanceof VirtualFile) entry.sync();
+  }
+
+  uses(): readonly FileUse[] {
+    return [...this.entries].map(([path, entry]) => {
+      const size = entry instanceof VirtualFile ? entry.content.length : 0;
+      return { path, size, usedBytes: size };
+    });
   }
 
   losePower(cut: PowerCut): DiskLoss {

@@ -1,5 +1,6 @@
 /** The file system of a user's client, in which it can read the folders of the nodes, as it can in a real run. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { parse, sep } from 'node:path';
 import type { NodeId } from '../base/ids.ts';
 import { orElse } from '../base/orElse.ts';
 import { VirtualFile, VirtualFiles, type Entry } from './files.ts';
@@ -14,6 +15,11 @@ export type Peek = (folder: FolderName, rest: string) => Buffer | string[] | nul
 const mounted = /^\/nodes\/(n\d+)\/(program|data)(\/.*)?$/s;
 const inDataFolder = /^\/data(?=\/|$)(.*)/s;
 
+/** An absolute path without the drive and the backslashes that it has on Windows. */
+function asPosix(path: string): string {
+  return `/${path.slice(parse(path).root.length).replaceAll(sep, '/')}`;
+}
+
 export function mountOf(node: NodeId, folder: FolderName): string {
   return `/nodes/${node}/${folder}`;
 }
@@ -22,7 +28,8 @@ export function peekOnDisk(path: string): ReturnType<Peek> {
   return orElse(() => (statSync(path).isDirectory() ? readdirSync(path).sort() : readFileSync(path)), null);
 }
 
-export function peekInto(files: VirtualFiles, path: string): ReturnType<Peek> {
+export function peekInto(files: VirtualFiles, given: string): ReturnType<Peek> {
+  const path = files.locate(given);
   const entry = files.get(path);
   return entry === 'directory' ? files.list(path) : (entry?.content ?? null);
 }
@@ -47,7 +54,7 @@ export class NodeFolders extends VirtualFiles {
   }
 
   override get(path: string): Entry | null {
-    if (!mounted.test(path)) return this.getUnmounted(path);
+    if (!mounted.test(asPosix(path))) return this.getUnmounted(path);
     const found = this.peek(path);
     if (found === null) return null;
     return Array.isArray(found) ? 'directory' : new LiveFile(() => this.peek(path), this.nodes);
@@ -56,7 +63,7 @@ export class NodeFolders extends VirtualFiles {
   override set(path: string, entry: Entry | null): void {
     const [draft, rest] = this.draftAt(path);
     if (draft !== undefined && rest !== undefined) return draft.set(rest, entry);
-    if (draft !== undefined || mounted.test(path)) this.nodes.refuse();
+    if (draft !== undefined || mounted.test(asPosix(path))) this.nodes.refuse();
     super.set(path, entry);
   }
 
@@ -76,11 +83,11 @@ export class NodeFolders extends VirtualFiles {
   }
 
   private draftAt(path: string): readonly [draft: FolderDraft | undefined, rest: string | undefined] {
-    return [this.nodes.draft(), inDataFolder.exec(path)?.[1]];
+    return [this.nodes.draft(), inDataFolder.exec(asPosix(path))?.[1]];
   }
 
   private peek(path: string): ReturnType<Peek> {
-    const [, node = '', folder, rest = ''] = mounted.exec(path) ?? [];
+    const [, node = '', folder, rest = ''] = mounted.exec(asPosix(path)) ?? [];
     return this.nodes.peekOf(node)?.(folder as FolderName, rest) ?? null;
   }
 }

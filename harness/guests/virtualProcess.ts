@@ -127,7 +127,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.end();
     for (const [path, entry] of prepared ?? []) {
       if (entry instanceof VirtualFile) entry.sync();
-      this.files.set(dataDirectory + path, entry);
+      this.files.set(this.files.locate(dataDirectory + path), entry);
     }
     const { create, transport, stdin } = this.setup;
     const instance: Instance = { backlog: null, unread: '', isTerminating: false };

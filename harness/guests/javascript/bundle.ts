@@ -1,7 +1,7 @@
 /** Compiles a program and its packages into one script, which runs in many contexts. */
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { dirname, extname, relative, resolve } from 'node:path';
+import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import * as esbuild from 'esbuild';
@@ -11,12 +11,16 @@ import { orElse } from '../../base/orElse.ts';
 import { joined, message, phrase } from '../../contract/messages/index.ts';
 import { loadFailure } from '../loadFailure.ts';
 import { Unsupported } from '../machine.ts';
+import type { CommonJs, Require } from './commonJs.ts';
+import { loadRealHandle } from './fs.ts';
 import { packageFolders } from './packageFiles.ts';
-import { saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
+import { lineBreaksOf, saysStrict, splitSloppyFiles, withOwnDirectives } from './sloppyFiles.ts';
 import { bundleName, ProbedCode } from './source/probedCode.ts';
 
+export type Main = (builtIn: Require, modules: CommonJs) => Promise<void>;
+
 export interface Bundle {
-  /** Evaluates to `async function (builtIn)`. */
+  /** Evaluates to a `Main`. */
   readonly script: Script;
   readonly probed: ProbedCode;
   /** The folders of the bundled packages. */
@@ -46,6 +50,7 @@ export async function bundle(
   entry: string,
   { isLibrary = false, isProbed = !isLibrary }: BundleOptions = {},
 ): Promise<Bundle> {
+  await loadRealHandle();
   const folder = dirname(entry);
   const rejected: string[] = [];
   const built = esbuild.build({
@@ -65,6 +70,8 @@ export async function bundle(
     },
     ...{ sourcemap: 'external', sourcesContent: false, outfile: 'program.js', logLevel: 'silent' },
     absWorkingDir: folder,
+    // A context cannot import, so a computed `import()` becomes a `require`.
+    supported: { 'dynamic-import': false },
     ...{ ignoreAnnotations: true, keepNames: true, metafile: true },
     plugins: [builtIns(folder, rejected, isLibrary), fileIdentity(entry)],
   });
@@ -97,18 +104,43 @@ function scriptOf(built: string, entry: string, { inputs }: Metafile): Script {
   const isStrictFile = (path: string): boolean =>
     /\.[cm]?tsx?$/.test(path) ||
     saysStrict(orElse(() => readFileSync(resolve(dirname(entry), path), 'utf8'), ''));
-  const code = withOwnDirectives(built, isStrictFile);
+  const code = withOwnDirectives(withGuestModules(built, entry, inputs), isStrictFile);
   // Files without exports are not wrapped. They share one scope with the ES modules, and may assign to undeclared variables.
   const unwrapped = files.filter(([, { format }]) => format !== 'cjs');
   const isStrict =
     unwrapped.length > 0 && unwrapped.every(([path, { format }]) => format === 'esm' || isStrictFile(path));
   const { strict, sloppy } = isStrict ? splitSloppyFiles(code) : { strict: code, sloppy: '[]' };
   const main = JSON.stringify({ id: '.', filename: entry, path: dirname(entry), paths: [], exports: {} });
-  const head = `${isStrict ? '"use strict";' : ''} const __builtIn = require, __main = ${main};`;
-  const program = `async function (require) { ${head}\n${strict}\n}`;
+  const unwrappedPaths = JSON.stringify(unwrapped.map(([path]) => resolve(dirname(entry), path)));
+  const head = [
+    isStrict ? '"use strict";' : '',
+    `const __main = ${main}; __modules.begin(__main, ${unwrappedPaths});`,
+    // Only `eval` reaches this one.
+    `var require = __modules.requireOf(${JSON.stringify(entry)});`,
+  ];
+  const program = `async function (__builtIn, __modules) { ${head.join(' ')}\n${strict}\n}`;
   // The files that are not strict come after the rest, so their line numbers are higher by the length of the bundle.
   const source = `((__sloppy) => ${program})(${sloppy})`;
   return new Script(source, { filename: bundleName, lineOffset: -1 });
+}
+
+/** Hands the work of esbuild's helpers to `CommonJs`, and gives each file its own `require`. No line moves. */
+function withGuestModules(code: string, entry: string, inputs: Metafile['inputs']): string {
+  const folder = dirname(entry);
+  const define = `var __commonJS = (wrapper) => __modules.define(${JSON.stringify(folder)}, wrapper);`;
+  const linked = code
+    .replace(/^var __commonJS = [^]*?^\};/m, (helper) => define + lineBreaksOf(helper))
+    .replace(/throw new Error\("Module not found in bundle: " \+ (\w+)\)/, '__modules.refuse($1)');
+  // Unless the helper precedes the first file, its name may be that of a package's own function.
+  if (!/^var __require = /m.test(code.slice(0, code.search(/^\/\/ /m)))) return linked;
+  let file: string | undefined;
+  return linked.replaceAll(/^\/\/ (.*)|(?<![\w$.'"])__require(?![\w$]|:)/gm, (found, comment?: string) => {
+    // esbuild puts a comment with its path before each file.
+    if (comment !== undefined && Object.hasOwn(inputs, comment)) file = resolve(folder, comment);
+    return comment !== undefined || file === undefined
+      ? found
+      : `__modules.requireOf(${JSON.stringify(file)})`;
+  });
 }
 
 /**
@@ -148,7 +180,9 @@ function builtIns(folder: string, rejected: string[], isLibrary: boolean): Plugi
 function fileIdentity(entry: string): Plugin {
   const setup = (build: PluginBuild): void =>
     build.onLoad({ filter: /./, namespace: 'file' }, async ({ path }) => {
-      if (/\.(json|node)$/.test(path)) return undefined;
+      if (path.endsWith('.json')) return undefined;
+      if (path.endsWith('.node'))
+        return { contents: `module.exports = __modules.unsupported(${JSON.stringify(basename(path))});` };
       const text = readFileSync(path, 'utf8');
       const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
       if (!/__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/.test(text))
@@ -164,6 +198,7 @@ function fileIdentity(entry: string): Plugin {
         __filename: file,
         __dirname: directory,
         'import.meta': JSON.stringify(meta),
+        'import.meta.resolve': '__modules.resolveImport',
         'require.main': path === entry ? 'module' : '__main',
         'require.main.filename': JSON.stringify(entry),
         'require.main.path': JSON.stringify(dirname(entry)),

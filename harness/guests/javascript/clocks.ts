@@ -2,7 +2,7 @@
 import { promisify } from 'node:util';
 import type { Machine } from '../machine.ts';
 import type { Global } from './realm.ts';
-import { rejectMissing } from './unsupported.ts';
+import { guard, guardAs } from './unsupported.ts';
 
 type Callback = (...args: unknown[]) => void;
 
@@ -114,7 +114,9 @@ export class Clocks {
       AbortSignal: new Proxy(AbortSignal, {
         get: (target, name): unknown => (name === 'timeout' ? timeout : Reflect.get(target, name)),
       }),
-      performance: rejectMissing(
+      performance: guardAs(
+        this.machine,
+        'performance',
         // undici records its requests, but nothing can read the entries.
         {
           now: () => this.uptimeMs(),
@@ -122,7 +124,6 @@ export class Clocks {
           markResourceTiming: () => undefined,
         },
         performance,
-        (name) => this.machine.unsupported(`performance.${name}`),
       ),
     });
     for (const name of ['wait', 'waitAsync'])
@@ -189,6 +190,11 @@ class Timer {
   #isClosed = false;
   #number: number | undefined;
 
+  static {
+    const real = setTimeout(() => undefined).close();
+    guard(this.prototype, real, (name, timer) => timer.#setup.machine.unsupported(`Timeout.${name}`));
+  }
+
   constructor(setup: TimerSetup) {
     this.#setup = setup;
   }
@@ -220,6 +226,10 @@ class Timer {
 
   hasRef(): boolean {
     return true;
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
   }
 
   [Symbol.toPrimitive](): number {

@@ -11,6 +11,15 @@ const scriptName = /\.[cm]?[jt]s$/;
 /** Options of the runners that take a value. Their usual use is to load TypeScript, which the bundler does anyway. */
 const loaderFlags = /^(-r|--require|--import|--loader|--experimental-loader)$/;
 const typeScriptLoaders = /(^|\/node_modules\/)(tsx|ts-node|esbuild-register|source-map-support)\b/;
+/** Options that do not change what a program computes, or that turn on what the guest has anyway. */
+const harmlessFlags = [
+  /^--(no-warnings|no-deprecation|disable-warning=.*|trace-(warnings|deprecation|uncaught|exit))$/,
+  /^--(enable-source-maps|inspect(=.*)?|watch|watch-preserve-output|unhandled-rejections=(throw|strict))$/,
+  /^--(max-(old|semi)-space-size|stack-trace-limit|dns-result-order)=/,
+  /^--experimental-((strip|transform)-types|(json-)?modules|(detect|require)-module|specifier-resolution=node|fetch)$/,
+  // Those of ts-node and tsx.
+  /^(-T|--(transpile-only|transpileOnly|esm|files|swc|no-cache))$/,
+];
 
 export function parseCommand([first = '', ...rest]: readonly string[], folder: string): Launch | null {
   const name = basename(first);
@@ -32,15 +41,22 @@ export function isNamesakeOfNode([first = '', ...rest]: readonly string[]): bool
   return first.endsWith('/node') && !isAbsolute(first) && !rest.some((word) => scriptName.test(word));
 }
 
-function parseRunner([word, ...rest]: readonly string[], folder: string): Launch | null {
-  if (word === undefined || word === '-e' || word === '--eval') return null;
-  if (!word.startsWith('-')) return launchOf(resolve(folder, word), rest);
+function parseRunner(words: readonly string[], folder: string): Launch | null {
+  const [script, ...args] = skipOptions(words);
+  return script === undefined ? null : launchOf(resolve(folder, script), args);
+}
+
+/** The words from the script on; none if there is no script. Throws Unsupported for an option that may matter. */
+export function skipOptions([word, ...rest]: readonly string[]): readonly string[] {
+  if (word === undefined || word === '-e' || word === '--eval') return [];
+  if (word === '--') return rest;
+  if (!word.startsWith('-')) return [word, ...rest];
+  if (harmlessFlags.some((flags) => flags.test(word.replaceAll('_', '-')))) return skipOptions(rest);
   const [flag = '', value] = word.split('=');
-  if (flag === '--env-file') throw new Unsupported(flag);
-  if (!loaderFlags.test(flag)) return parseRunner(rest, folder);
+  if (!loaderFlags.test(flag)) throw new Unsupported(flag);
   const loader = value ?? rest.shift() ?? '';
   if (!typeScriptLoaders.test(loader)) throw new Unsupported(`${flag} ${loader}`);
-  return parseRunner(rest, folder);
+  return skipOptions(rest);
 }
 
 /** `npm start` or `npm run NAME`, if the script is a single command without shell syntax. */

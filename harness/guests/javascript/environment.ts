@@ -1,9 +1,11 @@
 /** One guest's view of Node: its globals, its `process` object and its built-in modules. */
+import { isBuiltin } from 'node:module';
 import { resolve } from 'node:path';
 import { EventEmitter } from 'node:events';
 import type { Machine } from '../machine.ts';
 import { Clocks } from './clocks.ts';
-import { userId } from './fsSync.ts';
+import { CommonJs } from './commonJs.ts';
+import { userId } from './fileStats.ts';
 import { createModule, type ModuleParts } from './modules.ts';
 import { createFetch } from './network/fetch.ts';
 import { NetworkHost } from './network/host.ts';
@@ -11,14 +13,26 @@ import type { Http } from './network/http.ts';
 import { Realm, type Global } from './realm.ts';
 import { SharedObjects } from './sharedObjects.ts';
 import { createStdio, type Stdio } from './stdio.ts';
-import { rejectMissing, unsupportedValue } from './unsupported.ts';
+import { guardAs, unsupportedValue } from './unsupported.ts';
 import type { ProbedCode } from './source/probedCode.ts';
 import { Tracer } from './source/tracer.ts';
 
-/** Node's globals that are classes. Those that a realm lacks do real I/O or finish in real time. */
-const globalClasses = Object.getOwnPropertyNames(globalThis).filter((name) => /^[A-Z]/.test(name));
-/** A worker has these because it is a child process. A guest is not one. */
-const ipc = { send: undefined, disconnect: undefined };
+/**
+ * Node's globals. Those that a realm lacks do real I/O or finish in real time. Plain data is what a library has left in this
+ * process, and `gc` comes from a flag.
+ */
+const nodeGlobals = Object.getOwnPropertyNames(globalThis).filter((name) => {
+  if (!/^[a-z]/.test(name)) return /^[A-Z]/.test(name);
+  const descriptor = Object.getOwnPropertyDescriptor(globalThis, name)!;
+  return name !== 'gc' && ('get' in descriptor || typeof descriptor.value === 'function');
+});
+
+/** Members of `process` that depend on how it was started. A worker is a child process with flags, and a guest is not. */
+const unsetMembers = [
+  ...['send', 'disconnect', 'connected', 'channel', 'exitCode', 'mainModule', 'domain', 'sourceMapsEnabled'],
+  ...['noDeprecation', 'throwDeprecation', 'traceDeprecation', 'noProcessWarnings', 'traceProcessWarnings'],
+];
+const unset = Object.fromEntries(unsetMembers.map((name) => [name, undefined]));
 
 export class Environment implements ModuleParts {
   readonly machine: Machine;
@@ -28,6 +42,7 @@ export class Environment implements ModuleParts {
   readonly stdio: Stdio;
   readonly tracer: Tracer;
   readonly process: EventEmitter;
+  readonly commonJs: CommonJs;
   private readonly shared = new SharedObjects();
   private readonly modules = new Map<string, unknown>();
 
@@ -40,6 +55,7 @@ export class Environment implements ModuleParts {
     this.network = new NetworkHost(machine, this.clocks, realm, this.tracer);
     this.stdio = createStdio(machine, this.tracer);
     this.process = this.createProcess();
+    this.commonJs = new CommonJs(this);
     this.clocks.install(global);
     compileAtOnce(global, machine);
     const prng = machine.prng.fork('Math.random');
@@ -47,7 +63,10 @@ export class Environment implements ModuleParts {
     Object.assign(global, { process: this.process, console: this.stdio.console });
     realm.defineLazily('crypto', () => (this.require('crypto') as { webcrypto: unknown }).webcrypto);
     realm.defineLazily('fetch', () => createFetch(this.network, this.require('http') as Http));
-    for (const name of globalClasses.filter((one) => !(one in global)))
+    if (nodeGlobals.includes('navigator')) realm.defineLazily('navigator', () => createNavigator(machine));
+    // It needs an option of Node.
+    if (nodeGlobals.includes('localStorage')) realm.defineLazily('localStorage', () => undefined);
+    for (const name of nodeGlobals.filter((one) => !(one in global)))
       realm.defineLazily(name, () => unsupportedValue(machine, name));
   }
 
@@ -86,7 +105,7 @@ export class Environment implements ModuleParts {
       throw new Error('the process has exited');
     };
     const memory = { rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 };
-    Object.assign(guestProcess, ipc, {
+    Object.assign(guestProcess, unset, {
       ...{ stdin, stdout, stderr, platform, arch, version, versions, release, execPath, exit },
       ...{ title: 'node', argv0: 'node', ppid: 1, config: process.config, features: process.features },
       argv: [execPath, machine.script, ...machine.args],
@@ -102,10 +121,18 @@ export class Environment implements ModuleParts {
       nextTick: process.nextTick.bind(process),
       memoryUsage: Object.assign(() => memory, { rss: () => 0 }),
       emitWarning: (warning: unknown) => machine.write('stderr', `Warning: ${String(warning)}\n`),
-      getBuiltinModule: this.require,
+      getBuiltinModule: (name: string) => (isBuiltin(name) ? this.require(name) : undefined),
     });
-    return rejectMissing(guestProcess, process, (name) => machine.unsupported(`process.${name}`));
+    return guardAs(machine, 'process', guestProcess, process);
   }
+}
+
+/** Packages read it to tell Node from a browser. */
+function createNavigator(machine: Machine): object {
+  const real = Reflect.get(globalThis, 'navigator') as { userAgent: string; platform: string };
+  const { userAgent, platform } = real;
+  const own = { userAgent, platform, hardwareConcurrency: 1, language: 'en-US', languages: ['en-US'] };
+  return guardAs(machine, 'navigator', own, real);
 }
 
 interface Wasm {

@@ -8,7 +8,7 @@ import { message } from '../../contract/messages/index.ts';
 import { sampleUs, type Latency } from '../../simulator/latency.ts';
 import type { Machine } from '../machine.ts';
 import { SyncFs } from './fsSync.ts';
-import { unsupportedValue } from './unsupported.ts';
+import { guardAs, unsupportedValue } from './unsupported.ts';
 import type { Realm } from './realm.ts';
 import type { Stdio } from './stdio.ts';
 
@@ -31,12 +31,21 @@ const handleMethods = {
     read: 'read',
     write: 'write',
     writev: 'writev',
-    close: 'close',
     readFile: 'readFile',
     writeFile: 'writeFile',
   },
   ...{ appendFile: 'appendFile', sync: 'fsync', datasync: 'fdatasync', truncate: 'ftruncate', stat: 'fstat' },
 };
+
+let realHandle: object | undefined;
+
+/** Must precede the first guest. Node does not export the class of a FileHandle, so one has to be opened. */
+export async function loadRealHandle(): Promise<void> {
+  if (realHandle !== undefined) return;
+  const handle = await realFs.promises.open(process.execPath);
+  await handle.close();
+  realHandle = handle;
+}
 
 type Later = (name: string, args: readonly unknown[], done: Done) => void;
 
@@ -115,14 +124,13 @@ export function createFs(machine: Machine, stdio: Stdio, realm: Realm): Record<s
     fs,
   });
 
+  for (const name of ['realpath', 'realpathSync']) Object.assign(fs[name]!, { native: fs[name] });
+  const handlePrototype = guardAs(machine, 'FileHandle', {}, realHandle!);
   const handleOf = (fd: unknown): object => ({
-    fd,
-    ...Object.fromEntries(
-      Object.entries(handleMethods).map(([method, name]) => [method, callAsync.bind(null, name, fd)]),
-    ),
+    __proto__: handlePrototype,
+    ...handleMembers(fd, callAsync),
     createWriteStream: (options?: object) => streams.createWriteStream('', { ...options, fd }),
     createReadStream: (options?: object) => streams.createReadStream('', { ...options, fd: fd as number }),
-    readLines: unsupportedValue(machine, 'FileHandle.readLines'),
   });
   const promises = {
     ...Object.fromEntries(
@@ -134,5 +142,17 @@ export function createFs(machine: Machine, stdio: Stdio, realm: Realm): Record<s
     constants: realFs.constants,
     open: (...args: unknown[]) => callAsync('open', ...args).then(handleOf),
   };
-  return Object.assign(fs, streams, { promises });
+  return Object.assign(fs, streams, { promises, Dirent: realFs.Dirent });
+}
+
+function handleMembers(
+  fd: unknown,
+  callAsync: (name: string, ...args: unknown[]) => Promise<unknown>,
+): object {
+  const methods = Object.entries(handleMethods).map(
+    ([method, name]) => [method, callAsync.bind(null, name, fd)] as const,
+  );
+  let closing: Promise<unknown> | undefined;
+  const close = (): Promise<unknown> => (closing ??= callAsync('close', fd));
+  return { fd, ...Object.fromEntries(methods), close, [Symbol.asyncDispose]: close };
 }

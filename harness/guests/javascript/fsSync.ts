@@ -3,8 +3,10 @@ import { constants } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { message } from '../../contract/messages/index.ts';
+import { FileMeter } from '../fileLimits.ts';
 import { VirtualFile, type Entry } from '../files.ts';
 import type { Machine } from '../machine.ts';
+import { direntOf, Stats, userId } from './fileStats.ts';
 
 type Path = string | Buffer | URL;
 type Data = string | NodeJS.ArrayBufferView;
@@ -14,15 +16,16 @@ type Options =
   | { encoding?: BufferEncoding | null; flag?: string; flush?: boolean; mode?: unknown };
 
 interface OpenFile {
+  readonly path: string;
   readonly entry: Entry;
   readonly flags: number;
   position: number;
 }
 
-const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_SYNC, O_DSYNC } = constants;
+const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND } = constants;
+// Node on Windows does not export these.
+const { O_SYNC = 0x4000000, O_DSYNC = O_SYNC } = constants as Partial<typeof constants>;
 
-/** The user and the group of every process and file. */
-export const userId = 1000;
 const umask = 0o022;
 
 const errorTexts = {
@@ -56,6 +59,7 @@ const bytesOf = (data: Data, encoding?: BufferEncoding | null): Buffer =>
 export class SyncFs {
   readonly #machine: Machine;
   readonly #open = new Map<number, OpenFile>();
+  readonly #meter = new FileMeter();
   #lastFd = 2;
 
   constructor(machine: Machine) {
@@ -77,7 +81,7 @@ export class SyncFs {
     if (entry === null) fail('ENOENT', 'open', path);
     if (entry === 'directory' && flags & (O_WRONLY | O_RDWR)) fail('EISDIR', 'open', path);
     if (entry !== 'directory' && flags & O_TRUNC) entry.truncate(0);
-    this.#open.set(++this.#lastFd, { entry, flags, position: 0 });
+    this.#open.set(++this.#lastFd, { path, entry, flags, position: 0 });
     return this.#lastFd;
   }
 
@@ -106,6 +110,7 @@ export class SyncFs {
     const [open, file] = this.#file(fd, 'write');
     if ((open.flags & (O_WRONLY | O_RDWR)) === 0) fail('EBADF', 'write');
     const at = open.flags & O_APPEND ? file.content.length : (position ?? open.position);
+    this.#requireRoom(open.path, file, at + buffer.length);
     file.write(buffer, at);
     if (position === null) open.position = at + buffer.length;
     if (open.flags & (O_SYNC | O_DSYNC)) this.fsync(fd);
@@ -126,11 +131,13 @@ export class SyncFs {
   }
 
   ftruncate(fd: number, size = 0): void {
-    this.#file(fd, 'ftruncate')[1].truncate(size);
+    const [{ path }, file] = this.#file(fd, 'ftruncate');
+    this.#requireRoom(path, file, size);
+    file.truncate(size);
   }
 
   fstat(fd: number): object {
-    return statsOf(this.#open.get(fd)?.entry ?? fail('EBADF', 'fstat'), this.#machine);
+    return new Stats(this.#open.get(fd)?.entry ?? fail('EBADF', 'fstat'), this.#machine);
   }
 
   readFile(target: Path | number, options?: Options): Buffer | string {
@@ -160,8 +167,8 @@ export class SyncFs {
     this.writeFile(target, data, { flag: 'a', ...optionsOf(options) });
   }
 
-  copyFile(from: Path, to: Path): void {
-    this.writeFile(to, this.readFile(from));
+  copyFile(from: Path, to: Path, mode = 0): void {
+    this.writeFile(to, this.readFile(from), { flag: mode & constants.COPYFILE_EXCL ? 'wx' : 'w' });
   }
 
   truncate(path: Path, size = 0): void {
@@ -193,9 +200,10 @@ export class SyncFs {
     return this.#existing(path, 'realpath')[0];
   }
 
-  stat(path: Path, { throwIfNoEntry = true } = {}): object | undefined {
+  stat(path: Path, { throwIfNoEntry = true, bigint = false } = {}): object | undefined {
+    if (bigint) this.#machine.unsupported('fs.stat({ bigint })');
     return throwIfNoEntry || this.exists(path)
-      ? statsOf(this.#existing(path, 'stat')[1], this.#machine)
+      ? new Stats(this.#existing(path, 'stat')[1], this.#machine)
       : undefined;
   }
 
@@ -208,7 +216,13 @@ export class SyncFs {
     const [path] = this.#existing(given, 'scandir');
     const names = this.#machine.files().list(path);
     return options?.withFileTypes === true
-      ? names.map((name) => ({ name, ...this.stat(join(path, name)) }))
+      ? names.map((name) =>
+          direntOf(
+            name,
+            this.#existing(join(path, name), 'scandir')[1],
+            typeof given === 'string' ? given : path,
+          ),
+        )
       : names;
   }
 
@@ -269,6 +283,15 @@ export class SyncFs {
     files.set(path, entry);
   }
 
+  #requireRoom(path: string, file: VirtualFile, size: number): void {
+    const added = Math.max(0, size - file.content.length);
+    const excess = this.#meter.excessAfter(added, () => [
+      ...this.#machine.files().uses(),
+      { path, size, usedBytes: added },
+    ]);
+    if (excess !== undefined) this.#machine.unsupported(excess);
+  }
+
   #requirePower(): void {
     if (!this.#machine.losesPowerAtCall()) return;
     this.#machine.exit('lost power');
@@ -314,22 +337,4 @@ function rangeOf(
 
 function bitsOf(mode: unknown): number {
   return (typeof mode === 'string' ? parseInt(mode, 8) : Number(mode)) & 0o777;
-}
-
-function statsOf(entry: Entry, machine: Machine): object {
-  const isFile = entry !== 'directory';
-  const stats = {
-    size: isFile ? entry.content.length : 0,
-    mode: isFile ? constants.S_IFREG | (entry.mode ?? 0o644) : constants.S_IFDIR | 0o755,
-    uid: userId,
-    gid: userId,
-    isFile: () => isFile,
-    isDirectory: () => !isFile,
-    isSymbolicLink: () => false,
-  };
-  for (const name of ['atime', 'mtime', 'ctime', 'birthtime'].flatMap((time) => [time, `${time}Ms`]))
-    Object.defineProperty(stats, name, {
-      get: () => machine.unsupported(message('file-property', { name }).text),
-    });
-  return stats;
 }

@@ -1,14 +1,15 @@
 /** JavaScript and TypeScript on Node's API. Each incarnation of a node gets a fresh `node:vm` context. */
 import { inspect } from 'node:util';
 import type { Guest, Language, Machine } from '../machine.ts';
-import { bundle, type Bundle } from './bundle.ts';
-import { parseCommand } from './command.ts';
+import { bundle, type Bundle, type Main } from './bundle.ts';
+import { parseCommand, skipOptions } from './command.ts';
 import { Environment } from './environment.ts';
 import { withPackages } from './packageFiles.ts';
 
 export const javascript: Language = {
   parse: parseCommand,
-  async load(script) {
+  async load(script, { env }) {
+    skipOptions(env['NODE_OPTIONS']?.match(/\S+/g) ?? []);
     const bundled = await bundle(script);
     return (machine) => guestOf(bundled, withPackages(machine, bundled.packages));
   },
@@ -51,9 +52,10 @@ export function guestOf(
 
   return {
     run() {
-      const main = script.runInContext(realm.global) as (require: (name: string) => unknown) => Promise<void>;
+      const main = script.runInContext(realm.global) as Main;
+      const start = (): Promise<void> => main(require, environment.commonJs);
       // Node evaluates an ES module in a promise job, so its promises settle before its first `nextTick`.
-      const running = isModule ? Promise.resolve(require).then(main) : main(require);
+      const running = isModule ? Promise.resolve().then(start) : start();
       running.catch((error: unknown) => uncaught(error, 'uncaughtException'));
     },
     input: (bytes) => void stdio.stdin.push(bytes),

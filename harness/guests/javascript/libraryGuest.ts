@@ -1,7 +1,7 @@
 /** A JavaScript module that the harness calls into, such as a client adapter. Like a program, it sees only the virtual machine. */
 import { NotApplied, Rejected } from '../../contract/definiteErrors.ts';
 import type { Guest, Machine } from '../machine.ts';
-import { bundle, exportsModule, type Bundle } from './bundle.ts';
+import { bundle, exportsModule, type Bundle, type Main } from './bundle.ts';
 import { Environment } from './environment.ts';
 import { guestOf } from './language.ts';
 import { withPackages } from './packageFiles.ts';
@@ -52,10 +52,8 @@ function evaluate(
   provided: Readonly<Record<string, unknown>>,
   onError: (error: unknown) => void,
 ): void {
-  const main = script.runInContext(environment.realm.global) as (
-    require: (name: string) => unknown,
-  ) => Promise<void>;
-  main((name) => provided[name] ?? environment.require(name)).catch(onError);
+  const main = script.runInContext(environment.realm.global) as Main;
+  main((name) => provided[name] ?? environment.require(name), environment.commonJs).catch(onError);
 }
 
 /** Like `loadLibrary`, for a node: `serve` is given the default export, and an uncaught error is a crash. */

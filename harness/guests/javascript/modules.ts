@@ -3,6 +3,7 @@
  * it lists its simulated members. Calling any other member ends the campaign and names it, so nothing is half emulated.
  */
 import { AsyncResource } from 'node:async_hooks';
+import channels from 'node:diagnostics_channel';
 import type { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -10,9 +11,9 @@ import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import util from 'node:util';
 import { deserialize, serialize } from 'node:v8';
-import { message } from '../../contract/messages/index.ts';
 import type { Machine } from '../machine.ts';
 import type { Clocks } from './clocks.ts';
+import type { CommonJs } from './commonJs.ts';
 import { createFs } from './fs.ts';
 import { createDgram } from './network/dgram.ts';
 import { createDns } from './network/dns.ts';
@@ -25,7 +26,7 @@ import { createTls } from './network/tls.ts';
 import { defineLazily, type Realm } from './realm.ts';
 import { isHolder, share } from './sharedObjects.ts';
 import type { Stdio } from './stdio.ts';
-import { unsupportedValue } from './unsupported.ts';
+import { guardAs, unsupportedValue } from './unsupported.ts';
 
 export interface ModuleParts {
   readonly machine: Machine;
@@ -34,6 +35,8 @@ export interface ModuleParts {
   readonly network: NetworkHost;
   readonly stdio: Stdio;
   readonly process: EventEmitter;
+  readonly commonJs: CommonJs;
+  /** For built-in modules. */
   readonly require: (name: string) => unknown;
 }
 
@@ -69,7 +72,7 @@ const simulated: Readonly<Record<string, (parts: ModuleParts) => Members>> = {
   http: ({ network }) => createHttp(network),
   http2: ({ network }) => createHttp2(network),
   https: ({ network }) => createHttps(network),
-  module: ({ require }) => ({ createRequire: () => require }),
+  module: ({ commonJs }) => ({ createRequire: (from: string | URL) => commonJs.requireOf(from) }),
   net: ({ network }) => createNet(network),
   os: ({ machine }) => ({
     ...pick('os', /^(arch|endianness|type)$/),
@@ -126,6 +129,8 @@ function createChannels(machine: Machine): Members {
   const trace = (run: () => unknown, _: unknown, self: unknown, ...args: unknown[]): unknown =>
     Reflect.apply(run, self, args);
   const tracing = { ...channel, ...Object.fromEntries(phases), traceSync: trace, tracePromise: trace };
+  guardAs(machine, 'Channel', channel, channels.channel('ordeal'));
+  guardAs(machine, 'TracingChannel', tracing, channels.tracingChannel('ordeal'));
   return { channel: () => channel, tracingChannel: () => tracing, hasSubscribers: () => false };
 }
 
@@ -135,7 +140,8 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   if (name === 'console') return parts.stdio.console;
   if (pure.has(name)) return share(real(name));
   if (intrusive.has(name)) return unsupportedValue(machine, name);
-  const module = real(name) ?? requireUnbundled(name, machine);
+  // Throws Node's own error if it has no such module.
+  const module = createRequire(process.execPath)(`node:${name}`) as Members;
   const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
   for (const member of Object.keys(own))
     if (isHolder(member) && own[member] === module[member]) share(own[member], 0);
@@ -144,13 +150,7 @@ export function createModule(name: string, parts: ModuleParts): unknown {
     defineLazily(own, member, () =>
       isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`),
     );
-  return own;
-}
-
-/** The bundler could not follow this call. Packages probe for optional ones, and expect Node's error if they are not installed. */
-function requireUnbundled(name: string, machine: Machine): never {
-  if (!/^[./]/.test(name)) createRequire(machine.script).resolve(name);
-  return machine.unsupported(message('computed-require', { name }).text);
+  return guardAs(machine, name, own, module);
 }
 
 function isData(member: string, value: unknown): boolean {

@@ -20,11 +20,13 @@ function linkedPackageOf(file: string): string | undefined {
 
 /** The same machine, with these folders among its files. */
 export function withPackages(machine: Machine, folders: readonly string[]): Machine {
+  let isExposed = false;
   return {
     ...machine,
     files() {
       const files = machine.files();
-      files.expose(folders);
+      if (!isExposed) files.expose(folders);
+      isExposed = true;
       return files;
     },
   };

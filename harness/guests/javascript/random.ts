@@ -1,8 +1,8 @@
 /** `node:crypto` with seeded random numbers. Hashes are the real ones. */
-import { createHash, createHmac, getHashes, hash, timingSafeEqual } from 'node:crypto';
+import { createHash, createHmac, getHashes, hash, timingSafeEqual, webcrypto } from 'node:crypto';
 import type { Prng } from '../../base/prng.ts';
 import type { Machine } from '../machine.ts';
-import { unsupportedValue } from './unsupported.ts';
+import { guardAs, unsupportedValue } from './unsupported.ts';
 
 export function createCrypto(machine: Machine, prng: Prng): Record<string, unknown> {
   function fill<View extends ArrayBufferView>(view: View, offset = 0, size = view.byteLength - offset): View {
@@ -35,6 +35,11 @@ export function createCrypto(machine: Machine, prng: Prng): Record<string, unkno
     randomInt: withCallback((first = 0, second) =>
       second === undefined ? prng.int(0, first) : prng.int(first, second),
     ),
-    webcrypto: { ...web, subtle: unsupportedValue(machine, 'crypto.subtle') },
+    webcrypto: guardAs(
+      machine,
+      'crypto',
+      { ...web, subtle: unsupportedValue(machine, 'crypto.subtle') },
+      webcrypto,
+    ),
   };
 }

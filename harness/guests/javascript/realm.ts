@@ -47,6 +47,10 @@ export class Realm {
     }
     for (const name of shared) this.defineLazily(name, () => share(host[name]));
     for (const name of ['Request', 'Response'] as const) this.defineLazily(name, () => this.bodyClass(name));
+    // Before V8 had these symbols, Node defined them only in its own realm.
+    for (const name of ['dispose', 'asyncDispose'] as const)
+      if (!(name in this.global.Symbol))
+        Object.defineProperty(this.global.Symbol, name, { value: Symbol[name] });
     this.hideSharing();
     this.global['global'] = this.global;
     this.global.structuredClone = (value) => this.adopt(structuredClone(value));

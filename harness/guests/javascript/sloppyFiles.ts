@@ -14,19 +14,26 @@ export interface SplitCode {
 const wrapper =
   /^var ([\w$]+) = __commonJS\(\{\n( {2}"(?!node:).*\{\n(?! {4}"use strict";)[^]*?^ {2}\}\n)\}\);$(?=\n\n\/[/*]|\n?(?![^]))/gm;
 
-const lineBreaksOf = (text: string): string => text.replace(/[^\n]+/g, '');
+export const lineBreaksOf = (text: string): string => text.replace(/[^\n]+/g, '');
 
 export function splitSloppyFiles(code: string): SplitCode {
-  // Besides globals, a wrapped file uses only esbuild's helpers, and what loads another file.
-  const declared = code.matchAll(/^var (__[\w$]+|(?:require|init)_[\w$]+|[\w$]+_exports\d*) = /gm);
-  const outer = new Set(['require', '__builtIn', '__main', ...[...declared].map(([, name]) => name)]);
+  // Besides globals, a wrapped file uses only esbuild's helpers, and what loads another file. A probe may precede those.
+  const declared = code.matchAll(/^(?:\S+;)?var (__[\w$]+|(?:require|init)_[\w$]+|[\w$]+_exports\d*) = /gm);
+  const outer = new Set([
+    'require',
+    '__builtIn',
+    '__modules',
+    '__main',
+    ...[...declared].map(([, name]) => name),
+  ]);
   let [sloppy, copied, count] = ['', 0, 0];
   const strict = code.replace(wrapper, (whole: string, name: string, method: string, at: number) => {
     const used = [...new Set(method.match(/[\w$]+/g))].filter((word) => outer.has(word)).join();
     sloppy += `${lineBreaksOf(code.slice(copied, at))}(${used}) => ({\n${method}}),`;
     copied = at + whole.length;
     const run = `Object.values(__sloppy[${count++}](${used}))[0].apply(this, args)`;
-    return `var ${name} = __commonJS({ file(...args) { ${run}; } });${lineBreaksOf(whole)}`;
+    const [path] = /".*"/.exec(method)!;
+    return `var ${name} = __commonJS({ ${path}(...args) { ${run}; } });${lineBreaksOf(whole)}`;
   });
   return { strict, sloppy: `[${sloppy}]` };
 }

@@ -4,6 +4,7 @@ import { Readable, Writable } from 'node:stream';
 import { format } from 'node:util';
 import type { Machine, OutputStream } from '../machine.ts';
 import type { Tracer } from './source/tracer.ts';
+import { guardAs } from './unsupported.ts';
 
 export interface Stdio {
   readonly stdin: Readable;
@@ -36,7 +37,12 @@ export function createStdio(machine: Machine, tracer: Tracer): Stdio {
     ...{ log, info: log, debug: log, error, warn: error, Console },
     // These would print real durations.
     ...{ time: ignore, timeLog: ignore, timeEnd: ignore },
+    // These are for a debugger.
+    timeStamp: ignore,
+    profile: ignore,
+    profileEnd: ignore,
+    createTask: () => ({ run: (task: () => unknown) => task() }),
   });
   const stdin = Object.assign(new Readable({ read: ignore }), { fd: 0, ref: ignore, unref: ignore });
-  return { stdin, stdout, stderr, console };
+  return { stdin, stdout, stderr, console: guardAs(machine, 'console', console, globalThis.console) };
 }

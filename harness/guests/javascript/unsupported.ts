@@ -7,38 +7,61 @@ export function unsupportedValue(machine: Machine, name: string): unknown {
   return new Proxy(function () {}, {
     apply: reject,
     construct: reject,
-    get: (target, member): unknown =>
-      typeof member === 'symbol' || member in target || member === 'then'
-        ? Reflect.get(target, member)
-        : unsupportedValue(machine, `${name}.${member}`),
+    get(target, member): unknown {
+      if (member === Symbol.iterator) return reject;
+      if (typeof member === 'symbol' || member in target || member === 'then')
+        return Reflect.get(target, member);
+      return unsupportedValue(machine, `${name}.${member}`);
+    },
   });
 }
 
-const methodNames = new WeakMap<object, readonly string[]>();
+type Key = string | symbol;
+type Members = ReadonlyMap<Key, 'method' | 'value'>;
 
-/** Gives `own` each public method of `real` that it lacks, as a call to `reject`. */
-export function rejectMissing<Own extends object>(
+/** The symbols that syntax calls, as in `for await` and `using`. */
+const protocols = new Set<Key>([Symbol.iterator, Symbol.asyncIterator, Symbol.dispose, Symbol.asyncDispose]);
+const knownMembers = new WeakMap<object, Members>();
+
+/**
+ * Gives an imitation each public member of `real` that it lacks. Calling such a method, or reading such a value before it is
+ * assigned, calls `reject`. A name that `real` lacks too stays undefined, since that is the program's mistake.
+ */
+export function guard<Own extends object>(
   own: Own,
   real: object,
   reject: (name: string, receiver: Own) => never,
 ): Own {
-  for (const name of methodsOf(real)) {
-    if (name in own) continue;
-    (own as Record<string, unknown>)[name] = function (this: Own): never {
-      return reject(name, this);
-    };
+  for (const [key, kind] of membersOf(real)) {
+    if (key in own) continue;
+    function use(this: Own): never {
+      return reject(typeof key === 'symbol' ? key.description! : key, this);
+    }
+    function set(this: Own, value: unknown): void {
+      Object.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+    }
+    const access = kind === 'method' ? { value: use, writable: true } : { get: use, set };
+    Object.defineProperty(own, key, { ...access, configurable: true });
   }
   return own;
 }
 
-function methodsOf(real: object | null): readonly string[] {
-  if (real === null) return [];
-  const names = methodNames.get(real) ?? [
-    ...Object.entries(Object.getOwnPropertyDescriptors(real))
-      .filter(([name, { value }]) => typeof value === 'function' && !name.startsWith('_'))
-      .map(([name]) => name),
-    ...methodsOf(Object.getPrototypeOf(real) as object | null),
-  ];
-  methodNames.set(real, names);
-  return names;
+/** `guard`, for an object of one guest that programs know by this name. */
+export function guardAs<Own extends object>(machine: Machine, name: string, own: Own, real: object): Own {
+  return guard(own, real, (member) => machine.unsupported(`${name}.${member}`));
+}
+
+/** Calls no getter, because some of Node's print warnings. */
+function membersOf(real: object | null): Members {
+  if (real === null) return new Map();
+  const known = knownMembers.get(real);
+  if (known !== undefined) return known;
+  const members = new Map(membersOf(Object.getPrototypeOf(real) as object | null));
+  for (const key of Reflect.ownKeys(real)) {
+    const isPublic = typeof key === 'symbol' ? protocols.has(key) : !/^_|^prototype$/.test(key);
+    const isMethod = typeof Object.getOwnPropertyDescriptor(real, key)!.value === 'function';
+    if (isPublic) members.set(key, isMethod ? 'method' : 'value');
+  }
+  knownMembers.set(real, members);
+  return members;
 }

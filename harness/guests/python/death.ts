@@ -2,6 +2,7 @@
 import { constants } from 'node:os';
 import { relative } from 'node:path';
 import { message } from '../../contract/messages/index.ts';
+import { describeExcess, filesBelow } from '../fileLimits.ts';
 import { guestLimits, type WatchdogReport } from '../watchdog.ts';
 import type { Remains } from './forkServer.ts';
 import type { ServerSettings } from './protocol.ts';
@@ -12,7 +13,7 @@ export interface Death {
   readonly text: string;
 }
 
-export function explainDeath(remains: Remains, { folder, limits }: ServerSettings): Death {
+export function explainDeath(remains: Remains, { folder, limits, scratch }: ServerSettings): Death {
   const log = remains.log();
   const place = placeIn(log, folder);
   const [signal] = Object.entries(constants.signals).find(([, number]) => number === remains.signal) ?? [];
@@ -32,6 +33,7 @@ export function explainDeath(remains: Remains, { folder, limits }: ServerSetting
     return { kind: 'unsupported', text: message('blocks-in-c', { where: place }).text };
   if (signal === 'SIGSYS')
     return { kind: 'unsupported', text: message('socket-in-c', { where: place }).text };
+  if (signal === 'SIGXFSZ') return { kind: 'unsupported', text: describeExcess(filesBelow(scratch)) + place };
   if (signal !== undefined)
     return { kind: 'crash', text: message('ended-by', { signal, where: place }).text };
   return { kind: 'crash', text: `ended unexpectedly\n${log.slice(-2000)}`.trimEnd() };

@@ -1,6 +1,7 @@
 /** What this side and the Python side tell each other. The settings mirror those in ordeal_guest/settings.py. */
 import type { Message } from '../effects.ts';
 import type { OutputStream } from '../machine.ts';
+import { fileLimits } from '../fileLimits.ts';
 import { guestLimits } from '../watchdog.ts';
 
 export const pythonLimits = {
@@ -10,6 +11,7 @@ export const pythonLimits = {
   /** Below the worker's own limit, which could not name the line. */
   stepWallSeconds: (0.75 * guestLimits.stepWallMs) / 1000,
   memoryBytes: guestLimits.memoryBytes,
+  ...fileLimits,
 };
 
 export type Limits = typeof pythonLimits;

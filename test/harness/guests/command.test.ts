@@ -35,6 +35,14 @@ describe('the command of a JavaScript program', () => {
       assert.equal(parseCommand(command.split(' '), folder), null);
   });
 
+  for (const option of ['--env-file-if-exists', '--run', '--conditions', '--expose-gc', '--of-a-later-node'])
+    it(`names an option that may matter: ${option}`, () => {
+      assert.throws(() => parseCommand(['node', option, 'main.js'], folder), {
+        name: 'Unsupported',
+        message: option,
+      });
+    });
+
   it('names a runtime or a preloaded module that it would otherwise ignore', () => {
     assert.throws(() => parseCommand(['./other.ts'], folder), /deno/);
     assert.throws(

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createHook } from 'node:async_hooks';
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { builtinModules } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
@@ -29,14 +30,20 @@ interface Observed {
 }
 
 /** Runs one node for each script. Their own ports never open, so the run ends after `readyMs`. */
-async function simulated(scripts: readonly string[], seed = 1): Promise<Observed> {
+async function simulated(
+  scripts: readonly string[],
+  seed = 1,
+  args: readonly string[] = [],
+): Promise<Observed> {
   const nodes = scripts.map((_, at) => nodeId(at + 1));
   const addresses = new Map(
     nodes.map((node, at) => [node, { host: '127.0.0.1', address: '127.0.0.1', port: at + 1 }]),
   );
   const simulator = new ProgramSimulator({
     ...{ folder, isResizable: false, readyMs: 5000 },
-    programOf: (node) => ({ command: ['node', scripts[nodes.indexOf(node)] ?? '', '/data', '9000'] }),
+    programOf: (node) => ({
+      command: ['node', scripts[nodes.indexOf(node)] ?? '', '/data', '9000', ...args],
+    }),
     connect: (parts) => new SocketTransport(parts, addresses),
   });
   const trace = new Trace();
@@ -62,10 +69,10 @@ async function printedInSimulator(...scripts: string[]): Promise<string> {
   return printed;
 }
 
-async function printedByNode(script: string): Promise<string> {
+async function printedByNode(script: string, more: readonly string[] = []): Promise<string> {
   const data = mkdtempSync(join(tmpdir(), 'ordeal-guest-'));
   try {
-    const args = [script, data, String(await freePort())];
+    const args = [script, data, String(await freePort()), ...more];
     return (await promisify(execFile)(process.execPath, args, { cwd: folder, env: {} })).stdout;
   } finally {
     rmSync(data, { recursive: true });
@@ -207,12 +214,84 @@ describe('a JavaScript guest', () => {
     );
   });
 
+  it("imitates or refuses every member of Node's objects", async () => {
+    // The guest refuses `domain` and `repl` as a whole. The others are deprecated or experimental, and warn when loaded.
+    const modules = builtinModules.filter(
+      (name) => !/^(_|node:|(domain|repl|sys|punycode|wasi)$)/.test(name),
+    );
+    const real = (await printedByNode('members.cjs', modules)).split('\n');
+    const { printed, failure } = await simulated(['members.cjs'], 1, modules);
+    assert.match(failure ?? '', /did not listen/);
+    assert(real.includes('Dirent.parentPath'));
+    const imitated = new Set(printed.split('\n'));
+    assert.deepEqual(
+      real.filter((member) => !imitated.has(member)),
+      [],
+    );
+  });
+
+  for (const [source, error] of [
+    [
+      `require('fs').promises.open('/data/log', 'a').then((file) => file.apend(''))`,
+      /apend is not a function/,
+    ],
+    [`navigater.locks`, /navigater is not defined/],
+    [`require('node:fss')`, /No such built-in module/],
+  ] as const)
+    it(`crashes on a name that Node lacks too: ${source}`, async () => {
+      assert.match((await simulated([written('misspelt.js', source)])).failure ?? '', error);
+    });
+
+  it('resolves a computed name from the file that requires it, to the same instance', async () => {
+    mkdirSync(join(scratch, 'node_modules/probing/node_modules/optional'), { recursive: true });
+    written(
+      'node_modules/probing/node_modules/optional/index.js',
+      `module.exports = require('./name'); // import('x')`,
+    );
+    written('node_modules/probing/node_modules/optional/name.json', '"nested"');
+    written('node_modules/probing/glue.js', `exports.id = module.require('crypto').randomUUID();`);
+    written(
+      'node_modules/probing/index.js',
+      `exports.probe = (name) => { try { return require(name); } catch ({ code }) { return code; } };
+      exports.glue = require(String.raw\`./glue.js\`);`,
+    );
+    written('exported.mjs', `export const kind = 'module';`);
+    const script = written(
+      'computed.cjs',
+      `const { probe, glue } = require('probing');
+      console.log(probe('optional'), probe('absent'), probe('./absent'), glue.id.length, require('./exported.mjs').kind);
+      console.log(require('module').createRequire(__filename)('probing').probe === probe, probe('./glue') === glue);
+      import(String('probing')).then((found) => console.log(found.default.probe === probe));`,
+    );
+    const expected = 'nested MODULE_NOT_FOUND MODULE_NOT_FOUND 36 module\ntrue true\ntrue\n';
+    assert.equal(await printedByNode(script), expected);
+    assert.equal(await printedInSimulator(script), expected);
+    const hidden = written('hidden.cjs', `console.log(eval('require')('probing').probe('optional'));`);
+    assert.equal(await printedInSimulator(hidden), 'nested\n');
+  });
+
+  it('is rejected for a computed name of a file that it cannot load', async () => {
+    written('late.js', 'export default 1;');
+    written('importing.js', `import('fs');`);
+    for (const name of ['./late.js', './importing.js', '/data/saved']) {
+      const source = `require('fs').writeFileSync('/data/saved.json', '1'); try { require(String('${name}')); } catch {}`;
+      await assert.rejects(simulated([written('rejected.js', source)]), {
+        name: 'Unsupported',
+        message: new RegExp(name),
+      });
+    }
+  });
+
   it('does not find a name outside the cluster', async () => {
     const source = `fetch('http://nowhere.invalid').catch(({ cause }) => console.log(cause.code));`;
     assert.equal(await printedInSimulator(written('unknown.js', source)), 'ENOTFOUND\n');
   });
 
   for (const [feature, source] of [
+    ['FileHandle.utimes', `require('fs').promises.open('/data/log', 'a').then((file) => file.utimes(0, 0))`],
+    ['the ino of a file', `console.log(require('fs').statSync('/data').ino)`],
+    ['process.report', `process.report.getReport()`],
+    ['import.meta.resolve', `import.meta.resolve('fs')`],
     ['HTTPS', `fetch('https://localhost:9000')`],
     ['https.get', `require('node:https').get('https://localhost:9000')`],
     ['HTTP/2 over TLS', `require('node:http2').connect('https://localhost:9000')`],

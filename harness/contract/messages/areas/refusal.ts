@@ -34,6 +34,12 @@ export const refusalMessages = {
     en: ({ name }) => `the ${name} of a file`,
     es: ({ name }) => `el campo ${name} de un archivo`,
   }),
+  'files-over-limit': entry<{ fileMiB: number; diskMiB: number; largest: string }>({
+    en: ({ fileMiB, diskMiB, largest }) =>
+      `files of more than ${fileMiB} MiB each or ${diskMiB} MiB in all (the largest is ${largest})`,
+    es: ({ fileMiB, diskMiB, largest }) =>
+      `archivos de más de ${fileMiB} MiB cada uno o ${diskMiB} MiB en total (el mayor es ${largest})`,
+  }),
   'computed-require': entry<Texts<'name'>>({
     en: ({ name }) => `require('${name}') with a computed name or through createRequire`,
     es: ({ name }) => `require('${name}') con un nombre calculado o mediante createRequire`,

@@ -1,8 +1,10 @@
 /** `node:dgram` on simulated datagrams, without broadcast or multicast. */
 import type { SocketOptions } from 'node:dgram';
+import dgram from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { message } from '../../../contract/messages/index.ts';
+import { guard } from '../unsupported.ts';
 import type { DatagramSocket, SocketAddress } from '../../sockets/sockets.ts';
 import { codedError, familyOf, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { addressArguments } from './socket.ts';
@@ -29,6 +31,12 @@ class UdpSocket extends EventEmitter {
   #peer: AddressInfo | 'connecting' | undefined;
   /** Calls that wait for the socket to be bound. */
   #waiting: (() => void)[] = [];
+
+  static {
+    guard(this.prototype, dgram.Socket.prototype, (name, socket) =>
+      socket.#host.machine.unsupported(`dgram.Socket.${name}`),
+    );
+  }
 
   constructor(host: NetworkHost, options: Options, onMessage?: () => void) {
     super();

@@ -3,7 +3,7 @@ import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
 import { message } from '../../../contract/messages/index.ts';
-import { unsupportedValue } from '../unsupported.ts';
+import { guardAs, unsupportedValue } from '../unsupported.ts';
 import { lookUpUs, notFound, type NetworkHost } from './host.ts';
 
 type Done = (error: Error | null, ...results: unknown[]) => void;
@@ -20,7 +20,7 @@ export function createDns(host: NetworkHost): Members {
   );
   // With one address for each name, the order of results does not matter.
   const order = { setDefaultResultOrder: () => undefined, getDefaultResultOrder: () => 'verbatim' };
-  const complete = (own: Members, real: object, prefix: string): Members => {
+  const complete = (own: Members, real: typeof dns | typeof dns.promises, prefix: string): Members => {
     const missing = Object.entries(real).map(([name, value]): [string, unknown] => [
       name,
       typeof value === 'function' ? unsupportedValue(host.machine, `${prefix}.${name}`) : value,
@@ -30,6 +30,7 @@ export function createDns(host: NetworkHost): Members {
       cancel(): void {}
     }
     Object.assign(Resolver.prototype, members);
+    guardAs(host.machine, `${prefix}.Resolver`, Resolver.prototype, real.Resolver.prototype);
     return { ...members, Resolver };
   };
   return {

@@ -29,6 +29,7 @@ export function createFetch(
   host: NetworkHost,
   http: Http,
 ): (input: unknown, init?: RequestInit) => Promise<FetchResponse> {
+  FetchResponse.guardMembers();
   const agent = new http.Agent({ keepAlive: true, timeout: idleMs });
   const { request } = http;
 

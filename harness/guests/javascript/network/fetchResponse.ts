@@ -1,6 +1,7 @@
 /** The result of `fetch`. Its body arrives piece by piece, and becomes a web stream only if the program asks for one. */
 import type { IncomingMessage } from 'node:http';
 import { message } from '../../../contract/messages/index.ts';
+import { guard } from '../unsupported.ts';
 import { codedError, type NetworkHost } from './host.ts';
 
 /** Keeps what has arrived, so that a response and its clones can each read all of it. */
@@ -76,6 +77,13 @@ export class FetchResponse {
   #headers: Headers | undefined;
   #stream: ReadableStream<Uint8Array> | undefined;
 
+  /** Not done while this file loads, because Node takes milliseconds to load its `Response`. */
+  static guardMembers(): void {
+    guard(this.prototype, Response.prototype, (name, response) =>
+      response.#host.machine.unsupported(`Response.${name}`),
+    );
+  }
+
   constructor(body: ResponseBody, url: string, redirected: boolean, host: NetworkHost) {
     const { statusCode = 0, statusMessage = '', headers } = body.message;
     if (/gzip|deflate|br|zstd/.test(headers['content-encoding'] ?? ''))
@@ -119,14 +127,6 @@ export class FetchResponse {
 
   bytes(): Promise<Uint8Array> {
     return this.#read((body) => new this.#host.realm.global.Uint8Array(body));
-  }
-
-  blob(): never {
-    return this.#host.machine.unsupported('Response.blob');
-  }
-
-  formData(): never {
-    return this.#host.machine.unsupported('Response.formData');
   }
 
   clone(): FetchResponse {

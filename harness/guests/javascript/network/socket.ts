@@ -1,9 +1,10 @@
 /** `net.Socket` on a simulated byte stream. Node's own `http` and `http2` run on it, as they do on any duplex stream. */
-import { isIP, type AddressInfo, type LookupFunction } from 'node:net';
+import net, { isIP, type AddressInfo, type LookupFunction } from 'node:net';
 import { Duplex } from 'node:stream';
 import { message } from '../../../contract/messages/index.ts';
 import type { Stream, StreamError, StreamEvents } from '../../sockets/sockets.ts';
 import { construct } from '../guestClass.ts';
+import { guard } from '../unsupported.ts';
 import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { IdleTimer } from './idleTimer.ts';
 import type { Site } from '../source/tracer.ts';
@@ -54,6 +55,12 @@ export class Socket extends Duplex {
   declare parser: object | null | undefined;
   declare _httpMessage: object | null | undefined;
   declare _server: { _connections: number; _emitCloseIfDrained(): void } | null;
+
+  static {
+    guard(this.prototype, net.Socket.prototype, (name, socket) =>
+      socket[hostKey].machine.unsupported(`net.Socket.${name}`),
+    );
+  }
 
   connect(...args: unknown[]): this {
     const [options, onConnect] = addressArguments(args);

@@ -3,6 +3,7 @@
  * so in doubt a call counts as one, as in ../../../runtime/power/README.md.
  */
 import { message } from '../../../contract/messages/index.ts';
+import { deletedFilesOf, filesBelow } from '../../fileLimits.ts';
 import { Unsupported } from '../../machine.ts';
 import { has, timespec } from '../bytes.ts';
 import { RandomDevice } from '../descriptors/devices.ts';
@@ -118,10 +119,21 @@ function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
   });
 }
 
+/** Follows a call that may have added this much to the node's files. */
+function requireRoom({ kernel, process }: Caller, bytes: number): void {
+  const { root, folder } = kernel.disk.files;
+  const folders = kernel.machine.sharedFolder === undefined ? [root] : [root, folder];
+  const excess = kernel.disk.meter.excessAfter(bytes, () =>
+    folders.flatMap((one) => [...filesBelow(one), ...deletedFilesOf(process.pid, one)]),
+  );
+  if (excess !== undefined) throw new Unsupported(excess);
+}
+
 /** Has Linux perform the current call, which changes the file. */
 export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
   const result = unlessFull(caller, caller.tracee.perform(args));
   if (result < 0 || file.location.origin !== 'own') return result;
+  requireRoom(caller, result);
   caller.thread.progressed();
   file.inode.modified = caller.kernel.clock.wallTime(timespec);
   return syncs || file.isSynchronous ? sync(caller, file, result) : result;
@@ -131,7 +143,9 @@ export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: 
 function allocate(caller: Caller, file: DiskFile, mode: number, offset: number, length: number): Outcome {
   if (has(mode, ~FALLOC_FL_KEEP_SIZE)) return changeFile(caller, file, true);
   const isValid = offset >= 0 && length > 0 && Number.isSafeInteger(offset + length);
-  return changeFile(caller, file, false, isValid ? [undefined, mode, offset + length - 1, 1] : []);
+  const outcome = changeFile(caller, file, false, isValid ? [undefined, mode, offset + length - 1, 1] : []);
+  if (isValid) requireRoom(caller, length);
+  return outcome;
 }
 
 /** Has Linux perform the current call, which reads a file. */
@@ -180,7 +194,9 @@ export const fileCalls: Calls = {
   ftruncate: call([diskFile, long], (caller, file, length) => {
     const outcome = changeFile(caller, file);
     const hasFailed = typeof outcome === 'number' && outcome < 0;
-    if (!hasFailed) noteSize(caller, file, length);
+    if (hasFailed) return outcome;
+    noteSize(caller, file, length);
+    requireRoom(caller, length);
     return outcome;
   }),
   fallocate: call([diskFile, int, long, long], allocate),
@@ -189,7 +205,9 @@ export const fileCalls: Calls = {
     requireOwn(location);
     noteModified(caller, location.real);
     const result = performWithPaths(caller, 'truncate', location.real, length);
-    if (result === 0) caller.kernel.disk.files.durable?.resized(String(statsAt(location.real)?.ino), length);
+    if (result < 0) return result;
+    caller.kernel.disk.files.durable?.resized(String(statsAt(location.real)?.ino), length);
+    requireRoom(caller, length);
     return result;
   }),
   fadvise64: 'unobserved',

@@ -1,6 +1,7 @@
 /** A node's files. Their content is real. Their paths, inode numbers and times are invented, so that runs repeat. */
 import { lstatSync, mkdirSync, statSync, type BigIntStats } from 'node:fs';
 import { join } from 'node:path';
+import { FileMeter } from '../../fileLimits.ts';
 import type { Machine } from '../../machine.ts';
 import { NodeFiles, tableByPath } from '../../nodeFiles.ts';
 import { dataDirectory } from '../../virtualProcess.ts';
@@ -53,6 +54,7 @@ const inodesOfSharedFolders = new WeakMap<object, Inodes>();
 export class Disk {
   readonly files: NodeFiles;
   readonly paths: Paths;
+  readonly meter = new FileMeter();
   private readonly machine: Machine;
   /** The real one of its /dev/shm. */
   private readonly memoryFolderInode: bigint;

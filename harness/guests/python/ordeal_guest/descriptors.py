@@ -10,10 +10,11 @@ from typing import Any, Callable
 
 from . import kernel
 from .patching import replace, replace_existing
-from .refusals import refuse
+from .refusals import refuse, refusing
 
 # Far above any real descriptor, so that C code cannot reach a real file with one.
 FIRST = 100_000
+SENT_BYTES_MAX = 1 << 24
 
 
 def error(code: int) -> OSError:
@@ -137,6 +138,19 @@ def _pipe() -> tuple[int, int]:
     return add(reader), add(_PipeWriter(reader))
 
 
+def _pipe_with_flags(flags: int) -> tuple[int, int]:
+    ends = _pipe()
+    for end in ends:
+        get(end).is_blocking = not flags & os.O_NONBLOCK
+    return ends
+
+
+def _send_file(out_fd: int, in_fd: int, offset: int | None, count: int) -> int:
+    size = min(count, SENT_BYTES_MAX)
+    data = os.read(in_fd, size) if offset is None else os.pread(in_fd, size, offset)
+    return os.write(out_fd, data) if data else 0
+
+
 def _control(descriptor: int, command: int, argument: int = 0) -> int:
     channel = get(descriptor)
     if command == fcntl.F_GETFL:
@@ -185,7 +199,8 @@ def install() -> None:
     _divert(os, "set_inheritable", lambda descriptor, flag: None)
     _divert(fcntl, "fcntl", _control)
     _divert(fcntl, "ioctl", _control_device)
-    replace_existing(os, pipe=_pipe, dup2=dup2)
-    # Libraries fall back to plain reads, writes and pipes.
-    for name in "sendfile", "splice", "pipe2", "eventfd":
-        vars(os).pop(name, None)
+    for name in "readv", "readinto":
+        if hasattr(os, name):
+            _divert(os, name, refusing(f"os.{name} on a socket or a pipe"))
+    replace_existing(os, pipe=_pipe, pipe2=_pipe_with_flags, dup2=dup2, sendfile=_send_file)
+    replace_existing(os, **{name: refusing(f"os.{name}") for name in ("splice", "eventfd", "timerfd_create")})

@@ -193,6 +193,10 @@ class _Idle(_Watcher):
     """Fires in a round in which nothing else does."""
 
 
+class _Check(_Watcher):
+    """Fires at the end of every round, and causes none. gevent closes descriptors in these."""
+
+
 class Loop:
     MINPRI, MAXPRI = -2, 2
     approx_timer_resolution = 0.00001
@@ -223,12 +227,14 @@ class Loop:
     def idle(self, ref: bool = True, priority: int | None = None) -> _Watcher:
         return _Idle(self, ref, priority)
 
+    def check(self, ref: bool = True, priority: int | None = None) -> _Watcher:
+        return _Check(self, ref, priority)
+
     def fork(self, ref: bool = True, priority: int | None = None) -> _Watcher:
         return _Watcher(self, ref, priority)
 
-    child = install_sigchld = refusing("child processes")
+    child = install_sigchld = reset_sigchld = refusing("child processes")
     prepare = refusing("gevent's prepare watchers")
-    check = refusing("gevent's check watchers")
     stat = refusing("gevent's stat watchers")
     destroy = reinit = break_ = ref = unref = refusing("taking control of gevent's loop")
 
@@ -317,6 +323,7 @@ class Loop:
         ready = [one for one in self.watchers if one.is_ready()]
         ready = ready or [one for one in self.watchers if isinstance(one, _Idle)]
         ready.sort(key=lambda one: (-one.priority, one.due_us if isinstance(one, _Timer) else math.inf))
+        ready += [one for one in self.watchers if isinstance(one, _Check)]
         for watcher in ready:
             watcher.collect()
         for watcher in ready:

@@ -17,6 +17,8 @@ from .settings import ServerSettings
 
 LIVES_MAX = 1024
 POLL_SECONDS = 0.1
+POLLS_PER_DISK_CHECK = 10
+BLOCK_BYTES = 512
 
 # By process id and step: how many polls have found the life there.
 _Polls = dict[tuple[int, int], int]
@@ -41,9 +43,12 @@ def main() -> None:
         for descriptor in 1, 2:
             os.dup2(os.open(os.devnull, os.O_WRONLY), descriptor)
         polls: _Polls = {}
+        rounds = itertools.count(1)
         while not select.select([0], [], [], POLL_SECONDS)[0]:
             _limit_memory(pids, settings["limits"]["memoryBytes"])
             polls = _limit_steps(pids, steps, polls, settings["limits"]["stepWallSeconds"])
+            if next(rounds) % POLLS_PER_DISK_CHECK == 0 and any(pids):
+                _limit_disks(pids, settings["scratch"], settings["limits"]["diskBytes"])
     finally:
         _clean_up(server_pid, settings["scratch"])
 
@@ -54,6 +59,23 @@ def _limit_memory(pids: memoryview, bytes_max: int) -> None:
         with contextlib.suppress(OSError, IndexError), open(f"/proc/{pid}/statm", "rb") as file:
             if int(file.read().split()[1]) * mmap.PAGESIZE > bytes_max:
                 os.kill(pid, signal.SIGUSR1)
+
+
+def _limit_disks(pids: memoryview, scratch: str, bytes_max: int) -> None:
+    """Each node has a folder in `scratch`. One that is too full ends the campaign, and so every life."""
+    with contextlib.suppress(OSError):
+        if any(_used_bytes(os.path.join(scratch, name)) > bytes_max for name in os.listdir(scratch)):
+            for pid in filter(None, pids):
+                os.kill(pid, signal.SIGXFSZ)
+
+
+def _used_bytes(root: str) -> int:
+    blocks = 0
+    for folder, _, names in os.walk(root):
+        for name in names:
+            with contextlib.suppress(OSError):
+                blocks += os.lstat(os.path.join(folder, name)).st_blocks
+    return blocks * BLOCK_BYTES
 
 
 def _limit_steps(pids: memoryview, steps: memoryview, before: _Polls, seconds_max: float) -> _Polls:

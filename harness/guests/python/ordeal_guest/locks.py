@@ -8,6 +8,7 @@ from typing import Any
 
 from . import kernel
 from .patching import replace, replace_existing, when_imported
+from .refusals import guard
 
 
 class _Ticket:
@@ -187,10 +188,17 @@ class SemLock(Permits):
         return self._free == 0
 
 
+def _replace_semaphores(module: Any) -> None:
+    guard(SemLock, module.SemLock)
+    replace(module, SemLock=SemLock)
+
+
 def install() -> None:
+    guard(Lock, type(threading.Lock()))
+    guard(RLock, type(threading.RLock()))
     # The import system finds its locks in `_thread`, so a module may wait while it is being imported.
     replace_existing(_thread, allocate_lock=Lock, allocate=Lock, LockType=Lock, RLock=RLock)
     replace(threading, Lock=Lock, _allocate_lock=Lock, RLock=RLock, _CRLock=RLock)
     replace_existing(functools, RLock=RLock)
     when_imported("queue", lambda queue: replace(queue, SimpleQueue=queue._PySimpleQueue))
-    when_imported("_multiprocessing", lambda module: replace(module, SemLock=SemLock))
+    when_imported("_multiprocessing", _replace_semaphores)

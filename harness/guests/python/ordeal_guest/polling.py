@@ -10,7 +10,7 @@ from typing import Any, Callable, Iterable
 from . import descriptors, kernel
 from .descriptors import error, number_of
 from .patching import replace, replace_existing
-from .refusals import refuse
+from .refusals import guard, refuse
 
 _EDGE_TRIGGERED, _ONE_SHOT, _PEER_CLOSED = 1 << 31, 1 << 30, 0x2000
 
@@ -155,6 +155,10 @@ class Epoll:
 
 
 def install() -> None:
+    if hasattr(select, "poll"):
+        guard(Poll, type(select.poll()))
+    if hasattr(select, "epoll"):
+        guard(Epoll, select.epoll)
     replace(select, select=_select, poll=Poll)
     replace_existing(select, epoll=Epoll)
     # `selectors` then falls back to `poll`.

@@ -42,6 +42,24 @@ def refusing(feature: str) -> Callable[..., NoReturn]:
     return call
 
 
+def guard(imitation: type, real: type) -> None:
+    """Refuses each public member of `real` that `imitation` lacks. Other names are the program's mistakes."""
+    for name in dir(real):
+        if not name.startswith("_") and not hasattr(imitation, name):
+            use = refusing(f"{real.__name__}.{name}")
+            setattr(imitation, name, use if callable(getattr(real, name)) else _RefusedValue(use))
+
+
+class _RefusedValue:
+    """Unlike a property, it gives way to an attribute of the instance."""
+
+    def __init__(self, use: Callable[[], NoReturn]) -> None:
+        self._use = use
+
+    def __get__(self, instance: object, owner: type | None = None) -> _RefusedValue:
+        return self if instance is None else self._use()
+
+
 def _audit(event: str, details: tuple[Any, ...]) -> None:
     if event in watchers:
         watchers[event](*details)

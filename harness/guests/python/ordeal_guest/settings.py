@@ -9,6 +9,8 @@ class Limits(TypedDict):
     stepCpuSeconds: float
     stepWallSeconds: float
     memoryBytes: int
+    fileBytes: int
+    diskBytes: int
 
 
 class ServerSettings(TypedDict):

@@ -14,7 +14,7 @@ from .descriptors import error
 from .endpoints import Address, Datagrams, Endpoint, PairedStream, Stream
 from .ordering import stable_hash
 from .patching import replace, when_imported
-from .refusals import refuse, refusing
+from .refusals import guard, refuse
 
 _TYPE_MASK = 0xF
 _REFUSED_OPTIONS = {
@@ -140,8 +140,6 @@ class Socket:
 
     def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
         return Socket.recvfrom_into(self, buffer, nbytes, flags)[0]
-
-    recvmsg = recvmsg_into = refusing("socket.recvmsg")
 
     def shutdown(self, how: int) -> None:
         endpoint = self._open()
@@ -291,6 +289,7 @@ def _patch_makefile(socket: Any) -> None:
 def install() -> None:
     names.install()
     endpoints.install()
+    guard(Socket, _socket.socket)
     replace(
         _socket,
         socket=Socket,

@@ -10,6 +10,7 @@ from typing import Any, Callable
 from . import descriptors, host, sites
 from .locks import RLock
 from .patching import replace
+from .refusals import guard
 
 _PATHS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
 
@@ -34,7 +35,7 @@ class _RawFile(io.RawIOBase):
     def __init__(self, descriptor: int, mode: str, closes: bool) -> None:
         self.name: int | str = descriptor
         self.mode = mode
-        self._descriptor, self._closes = descriptor, closes
+        self._descriptor, self.closefd = descriptor, closes
 
     def fileno(self) -> int:
         return self._descriptor
@@ -57,7 +58,7 @@ class _RawFile(io.RawIOBase):
         return descriptors.write(self._descriptor, data)
 
     def close(self) -> None:
-        if self._closes and not self.closed and self._descriptor in descriptors.table:
+        if self.closefd and not self.closed and self._descriptor in descriptors.table:
             descriptors.close(self._descriptor)
         super().close()
 
@@ -118,6 +119,7 @@ def _install_open() -> None:
 
 
 def install() -> None:
+    guard(_RawFile, io.FileIO)
     stdin = descriptors.Channel()
     host.handlers["input"] = lambda text: stdin.feed(text.encode("latin-1"))
     host.handlers["inputEnd"] = stdin.feed_end

@@ -1,4 +1,4 @@
-"""Ends a life that computes or blocks for too long, or whose C code opens a real socket.
+"""Ends a life that computes or blocks for too long, writes too much, or whose C code opens a real socket.
 
 Each case is a signal. Its handler, which is in C and so works in any state, prints the stacks of all threads
 and lets the process die. ../death.ts reads the signal and the stacks.
@@ -10,6 +10,7 @@ import faulthandler
 import os
 import resource
 from signal import ITIMER_PROF, ITIMER_REAL, SIGALRM, SIGPROF, SIGSYS, SIGUSR1, setitimer
+from signal import SIG_DFL, SIGXFSZ, signal
 from time import monotonic
 
 from . import seccomp
@@ -32,8 +33,9 @@ def install(limits: Limits) -> None:
     global _limits
     _limits = limits
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    _limit_files(limits["fileBytes"])
     faulthandler.enable(2)
-    for number in SIGALRM, SIGPROF, SIGSYS, SIGUSR1:
+    for number in SIGALRM, SIGPROF, SIGSYS, SIGUSR1, SIGXFSZ:
         faulthandler.register(number, 2, all_threads=True, chain=True)
     setitimer(ITIMER_REAL, IMPORT_WALL_SECONDS)
     _forbid_sockets()
@@ -69,6 +71,14 @@ def count_threads() -> int:
         return _stat("/proc/self/task").st_nlink - 2
     except OSError:
         return 0
+
+
+def _limit_files(bytes_max: int) -> None:
+    """Python ignores the signal, and the program would be blamed for the error that follows."""
+    current, _ = resource.getrlimit(resource.RLIMIT_FSIZE)
+    if current == resource.RLIM_INFINITY or current >= bytes_max:
+        resource.setrlimit(resource.RLIMIT_FSIZE, (bytes_max, bytes_max))
+        signal(SIGXFSZ, SIG_DFL)
 
 
 def _forbid_sockets() -> None:

@@ -3,7 +3,14 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
 import { needs } from '../../../programs.ts';
-import { missingPython, printedForReal, pythonWith, simulated, withFiles } from './running.ts';
+import {
+  missingPython,
+  printedForReal,
+  pythonWith,
+  simulated,
+  simulatedSource,
+  withFiles,
+} from './running.ts';
 
 const folder = resolve('test/harness/guests/python/programs');
 
@@ -44,6 +51,41 @@ describe('a Python guest', function () {
         assert.equal(stdout, expected);
       }
     });
+
+  it("imitates or refuses every member of Python's objects", async function () {
+    needs(this, missingPython());
+    const program = { folder, command: [pythonWith() ?? '', 'members.py'] };
+    const real = (await printedForReal(program)).split('\n');
+    const { stdout, failure } = (await simulated(program))[0]!;
+    assert.equal(failure?.explanation, 'n1 exited with code 0');
+    assert(real.includes('os.sendfile'));
+    const imitated = new Set(stdout.split('\n'));
+    assert.deepEqual(
+      real.filter((member) => !imitated.has(member)),
+      [],
+    );
+  });
+
+  it('is refused a member that only the real object has, and blamed for one that neither has', async function () {
+    needs(this, missingPython());
+    const calling = (member: string) => simulatedSource(`import socket; socket.socket().${member}(1)`);
+    await assert.rejects(calling('recvmsg'), {
+      name: 'Unsupported',
+      message: 'socket.recvmsg (at node.py:1)',
+    });
+    assert.match((await calling('recieve'))[0]?.failure?.explanation ?? '', /crashed with AttributeError/);
+  });
+
+  it('sends a file to a file and to a socket', async function () {
+    needs(this, missingPython());
+    const source = [
+      'import shutil, socket',
+      'one, other = socket.socketpair()',
+      'one.sendfile(open(shutil.copy("node.py", "copy"), "rb"), 7, 6)',
+      'print(other.recv(100))',
+    ];
+    assert.equal((await simulatedSource(source.join('\n')))[0]?.stdout, "b'shutil'\n");
+  });
 
   it('imports its own package, even if the simulator uses one of that name', async function () {
     needs(this, missingPython());
