@@ -39,3 +39,27 @@ jobs:
           cache: npm
       - run: npm ci
       - run: .ci/macos
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 30
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: .ci/windows
+        shell: bash
+
+  newest:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/setup
+      - uses: ./.github/actions/newest
+      - run: npm ci
+      - run: npm run -s test:long -- 'newest tools'

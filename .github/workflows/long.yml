@@ -19,6 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
+      - uses: ./.github/actions/newest
       - name: Install MongoDB
         # Only mongod goes on the PATH: the environment also has its own Python and OpenSSL.
         run: |

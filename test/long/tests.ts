@@ -4,14 +4,18 @@ import { reaching, readReferrers } from '../suite/references.ts';
 import { allTestFiles } from '../suite/selection.ts';
 import type { Unit } from './unit.ts';
 
-export function mochaUnit(name: string, file: string, env: Readonly<Record<string, string>> = {}): Unit {
+export function mochaUnit(
+  name: string,
+  file: string,
+  env: Readonly<Record<string, string>> = {},
+  node: string = process.execPath,
+): Unit {
   return {
     name,
     seconds: 60,
     run: async () => {
       const mocha = $({ env: { ...process.env, ...env }, nothrow: true });
-      const { ok, stdall } =
-        await mocha`${process.execPath} node_modules/mocha/bin/mocha.js --no-color ${file}`;
+      const { ok, stdall } = await mocha`${node} node_modules/mocha/bin/mocha.js --no-color ${file}`;
       const passing = Number(/(\d+) passing/.exec(stdall)?.[1] ?? 0);
       // A test that skipped itself has not passed.
       const passed = ok && passing > 0 && !/\d+ pending/.test(stdall);

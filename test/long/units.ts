@@ -8,6 +8,7 @@ import { maelstromUnits } from './maelstrom.ts';
 import { modelUnits } from './models.ts';
 import { mutationUnits } from './mutation/units.ts';
 import { nativeUnits } from './native.ts';
+import { newestUnits } from './newest.ts';
 import { inventoryUnits, patroniUnit } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
@@ -123,6 +124,7 @@ export const longUnits: readonly Unit[] = [
     foundBySimulator,
     simulationUnits,
     nativeUnits,
+    newestUnits,
     simulatedServerUnits,
     tableUnits,
   ]),

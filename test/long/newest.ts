@@ -1,0 +1,53 @@
+/** Units that run on the newest Node, Python, Go and Java. `ORDEAL_NEWEST` lists their folders, as `PATH` does. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { $ } from '../../harness/build/shell.ts';
+import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
+import { commandLine } from '../command.ts';
+import { mochaUnit } from './tests.ts';
+import type { Unit } from './unit.ts';
+
+const folders = process.env['ORDEAL_NEWEST']?.split(delimiter) ?? [];
+const pathOf = (tool: string): string | undefined =>
+  folders.map((folder) => join(folder, tool)).find(existsSync);
+const env = { PATH: [...folders, process.env['PATH']].join(delimiter), ORDEAL_TEST_PYTHON: 'python3' };
+
+function lacking(): readonly string[] {
+  const missing = ['node', 'python3', 'go', 'javac'].filter((tool) => pathOf(tool) === undefined);
+  return missing.map((tool) => `the newest ${tool}, in a folder that ORDEAL_NEWEST lists`);
+}
+
+function guestUnit(name: string): Unit {
+  const file = `test/harness/guests/${name}.test.ts`;
+  return { ...mochaUnit(`newest tools: ${file}`, file, env, pathOf('node')), lacking };
+}
+
+/** A correct submission earns full marks in the sandbox. */
+function gradingUnit(name: string, model: string, test = 'write-and-read'): Unit {
+  return {
+    name: `newest tools: grading ${name}`,
+    seconds: 30,
+    lacking,
+    run: () =>
+      withTemporaryFolder('ordeal-newest-', async (folder) => {
+        const rubric = join(folder, 'rubric.json');
+        const items = [{ id: 'works', title: 'It works', points: 100, tests: [test] }];
+        writeFileSync(rubric, JSON.stringify({ title: 'Lab', model, runtime: 'auto', items }));
+        const args = [join('test/submissions', name), '--rubric', rubric, '--out', join(folder, 'grades')];
+        const shell = $({ env: { ...process.env, ...env }, nothrow: true });
+        const { ok, stdall } = await shell`node ${commandLine} grade ${args}`;
+        const passed = ok && /\b100 ?(\/|of) ?100\b/.test(stdall);
+        return { passed, figure: passed ? 'full marks' : stdall.slice(-2_000) };
+      }),
+  };
+}
+
+export const newestUnits: readonly Unit[] = [
+  ...['javascript', 'javascriptPackages', 'python/fidelity', 'python/green', 'python/failures'].map(
+    guestUnit,
+  ),
+  gradingUnit('eventual-node', 'eventual'),
+  gradingUnit('quorum-python', 'quorum'),
+  gradingUnit('go-quorum', 'quorum'),
+  gradingUnit('java-counter', 'crdt', 'count-and-read'),
+];
