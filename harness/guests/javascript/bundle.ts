@@ -186,7 +186,7 @@ function fileIdentity(entry: string): Plugin {
       const text = readFileSync(path, 'utf8');
       const loader: Loader = /^\.[cm]?ts$/.test(extname(path)) ? 'ts' : 'js';
       if (!/__dirname|__filename|import\.meta|require\.main|module\.(parent|filename|path)\b/.test(text))
-        return { contents: withPlainRequires(text), loader };
+        return { contents: text, loader };
       const [file, directory] = [JSON.stringify(path), JSON.stringify(dirname(path))];
       const meta = {
         url: pathToFileURL(path).href,
@@ -212,17 +212,9 @@ function fileIdentity(entry: string): Plugin {
         ...{ entryPoints: [path], outfile: `${path}.js`, loader: { [extname(path)]: loader }, define },
         ...{ write: false, sourcemap: 'inline', logLevel: 'silent' },
       });
-      return { contents: withPlainRequires(outputFiles?.[0]?.text ?? ''), loader: 'js' };
+      return { contents: outputFiles?.[0]?.text ?? '', loader: 'js' };
     });
   return { name: 'file-identity', setup };
-}
-
-/**
- * wasm-bindgen's glue tags the names of its files with `String.raw`, and the bundler follows only plain literals. Without a
- * backslash or a substitution, the tag changes nothing. Spaces replace it, so that columns stay the same.
- */
-function withPlainRequires(code: string): string {
-  return code.replaceAll(/(?<=\brequire\()String\.raw(?=`[^`$\\]*`\))/g, (tag) => ' '.repeat(tag.length));
 }
 
 function compileError({ errors = [], message: complaint }: Partial<BuildFailure>): ProgramError {
