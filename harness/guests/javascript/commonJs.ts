@@ -10,11 +10,18 @@ import { orElse } from '../../base/orElse.ts';
 import { message } from '../../contract/messages/index.ts';
 import { VirtualFile } from '../files.ts';
 import type { Machine } from '../machine.ts';
-import type { ModuleParts } from './modules.ts';
 import { packageFolders } from './packageFiles.ts';
+import type { Realm } from './realm.ts';
 import { guard } from './unsupported.ts';
 
 export type Require = (name: string) => unknown;
+
+interface Parts {
+  readonly machine: Machine;
+  readonly realm: Realm;
+  /** For built-in modules. */
+  readonly require: Require;
+}
 
 interface GuestModule {
   exports: unknown;
@@ -29,7 +36,7 @@ const realRequire = createRequire(process.execPath);
 const realModule = Object.assign(new Module(''), { paths: [] });
 
 export class CommonJs {
-  private readonly parts: ModuleParts;
+  private readonly parts: Parts;
   private readonly machine: Machine;
   /** By path. Null for a file that shares the bundle's scope, such as an ES module. */
   private readonly bundled = new Map<string, Body | null>();
@@ -38,7 +45,7 @@ export class CommonJs {
   private readonly modulePrototype = guard({}, realModule, (name) => this.unsupported(`module.${name}`));
   private main: object | undefined;
 
-  constructor(parts: ModuleParts) {
+  constructor(parts: Parts) {
     this.parts = parts;
     this.machine = parts.machine;
   }
