@@ -25,8 +25,9 @@ export const referenceCase = {
   aims: { seedsPerMinuteAim: 4000 },
 } satisfies SimCase;
 
+/** A fixed concurrency leaves out the profile `conflicts`, whose seeds have another size. */
 export const libraryCase: SimCase = {
-  flags: ['--system', projectFile('test/examples/yjs/yjs.ordeal.ts')],
+  flags: ['--system', projectFile('test/examples/yjs/yjs.ordeal.ts'), '--concurrency', '6'],
   seeds: referenceCase.seeds,
   aims: { seedsPerMinuteAim: 300 },
 };
