@@ -194,7 +194,12 @@ class _Idle(_Watcher):
 
 
 class _Check(_Watcher):
-    """Fires at the end of every round, and causes none. gevent closes descriptors in these."""
+    """Fires at the end of every round, and causes only its first. gevent closes descriptors in these."""
+
+    has_fired = False
+
+    def collect(self) -> None:
+        self.pending = self.has_fired = True
 
 
 class Loop:
@@ -311,6 +316,8 @@ class Loop:
             return kernel.nap()
         if self._is_any_ready() or any(isinstance(watcher, _Idle) for watcher in self.watchers):
             return kernel.polled()
+        if any(isinstance(watcher, _Check) and not watcher.has_fired for watcher in self.watchers):
+            return
         lists = [descriptors.table[one.fd].waiters for one in self.watchers if isinstance(one, _Io)]
         due_us = min((one.due_us for one in self.watchers if isinstance(one, _Timer)), default=None)
         # As in `time.sleep`, a real timer is a little late.

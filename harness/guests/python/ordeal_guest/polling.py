@@ -2,7 +2,6 @@
 from __future__ import annotations
 
 import errno
-import os
 import select
 from select import POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI
 from typing import Any, Callable, Iterable
@@ -128,7 +127,7 @@ class Epoll:
     def close(self) -> None:
         if not self.closed:
             self.closed = True
-            os.close(self._descriptor)
+            descriptors.close(self._descriptor)
 
     def __enter__(self) -> Epoll:
         return self
