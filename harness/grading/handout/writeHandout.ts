@@ -38,18 +38,25 @@ export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) =
   const tools = new Toolchain(given, false).announced();
   const spec = { rubric: given ?? assignmentFor(model), model, template, language, tools };
   const source = options.rubric === undefined ? undefined : locateRubric(options.rubric);
-  const hasOwnStarter = source?.kind === 'unit' || source?.kind === 'course';
-  if (hasOwnStarter && (options.model !== undefined || template !== 'python'))
-    warn?.(message('unit.own-starter'));
-  const files = { ...supportFiles(spec.rubric, source?.folder ?? '.'), ...filesFor(spec, source) };
+  const choosesStarter = options.model !== undefined || template !== 'python';
+  if (choosesStarter && source?.kind === 'unit') warn?.(message('unit.own-starter'));
+  if (choosesStarter && source?.kind === 'course') warn?.(message('unit.one-of-course', { model }));
+  const files = {
+    ...supportFiles(spec.rubric, source?.folder ?? '.'),
+    ...filesFor(spec, source, choosesStarter),
+  };
   const folder = makeGradeFolder(out);
   writeFiles(folder, files);
   return folder;
 }
 
-function filesFor(spec: Required<HandoutSpec>, source: RubricSource | undefined): Contents {
+function filesFor(
+  spec: Required<HandoutSpec>,
+  source: RubricSource | undefined,
+  choosesStarter: boolean,
+): Contents {
   if (source?.kind === 'unit') return unitHandout(source.folder, spec);
-  if (source?.kind === 'course') return courseHandout(spec);
+  if (source?.kind === 'course' && !choosesStarter) return courseHandout(spec);
   const starter = starterOf(spec);
   if (starter === undefined) return handoutFiles(spec);
   const text = readFileSync(projectFile(`harness/grading/handout/${starter.source}`), 'utf8');

@@ -114,6 +114,12 @@ export const rubricMessages = {
     en: () => 'a unit has its own starter, so --model and --template change nothing',
     es: () => 'una unidad tiene su propio código inicial, así que --model y --template no cambian nada',
   }),
+  'unit.one-of-course': entry<Texts<'model'>>({
+    en: ({ model }) =>
+      `this hand-out has only the starter for ${model}. For all four units, in Python, omit --model and --template`,
+    es: ({ model }) =>
+      `este material solo trae el código inicial de ${model}. Para las cuatro unidades, en Python, omite --model y --template`,
+  }),
   'rubric.other-model': entry<Texts<'expected' | 'model'>>({
     en: ({ expected, model }) => `the rubric is for ${expected}, not ${model}. Omit --model`,
     es: ({ expected, model }) => `la rúbrica es para ${expected}, no para ${model}. Omite --model`,

@@ -61,6 +61,18 @@ describe("a unit's hand-out", () => {
     }
   });
 
+  it('of the course has the one starter that --template or --model chooses', () => {
+    const cases = [
+      [{ template: 'node' }, 'node.mjs', 'quorum'],
+      [{ template: 'python', model: 'crdt' }, 'node.py', 'counter'],
+    ] as const;
+    for (const [flags, starter, program] of cases) {
+      const out = writeHandout({ ...flags, rubric: 'course', language: 'en', out: newFolder() });
+      assert.deepEqual(readdirSync(out).sort(), ['README.md', starter, 'rubric.yaml', 'submission.json']);
+      assert.equal(programFolder(out, loadRubric(out), program), out);
+    }
+  });
+
   it('has the same web.py throughout the course', () => {
     const copies = Object.values(courseUnits).map((name) =>
       unitFiles(builtInUnitFolder(name), 'starter').get('web.py'),
