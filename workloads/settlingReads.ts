@@ -23,7 +23,7 @@ export interface FinalRead {
   readonly f: string;
   readonly value: (key: string) => Json;
   readonly isUnordered?: boolean;
-  /** A field named `values` holds no siblings. */
+  /** Set for a user's operation. A field named `values` holds no siblings. */
   readonly isExact?: boolean;
 }
 
@@ -58,6 +58,8 @@ interface State {
   readonly responses: ReadonlyMap<string, ReadonlyMap<NodeId, string>>;
   /** The earliest start of the next round. */
   readonly nextNs: number;
+  /** The time of the last change of any key. */
+  readonly changedNs: number;
 }
 
 interface Plan {
@@ -98,6 +100,7 @@ export function settlingReads(
     open: 0,
     responses: new Map(),
     nextNs: 0,
+    changedNs: 0,
   });
 }
 
@@ -163,14 +166,18 @@ function afterEvent(plan: Plan, state: State, event: Op): State {
 /** Finishes a round: drops the settled keys and schedules the next round. */
 function finishRound(plan: Plan, state: State, nowNs: number): State {
   const intervalNs = plan.settling.intervalMs * 1e6;
-  const watched = state.watched
-    .map((key) => afterRound(key, state.responses.get(key.key) ?? new Map(), plan.nodes.length, nowNs))
-    .filter((key) => {
-      const isQuiet = nowNs - key.quietSinceNs >= quietIntervals * intervalNs;
-      return key.agreed < agreeingRounds && !(key.quietRounds >= key.quietRoundsMin && isQuiet);
-    });
+  const updated = state.watched.map((key) =>
+    afterRound(key, state.responses.get(key.key) ?? new Map(), plan.nodes.length, nowNs),
+  );
+  const changedNs = updated.reduce((latest, key) => Math.max(latest, key.quietSinceNs), state.changedNs);
+  const watched = updated.filter((key) => {
+    // A user's system promises no sync of all keys in each interval: this key may be waiting behind those that change.
+    const quietSinceNs = plan.read.isExact === true ? changedNs : key.quietSinceNs;
+    const isQuiet = nowNs - quietSinceNs >= quietIntervals * intervalNs;
+    return key.agreed < agreeingRounds && !(key.quietRounds >= key.quietRoundsMin && isQuiet);
+  });
   const rounds = Math.max(quietIntervals + 1, ...watched.map(({ quietRoundsMin }) => quietRoundsMin));
-  return { ...state, watched, nextNs: nowNs + (quietIntervals * intervalNs) / (rounds - 1) };
+  return { ...state, watched, changedNs, nextNs: nowNs + (quietIntervals * intervalNs) / (rounds - 1) };
 }
 
 /** Updates a key's state after a round. The round is ignored if some node did not respond. */

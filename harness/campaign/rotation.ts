@@ -59,7 +59,7 @@ function mergesConflicts(planned: Planned): boolean {
   const { target, model, config } = planned;
   const { guarantees, writeOrder } = model.claim(config.options);
   const merges = guarantees.includes('convergence') && writeOrder === 'merged';
-  return target.isLibrary === true && merges && suits(conflicts, planned);
+  return target.isLibrary === true && config.nodes > 1 && merges && suits(conflicts, planned);
 }
 
 /** Whether a pass needs a failover that the other profiles may not bring about. */

@@ -80,6 +80,9 @@ const changingMembersShare = 0.15;
 /** Far longer than a round takes on average. It only stops a run that hangs. */
 const roundSecondsMax = 60;
 
+/** A shorter seed may end before its first fault. */
+const shortenedSecondsMin = 0.375;
+
 export function profileOf({ profiles }: Campaign<System>, seed: number): SimProfile {
   const profile = profiles[seed % profiles.length];
   if (profile === undefined) throw new RangeError('there are no profiles');
@@ -180,7 +183,7 @@ function shortenedBy(
   { timeLimit, entries }: PlanSettings,
 ): { timeLimit?: number } {
   if (timeShare === undefined || timeLimit === undefined || entries !== undefined) return {};
-  return { timeLimit: timeShare * timeLimit };
+  return { timeLimit: Math.min(timeLimit, Math.max(shortenedSecondsMin, timeShare * timeLimit)) };
 }
 
 /** A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing. */

@@ -88,6 +88,20 @@ describe('defineReplicas', function () {
     assert.equal(replay.code, 1, replay.stdout + replay.stderr);
   });
 
+  it('waits for a key whose updates are queued behind those of other keys', async () => {
+    const file = fileWith(`convergeSeconds: 1,
+      start(node) {
+        const replica = { counts: {}, queue: [] };
+        node.onMessage((key) => { replica.counts[key] = (replica.counts[key] ?? 0) + 1; });
+        setInterval(() => replica.queue.length > 0 && node.broadcast(replica.queue.sort().shift()), 30);
+        return replica;
+      },
+      operations: { add({ counts, queue }, _, key) { counts[key] = (counts[key] ?? 0) + 1; queue.push(key); } },
+      view: ({ counts }, key) => counts[key] ?? 0`);
+    // An eighth of this time would leave no room for a fault.
+    assert.equal((await simulated(file, { seeds: 1, timeLimit: 0.5, shrink: false })).valid, true);
+  });
+
   it("loads a file that wasm-bindgen's glue requires", async () => {
     written(folder(), 'snippet.cjs', 'exports.one = 1;');
     written(folder(), 'glue.cjs', 'exports.at = __dirname + require(String.raw`./snippet.cjs`).one;');
