@@ -78,7 +78,8 @@ function rosterLines(
     }
     if (grade >= 0 && score !== undefined) cells[grade] = number(score);
     if (feedback >= 0 && comment !== undefined) cells[feedback] = comment;
-    const details = [found.max, ...pointsIn(found, ids)].map(number);
+    const maximum = matchedRoster.columns.maximum(row);
+    const details = [typeof maximum === 'number' ? maximum : found.max, ...pointsIn(found, ids)].map(number);
     return [...cells, ...extraCells(number(score ?? ''), details, comment ?? '')];
   };
   return [

@@ -64,6 +64,10 @@ describe('grades for a spreadsheet', () => {
     );
   });
 
+  it('give a scaled grade the maximum of its scale', () => {
+    assert.match(graded('Nombre,Nota (0-10)\nAna García,\n'), /^Ana García,7\.50,10,5,10,/m);
+  });
+
   it('use the decimal separator of the roster', () => {
     const half = submissionGrade('Ana García', [itemGrade('reads', 7.5)]);
     const csv = (text: string): string | undefined =>
