@@ -30,7 +30,7 @@ export function calibrationJson({ items, missed, misattributions, styles, unit }
 }
 
 export function calibrationTables(
-  { rubric, model, items, bugs, missed, misattributions, styles, unit = [] }: Calibration,
+  { rubric, model, items, bugs, missed, misattributions, styles, unit }: Calibration,
   language: Language,
   columns = Infinity,
 ): string {
@@ -54,14 +54,19 @@ export function calibrationTables(
     [...flaws.map((flaw) => `**${words.flaws[flaw]}**`), ...catches].join(', '),
   ]);
   const rubricRow = [`\`${model}\``, directly, randomly, shareOf(failures, runs, words)];
+  const withoutBugs = (row: Row): Row => row.slice(0, 2);
+  const tables =
+    unit === undefined
+      ? [table(words.itemHeader, itemRows, columns), table(words.rubricHeader, [rubricRow], columns)]
+      : [
+          table(withoutBugs(words.itemHeader), itemRows.map(withoutBugs), columns),
+          table(words.unitHeader, unit.map(unitRow), columns),
+        ];
   return [
-    ...table(words.itemHeader, itemRows, columns),
-    '',
-    ...table(words.rubricHeader, [rubricRow], columns),
+    tables.map((lines) => lines.join('\n')).join('\n\n'),
     ...missed.map((bug, at) => `${at === 0 ? '\n' : ''}${words.missed(bug, model)}`),
     ...misattributionLines(misattributions, words),
     ...styleLines(styles, language, columns),
-    ...(unit.length === 0 ? [] : ['', ...table(words.unitHeader, unit.map(unitRow), columns)]),
     '',
   ].join('\n');
 }

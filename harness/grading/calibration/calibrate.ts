@@ -67,7 +67,10 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     options.rubric === undefined
       ? undefined
       : await stageTeacherFiles(rubric, rubricFolder(options.rubric), out);
-  const programs = knownPrograms({ model, rubric, reference, teacher, runs });
+  // A unit asks for only a part of its model, so its own mistakes take the place of the planted bugs.
+  const programs = knownPrograms({ model, rubric, reference, teacher, runs }).filter(
+    ({ bug }) => bug === null || ownPrograms === undefined,
+  );
   const bugs = programs.flatMap(({ bug }) => bug ?? []);
   const capacity = capacityFor(jobs);
   const scheduler = new Scheduler(capacity);
