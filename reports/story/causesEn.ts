@@ -61,7 +61,7 @@ export const causesEn: Sentences['causes'] = {
       raft: 'reply only after a majority of the whole cluster has stored the entry',
       'leader-follower':
         'wait for the required number of followers, and fail the write if they do not confirm',
-      quorum: 'wait for W distinct replicas out of all N, and fail the write if fewer respond',
+      quorum: 'wait for W distinct replicas (all N at the level ALL), and fail the write if fewer respond',
     },
   },
   'failed-write-applied': {
@@ -124,7 +124,8 @@ export const causesEn: Sentences['causes'] = {
     fix: {
       any: 'retry until every peer confirms, or exchange state periodically (anti-entropy)',
       'leader-follower': "track each follower's position in the log, and resend from there",
-      quorum: 'repair stale replicas with read repair, hinted handoff or anti-entropy',
+      quorum:
+        'send the write again: when a read finds the replica stale (read repair), or unasked (hinted handoff, anti-entropy)',
       crdt: 'send the full state periodically; merging the same state twice is harmless',
     },
   },

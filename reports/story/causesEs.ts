@@ -64,7 +64,8 @@ export const causesEs: Sentences['causes'] = {
       raft: 'responde solo cuando la mayoría de todo el clúster haya guardado la entrada',
       'leader-follower':
         'espera el mínimo de confirmaciones de los seguidores, y devuelve un error si no llegan',
-      quorum: 'espera a W réplicas distintas de las N, y devuelve un error si responden menos',
+      quorum:
+        'espera a W réplicas distintas (a las N en el nivel ALL), y devuelve un error si responden menos',
     },
   },
   'failed-write-applied': {
@@ -128,7 +129,8 @@ export const causesEs: Sentences['causes'] = {
     fix: {
       any: 'reintenta hasta que cada nodo confirme, o intercambia el estado periódicamente (anti-entropía)',
       'leader-follower': 'registra la posición de cada seguidor en el log, y reenvía desde ahí',
-      quorum: 'repara las réplicas atrasadas con read repair, hinted handoff o anti-entropía',
+      quorum:
+        'reenvía la escritura: cuando una lectura encuentre la réplica atrasada (read repair) o sin que nadie lo pida (hinted handoff, anti-entropía)',
       crdt: 'envía el estado completo periódicamente; fusionar dos veces el mismo estado no hace daño',
     },
   },
