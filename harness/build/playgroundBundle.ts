@@ -2,7 +2,7 @@
 import { build, type Metafile, type Plugin } from 'esbuild';
 import { writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { HarnessError, messageOf } from '../contract/exit.ts';
 import { projectRoot } from './cache.js';
 import { licenseNotices } from './licenses.ts';
@@ -22,7 +22,7 @@ export async function bundlePlayground(
       write: false,
       metafile: true,
       logLevel: 'silent',
-      plugins: [withoutNode],
+      plugins: [withoutNode, withoutOtherCommands],
     });
     // An HTML parser removes carriage returns, after which the script would not match its hash.
     const notices = licenseNotices(projectRoot, [metafile]).replaceAll('\r', '');
@@ -33,6 +33,17 @@ export async function bundlePlayground(
     throw new HarnessError(`the playground could not be compiled: ${messageOf(error)}`);
   }
 }
+
+/** The catalogue of messages is one object, from which the bundler can drop nothing. Only other commands use these areas. */
+const withoutOtherCommands: Plugin = {
+  name: 'without-other-commands',
+  setup(setup) {
+    const filter = /messages.areas.(bench\w+|calibration|doctor|init\w*|rubric|selfCheck)\.ts$/;
+    setup.onLoad({ filter }, ({ path }) => ({
+      contents: `export const ${basename(path, '.ts')}Messages = {};`,
+    }));
+  },
+};
 
 const withoutNode: Plugin = {
   name: 'without-node',

@@ -36,7 +36,7 @@ describe("a command's arguments", () => {
   const rejected: Readonly<Record<string, RegExp>> = {
     [`sim ${program} --model quorum`]: /both \S+ and --model quorum say what to test/,
     [`sim ${program} ${broadcast}`]: /too many arguments/,
-    'sim test/examples/gallery/outbox.ordeal.ts': /sim does not support the role [^]*jepsen -- --system/,
+    'sim --system postgresql --set standby=synchronous': /sim does not support [^]*jepsen -- --system/,
     'sim --model raft 100': /'100' is not the value of any flag/,
     'sim --model raft --challenge 3a': /--challenge applies only to Maelstrom programs/,
     'sim --model raft --bug votes-twice --bug truncates-always': /one planted bug/,

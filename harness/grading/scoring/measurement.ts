@@ -30,7 +30,7 @@ export function withMeasurement(
   const available = grades.find((grade) => passedWith(failoverTest, grade));
   return grades.map((grade) => {
     const item = rubric.items.find(({ id }) => id === grade.id)!;
-    if (owners.includes(item)) return withCharges(item, grade, [charge]);
+    if (owners.includes(item)) return grade.status === 'failed' ? grade : withCharges(item, grade, [charge]);
     const ownsOutage = trial.isUnavailable === true && grade === available && sharesSettings(item, source);
     return ownsOutage ? withFailedTrial(item, grade, charge) : grade;
   });

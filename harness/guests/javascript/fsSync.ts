@@ -201,7 +201,7 @@ export class SyncFs {
   }
 
   stat(path: Path, { throwIfNoEntry = true, bigint = false } = {}): object | undefined {
-    if (bigint) this.#machine.unsupported('fs.stat({ bigint })');
+    if (bigint) this.#machine.unsupported('fs.BigIntStats');
     return throwIfNoEntry || this.exists(path)
       ? new Stats(this.#existing(path, 'stat')[1], this.#machine)
       : undefined;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
+import { withLanguage } from '../../../../harness/cli/language.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import { checkFile } from '../../../../harness/check/checkFile.ts';
 import * as library from '../../../../harness/check/library.ts';
@@ -24,7 +25,7 @@ export async function check(...args: string[]): Promise<Checked> {
     stderr: { write: (text: string) => (written.stderr += text) },
   };
   try {
-    await checkCommand(streams).exitOverride().parseAsync(args, { from: 'user' });
+    await withLanguage(checkCommand(streams)).exitOverride().parseAsync(args, { from: 'user' });
     return { exitCode: Number(process.exitCode), ...written };
   } finally {
     process.exitCode = exitCodeBefore;

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
+import { withLanguage } from '../../../../harness/cli/language.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { check, fileIn, lines, rowOf, stale, valid } from './inProcess.ts';
 
@@ -133,7 +134,7 @@ describe('check on untidy input', () => {
         let printed = '';
         const stream = { write: (text: string) => (printed += text) };
         await assert.rejects(
-          checkCommand({ stdout: stream, stderr: stream }).parseAsync([deep, next, '--brief'], {
+          withLanguage(checkCommand({ stdout: stream, stderr: stream })).parseAsync([deep, next, '--brief'], {
             from: 'user',
           }),
           (error) =>

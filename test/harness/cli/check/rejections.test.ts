@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCommand } from '../../../../harness/cli/check/check.ts';
+import { withLanguage } from '../../../../harness/cli/language.ts';
 import { UsageError } from '../../../../harness/contract/exit.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { parseDrawing } from '../../checkers/notation.ts';
@@ -23,7 +24,7 @@ describe('npm run check', () => {
       file('b.jsonl', lines(stale)),
     ];
     await assert.rejects(
-      checkCommand(streams).parseAsync([...files, '--json'], { from: 'user' }),
+      withLanguage(checkCommand(streams)).parseAsync([...files, '--json'], { from: 'user' }),
       (error) => {
         assert.ok(error instanceof UsageError);
         assert.match(error.message, /^.*none\.jsonl does not exist.*\n.*bad\.jsonl:1: invalid event/);

@@ -14,7 +14,7 @@ export const open = (address, port) =>
     const socket = connect(port, address, () => opened({ ask, close: () => socket.destroy() }));
     socket.on('error', failed).on('close', () => pending?.reject(new Error('closed')));
     socket.on('data', (bytes) => {
-      text += bytes;
+      text += bytes.toString();
       if (!text.endsWith('\n')) return;
       pending?.resolve(text.trim());
       text = '';

@@ -3,7 +3,7 @@
  * opened, and PORT, which the test has opened outside. Prints each result as JSON.
  */
 import { createServer } from 'node:http';
-import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { listenOnFreePort, reservePort } from '../../../../harness/runtime/process/freePort.ts';
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
 import { NamespaceNetwork } from '../../../../harness/runtime/netns/namespaceNetwork.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
@@ -13,6 +13,8 @@ import { diallingNode } from './diallingNode.ts';
 const [folder = '', outside = ''] = process.argv.slice(2);
 const [n1, n2, n3] = [nodeId(1), nodeId(2), nodeId(3)];
 const server = createServer((_, response) => response.end('the harness'));
+// Reservations do not cross namespaces, so a node or a link could get the same number.
+await reservePort(Number(outside));
 const own = await listenOnFreePort(server);
 const network = new NamespaceNetwork();
 const linkPorts = new Map<string, number>();
