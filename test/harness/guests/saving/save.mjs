@@ -36,7 +36,9 @@ export default {
   workload: 'set',
   guarantee: 'no-lost-writes',
   operations: {
-    add: async (store, { key, element }) => { await store.ask(`${key}=${element}`); },
+    add: async (store, { key, element }) => {
+      await store.ask(`${key}=${element}`);
+    },
     elements: async (store, { key }) => (await store.ask(key)).split(' ').filter(Boolean).map(Number),
   },
   faults: ['disk'],
