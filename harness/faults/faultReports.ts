@@ -9,6 +9,7 @@ import type { Op } from '../contract/event.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import type { FaultReport } from '../contract/results.ts';
+import type { System } from '../contract/system.ts';
 import { faultNamed } from './index.ts';
 import type { Json } from '../base/json.ts';
 
@@ -78,11 +79,28 @@ function totalWrites(events: readonly FaultEvent[]): FaultReport['writes'] {
   return total;
 }
 
+/**
+ * How faults are meant to hit the leader: by `chance`, or by a `script`, which need not be about the leader. With `none`, there is
+ * no leader to warn about.
+ */
+export type LeaderAim = 'chance' | 'script' | 'none';
+
+/** `model` is undefined if a run folder does not hold it. */
+export function leaderAimOf(
+  { test, submission, failover }: Pick<RunConfig, 'test' | 'submission' | 'failover'>,
+  model: Pick<System, 'leaderless'> | undefined,
+): LeaderAim {
+  // A proxy is there to hide the leader, so a directed test tries each node as a matter of course.
+  if (test !== undefined) return submission?.manifest.proxy === undefined ? 'script' : 'none';
+  const hasLeader = model === undefined ? failover !== undefined : model.leaderless !== true;
+  return hasLeader ? 'chance' : 'none';
+}
+
 /** Warnings about requested faults that had no effect, a leader that was never hit, and nodes that exited. */
 export function faultWarnings(
   history: readonly Op[],
   reports: Readonly<Record<string, FaultReport>>,
-  isLeaderless = false,
+  aim: LeaderAim = 'chance',
 ): Phrase[] {
   const events = faultEventsIn(history);
   const warnings: Phrase[] = Object.entries(reports)
@@ -96,9 +114,9 @@ export function faultWarnings(
           }),
     );
   const injected = Object.values(reports).some((report) => report.injected > 0);
-  const unknown = unknownLeaderWarnings(events);
+  const unknown = unknownLeaderWarnings(events, aim);
   if (unknown.length > 0) warnings.push(...unknown);
-  else if (injected && !isLeaderless && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
+  else if (injected && aim === 'chance' && Object.values(reports).every(({ leaderHit }) => leaderHit === 0))
     warnings.push(message('leader-never-hit'));
   for (const event of events) {
     if (event.kind === 'members-given-up') warnings.push(message('members-not-restored'));
@@ -111,8 +129,10 @@ export function faultWarnings(
 }
 
 /** Empty if the leader was known whenever a fault started, or is known to have been hit. */
-export function unknownLeaderWarnings(events: readonly FaultEvent[]): readonly Phrase[] {
+export function unknownLeaderWarnings(events: readonly FaultEvent[], aim: LeaderAim): readonly Phrase[] {
+  if (aim === 'none') return [];
   if (events.some(({ kind }) => kind === 'each-node-tried')) return [message('each-node-tried')];
+  if (aim === 'script') return [];
   const starts = events.filter((event) => event.kind === 'start');
   if (starts.some(({ leaderHit }) => leaderHit) || !starts.some(({ isLeaderUnknown }) => isLeaderUnknown))
     return [];

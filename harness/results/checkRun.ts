@@ -11,7 +11,7 @@ import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../
 import type { FaultReport, Ledger, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
-import { faultWarnings } from '../faults/faultReports.ts';
+import { faultWarnings, leaderAimOf } from '../faults/faultReports.ts';
 import { claimsToSurvive } from '../faults/survival.ts';
 import { History } from '../history/columns/history.ts';
 import { specOfWorkload } from '../generator/workload.ts';
@@ -139,7 +139,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...discardWarnings(input.history, plan.observers),
       ...silenceWarnings(history, input.observed?.lastResponses),
       ...unclaimedFaultWarnings(input),
-      ...faultWarnings(input.history, faults, input.model?.leaderless),
+      ...faultWarnings(input.history, faults, leaderAimOf(config, input.model)),
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
     ]),

@@ -27,7 +27,7 @@ import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
 import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
-import { hiddenReplicaWarnings, unknownLeaderWarnings } from '../../faults/faultReports.ts';
+import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { decidingVerdicts, standingOf } from '../../results/standing.ts';
@@ -116,14 +116,11 @@ export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
 export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
   const { history, hash, probes, sampled } = simulated;
   const events = faultEventsIn(history);
-  // Rounds, and a directed test that is not about the leader, need not know it.
-  const aims =
-    plan.config.test === undefined && plan.script === undefined
-      ? events
-      : events.filter(({ kind }) => kind !== 'start');
+  const isRounds = plan.config.test === undefined && plan.script !== undefined;
+  const aim = isRounds ? 'script' : leaderAimOf(plan.config, plan.model);
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
-    ...unknownLeaderWarnings(aims),
+    ...unknownLeaderWarnings(events, aim),
     ...discardCaveats(history, specOfWorkload(plan.workload)?.observers),
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),

@@ -11,7 +11,7 @@ import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import { implies } from '../../verdict/levels.ts';
-import { faultsNeeding, tookEffect, witnessesOfFault } from './faults.ts';
+import { faultsNeeding, injectedFaults, tookEffect, witnessesOfFault } from './faults.ts';
 import { seenUnless } from './ledger.ts';
 import type { RunFacts, RunScene } from './scene.ts';
 
@@ -55,7 +55,9 @@ export function linkWarnings(
 ): readonly Phrase[] {
   const leftOut = leftOutFaults(run, ledger);
   if (leftOut.length > 0) {
-    const warning = message('faults-left-out', { faults: leftOut.join(', ') });
+    const injected = injectedFaults(events);
+    const code = leftOut.some((fault) => injected.has(fault)) ? 'faults-not-counted' : 'faults-left-out';
+    const warning = message(code, { faults: leftOut.join(', ') });
     const mayBeMislisted = run.observed?.hasListedLinks === true && !tookEffect('partition', ledger);
     return mayBeMislisted ? [warning, message('no-packet-dropped')] : [warning];
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { faultReports, faultWarnings } from '../../../harness/faults/faultReports.ts';
+import { faultReports, faultWarnings, leaderAimOf } from '../../../harness/faults/faultReports.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { english } from '../../english.ts';
@@ -84,6 +84,28 @@ describe('the report of a fault', () => {
       'the fault kill had no effect, although it was injected once',
       'no fault ever hit the leader',
     ]);
+  });
+
+  it('warns about the leader only where chance had to hit one, or a test could have known it', () => {
+    const missed = history([100, 'start-kill', { entry: 0, changed: true }], [150]);
+    const guessed = history([100, 'start-kill', { entry: 0, changed: true, leaderFrom: 'unknown' }], [150]);
+    const eachTried = [...guessed, ...history([200, 'each-node-tried', { attempts: 3 }])];
+    const manifest = { name: 'a', model: 'raft', run: ['node'], proxy: { run: ['proxy'] } };
+    const rows = [
+      [missed, {}, {}, /^no fault ever hit/],
+      [missed, {}, { leaderless: true }, /^$/],
+      [missed, { failover: 'required' }, undefined, /^no fault ever hit/],
+      [missed, {}, undefined, /^$/],
+      [missed, { test: 'follower-down' }, {}, /^$/],
+      [guessed, {}, {}, /may have missed it$/],
+      [guessed, { test: 'follower-down' }, {}, /^$/],
+      [eachTried, { test: 'leader-lost' }, {}, /tried each node/],
+      [eachTried, { test: 'leader-lost', submission: { folder: '.', manifest } }, {}, /^$/],
+    ] as const;
+    for (const [ops, config, model, expected] of rows) {
+      const reports = faultReports(ops, { faults: ['kill'] });
+      assert.match(english(faultWarnings(ops, reports, leaderAimOf(config, model))).join(), expected);
+    }
   });
 
   it('warns of faults that were never injected, nodes that exited, and actions that failed', () => {

@@ -207,6 +207,12 @@ export const gapMessages = {
     es: () =>
       'ninguna partición descartó un paquete. Comprueba que hosts.addresses incluya las direcciones desde las que los nodos se comunican entre sí',
   }),
+  'faults-not-counted': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the default faults on links (${faults}) do not count, because no link between nodes is in use`,
+    es: ({ faults }) =>
+      `los fallos de enlace predeterminados (${faults}) no cuentan, porque no se usa ningún enlace entre nodos`,
+  }),
   'faults-left-out': entry<Texts<'faults'>>({
     en: ({ faults }) =>
       `the default faults on links (${faults}) were left out, because no link between nodes is in use`,

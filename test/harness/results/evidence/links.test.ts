@@ -50,8 +50,11 @@ describe('a partition that met no message', () => {
     const warningsOf = (steps: readonly Step[], more: Partial<CheckRunInput>): string =>
       resultsOf([fault('pause'), ...steps], { config, observed: silent, ...more }).warnings.join();
     const linkCounts = { 'messages-passed': 10, 'messages-held': 0 };
-    assert.match(warningsOf([cut, ...shared], byDefault), /\(partition\) were left out/);
-    assert.match(warningsOf([cut, ...shared], { ...byDefault, ...onHosts }), /left out.*hosts\.addresses/);
+    assert.match(warningsOf([cut, ...shared], byDefault), /\(partition\) do not count/);
+    assert.match(
+      warningsOf([cut, ...shared], { ...byDefault, ...onHosts }),
+      /do not count.*hosts\.addresses/,
+    );
     assert.match(warningsOf([cut, ...unshared], { linkCounts }), /\(partition\) never affected/);
     assert.equal(warningsOf([cut, ...unshared], { linkCounts: { ...linkCounts, 'messages-held': 1 } }), '');
     assert.equal(warningsOf(unshared, { linkCounts }), '');
