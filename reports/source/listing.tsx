@@ -4,7 +4,7 @@ import type { Language } from '../../harness/contract/language.ts';
 import { contextLines, type Excerpt, type Place } from '../../harness/contract/source.ts';
 import { visible } from '../data/text.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { placeText, siteText } from './places.ts';
+import { isRelayed, placeText, siteText } from './places.ts';
 import type { StepLine } from './stepLines.ts';
 import { sourceWords } from './words.ts';
 
@@ -47,13 +47,16 @@ export function codeOf(
   };
   return (
     <>
-      {lines.map(({ what, calls, before }, at) => (
-        <div key={at}>
-          <h5>{visible(what)}</h5>
-          {calls.map((place, depth) => quoted(depth === 0 ? words.at : '←', place))}
-          {before.map((place) => quoted(words.after, place))}
-        </div>
-      ))}
+      {lines.map((line, at) => {
+        const calls = line.calls.map((place, depth) => quoted(depth === 0 ? words.at : '←', place));
+        const before = line.before.map((place) => quoted(words.after, place));
+        return (
+          <div key={at}>
+            <h5>{visible(line.what)}</h5>
+            {isRelayed(line) ? [before, calls] : [calls, before]}
+          </div>
+        );
+      })}
     </>
   );
 }

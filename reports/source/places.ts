@@ -9,7 +9,12 @@ export function placeText({ file, line, name }: Place): string {
   return `${visible(file, 80)}:${line}${name === '' ? '' : ` (${visible(name, 40)})`}`;
 }
 
-/** `at node.py:5 (reply) ← node.py:40 (do_GET), after store.py:9 (get)` */
+/** Whether one file produced the message and others only sent it, as a web framework does. Then `before` is shown first. */
+export function isRelayed({ calls, before: [last] }: SendSite): boolean {
+  return last !== undefined && calls.every(({ file }) => file !== last.file);
+}
+
+/** `at node.py:5 (reply) ← node.py:40 (do_GET), after node.py:9 (get)` */
 export function siteText({ calls, before }: SendSite, placesMax: number, language: Language = 'en'): string {
   const words = sourceWords[language];
   const listed = (places: readonly Place[], separator: string): string =>
@@ -25,5 +30,6 @@ export function siteText({ calls, before }: SendSite, placesMax: number, languag
     calls.length > 0 && `${words.at} ${listed(callers, ' ← ')}`,
     before.length > 0 && `${words.after} ${listed(before, ', ')}`,
   ];
+  if (isRelayed({ calls, before })) parts.reverse();
   return parts.filter(Boolean).join(', ');
 }

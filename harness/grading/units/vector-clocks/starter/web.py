@@ -3,6 +3,7 @@
 import json
 import threading
 import time
+import traceback
 from http.client import HTTPConnection, HTTPException
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
@@ -65,6 +66,17 @@ def serve(port):
     Server(("127.0.0.1", port), Handler).serve_forever()
 
 
+# en: An exception becomes a 500 that names it, so that the tests can show it to you.
+# es: Una excepción se convierte en un 500 que la nombra, para que las pruebas puedan mostrártela.
+def response_of(function, request):
+    try:
+        status, body = function(request)
+        return status, body
+    except Exception as error:
+        traceback.print_exc()
+        return 500, {"error": f"{type(error).__name__} in {function.__name__}: {error}"}
+
+
 class Server(ThreadingTCPServer):
     allow_reuse_address = True
     daemon_threads = True
@@ -96,7 +108,7 @@ class Handler(BaseHTTPRequestHandler):
         if function is None:
             self.respond(404, {"error": "no such route"})
         else:
-            self.respond(*function(request))
+            self.respond(*response_of(function, request))
 
     def respond(self, status, body):
         content = json.dumps(body).encode()
