@@ -72,6 +72,11 @@ export interface OperationStep {
   readonly isUnjudged?: true;
   /** It is skipped unless the previous operation succeeded. */
   readonly needsSuccess?: true;
+  /**
+   * Replaces the test's remaining steps if no attempt succeeds: another way to see the same property. It may use only faults and
+   * operations that the other steps use.
+   */
+  readonly otherwise?: readonly Step[];
   /** It only adds volume, and is skipped once such steps have failed or taken long. */
   readonly isFiller?: true;
   /** The next step starts without waiting for this one to complete. */

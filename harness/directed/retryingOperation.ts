@@ -202,7 +202,7 @@ export class RetryingOperation {
   private end(): Next {
     const { step, expected, withinMs, until = null } = this.options;
     const { expect = 'done', since = message('unhindered') } = step;
-    const isMissing = expect === 'done' && this.success === undefined;
+    const isMissing = expect === 'done' && this.success === undefined && step.otherwise === undefined;
     const reportedOp = this.success?.invocation ?? this.invocation;
     if (expect === 'anything' || expect === 'eventually') return 'done';
     if (reportedOp !== undefined && (isMissing || expect !== 'done'))

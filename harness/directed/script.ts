@@ -326,6 +326,10 @@ export class Script {
       this.options.situation.onStall(step);
       this.skipRest();
     }
+    if (!this.hasSucceeded && step.otherwise !== undefined) {
+      this.skipRest();
+      this.playNext(step.otherwise);
+    }
     if (retrying.success === undefined) return;
     const { replayableRequest } = this.run.clients;
     if (replayableRequest !== undefined) this.sent.set(retrying.intended, replayableRequest);

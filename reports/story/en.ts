@@ -85,7 +85,7 @@ function witness(described: Described): string {
       if (described.seconds !== undefined)
         return `${nodeOf(described.request)} was too slow to complete ${requestOf(described.request)}: it took ${described.seconds.took} s, limit ${described.seconds.limit} s`;
       if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} long after it had reconnected, so it still lacked the write that it missed`;
+        return `${returned(described.request)} long after a write that it should have had by then`;
       if (described.expected === 'repair')
         return `The node that missed the write still lacked it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
       return described.expected === 'rejection'

@@ -109,7 +109,7 @@ function witness(described: Described): string {
       if (described.seconds !== undefined)
         return `${nodeOf(described.request)} completó ${requestOf(described.request)} demasiado tarde: tardó ${described.seconds.took} s, límite ${described.seconds.limit} s`;
       if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} mucho después de reconectarse, así que seguía sin la escritura que se perdió`;
+        return `${returned(described.request)} mucho después de una escritura que ya debía tener`;
       if (described.expected === 'repair')
         return `El nodo que se perdió la escritura seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
       return described.expected === 'rejection'

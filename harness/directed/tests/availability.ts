@@ -39,6 +39,32 @@ const missedTwice = (update: (round: number) => OperationStep): readonly Step[] 
     },
   ]);
 
+const missedByFollower: readonly Step[] = [
+  { ...isolation, nodes: [2] },
+  { ask: 'write', value: 2, at: 1 },
+  { wait: 'exchange' },
+  { stop: 'partition' },
+  // A later write must not hide the gap before it.
+  { ask: 'write', key: 'y', value: 1, at: 'any' },
+];
+
+const arrives = (key: string, value: number, at: OperationStep['at']): OperationStep => ({
+  ask: 'read',
+  key,
+  at,
+  until: value,
+  expect: 'repair',
+  since: message('long-acknowledged'),
+});
+
+/** Leaves a majority in which only node 2 has the last write, so that any new leader has its log. */
+const promoteFollower: readonly Step[] = [
+  { ...isolation, nodes: [3, 4], as: 'behind' },
+  { ask: 'write', key: 'z', value: 1, at: 'any' },
+  { ...isolation, nodes: [1, 5] },
+  { stop: 'partition', as: 'behind' },
+];
+
 export const availabilityTests: readonly DirectedTest[] = [
   {
     name: 'one-node-away',
@@ -105,6 +131,31 @@ export const availabilityTests: readonly DirectedTest[] = [
       { wait: 'exchange' },
       // A new leader must serve a read even if no client writes first.
       { withoutEachNode: { start: 'kill' }, steps: [servedRead, servedWrite, servedRead], isOnce: true },
+    ],
+  },
+  {
+    name: 'follower-stays-behind',
+    mistake: message('mistake-follower-stays-behind'),
+    owns: 'diverged',
+    models: ['leader-follower'],
+    options: { reads: 'any' },
+    workload: 'register',
+    level: 'none',
+    presumes: 'convergence',
+    readsAll: true,
+    steps: [
+      { ask: 'write', value: 1, at: 1 },
+      { ask: 'read', at: 1, until: 1 },
+      {
+        ask: 'read',
+        at: 2,
+        until: 1,
+        // A follower that serves no reads shows its copy only by taking over.
+        otherwise: [...missedByFollower, { wait: 'exchange' }, ...promoteFollower, arrives('x', 2, [2, 3])],
+      },
+      ...missedByFollower,
+      arrives('x', 2, 'each'),
+      arrives('y', 1, 'each'),
     ],
   },
   {

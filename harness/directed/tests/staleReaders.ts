@@ -4,7 +4,8 @@
  */
 import { message } from '../../contract/messages/index.ts';
 import type { DirectedTest, OperationStep, Step } from '../directedTest.ts';
-import { failover, majorityAvailable, readByMajority } from './singleCopy.ts';
+import { isolate, rejoin, separate } from './raftSteps.ts';
+import { failover, majorityAvailable, readByMajority, slow } from './singleCopy.ts';
 
 const staleReader = {
   models: ['leader-follower'],
@@ -50,6 +51,14 @@ const electionWith = (behind: number, upToDate: readonly number[]): readonly Ste
   { stop: 'kill' },
 ];
 
+/** If x was acknowledged, the others still have it after they have written without this node. */
+const keptWithout = (node: number): readonly Step[] => [
+  isolate([node], 'rival'),
+  { ...awaitLeader(10 + node), needsSuccess: true },
+  { ...appears('x', 1), needsSuccess: true },
+  rejoin('rival'),
+];
+
 export const staleReaderTests: readonly DirectedTest[] = [
   {
     ...staleReader,
@@ -71,6 +80,28 @@ export const staleReaderTests: readonly DirectedTest[] = [
     mistake: message('mistake-lost-in-election'),
     // An election by id favours one of the two.
     steps: [...electionWith(2, [3, 4, 5]), ...electionWith(3, [2, 4, 5])],
+  },
+  {
+    ...staleReader,
+    name: 'lost-to-rival',
+    mistake: message('mistake-lost-to-rival'),
+    steps: [
+      { ask: 'write', key: 'y', value: 2, at: 'any' },
+      appears('y', 2),
+      { wait: 'exchange' },
+      // Nodes 2 and 3 campaign as they resume, before a heartbeat arrives. Each needs the vote of node 1.
+      ...separate(2, 3),
+      { start: 'pause', nodes: 'all' },
+      { wait: 'timeout' },
+      slow(50),
+      { stop: 'pause' },
+      { wait: 500 },
+      { stop: 'slow' },
+      { ask: 'write', value: 1, at: 2, expect: 'anything' },
+      // A proxy does not tell which of them took the write.
+      ...keptWithout(2),
+      ...keptWithout(3),
+    ],
   },
   {
     ...staleReader,

@@ -4,6 +4,7 @@ import { models } from '../../../nodes/index.ts';
 import { directedTestNamed, directedTests, faultsIn } from '../../../harness/directed/index.ts';
 import { faultNamed } from '../../../harness/faults/index.ts';
 import { workloadNamed } from '../../../workloads/index.ts';
+import { standingOf } from '../../../harness/results/standing.ts';
 import { passingSeeds, play } from './simulated.ts';
 
 describe('the directed tests', () => {
@@ -47,6 +48,7 @@ describe('the directed tests', () => {
     ['read-does-not-repair', { ...handsOff, readRepair: 'async', handoff: 'off' }, true],
     ['too-few-confirmations', { ack: 'none' }, false],
     ['lost-with-leader', { ack: 'none' }, false],
+    ['follower-stays-behind', { reads: 'leader', failover: 'highest-log' }, true],
     ['two-leaders-stay', { failover: 'none' }, false],
   ] as const;
   for (const [name, options, isValid] of verdicts)
@@ -55,6 +57,13 @@ describe('the directed tests', () => {
       const model = models.find((each) => test.models.includes(each.name)) ?? assert.fail();
       assert.equal(play(test, model, { options }).results.valid, isValid);
     });
+
+  it('leave it open whether a follower catches up if it neither serves reads nor takes over', () => {
+    const test = directedTestNamed('follower-stays-behind') ?? assert.fail();
+    const model = models.find(({ name }) => name === 'leader-follower') ?? assert.fail();
+    const { results } = play(test, model, { options: { reads: 'leader' } });
+    assert.equal(standingOf(results), 'undecided');
+  });
 
   it('never fail a correct Raft of four nodes, where cutting off two leaves no majority', () => {
     const raft = models.find(({ name }) => name === 'raft') ?? assert.fail();

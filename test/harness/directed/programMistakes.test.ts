@@ -24,6 +24,16 @@ describe("a program's mistake", () => {
     needs(this, missingProgram('python3'));
   });
 
+  itLong('fails follower-stays-behind, although its followers serve no reads', async () => {
+    const leavesGap = above(
+      'store({"kind": "commands"',
+      'if ME == 2:',
+      '    commands = [{**each, "key": "gap"} if each.get("value") == 2 else each for each in commands]',
+    );
+    assert.equal(await fails(variantOf('leader-follower', leavesGap), 'follower-stays-behind'), true);
+    assert.equal(await fails(variantOf('leader-follower'), 'follower-stays-behind'), false);
+  });
+
   const found = [
     ['writes-at-one-node', 'quorum', 'one-version-twice'],
     ['writes-at-two-nodes', 'quorum', 'no-tie-break'],

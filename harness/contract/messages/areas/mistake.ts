@@ -242,6 +242,14 @@ export const mistakeMessages = {
     en: () => 'loses an acknowledged write when nodes restart and elect a leader',
     es: () => 'pierde una escritura confirmada cuando los nodos se reinician y eligen un líder',
   }),
+  'mistake-lost-to-rival': entry({
+    en: () => 'loses an acknowledged write after two nodes have campaigned at once',
+    es: () => 'pierde una escritura confirmada después de que dos nodos se postulen a la vez',
+  }),
+  'mistake-follower-stays-behind': entry({
+    en: () => 'leaves a follower without some writes',
+    es: () => 'deja a un seguidor sin algunas escrituras',
+  }),
   'mistake-two-leaders-stay': entry({
     en: () => 'keeps using a replaced leader, or does not make it a follower',
     es: () => 'sigue usando un líder reemplazado, o no lo convierte en seguidor',

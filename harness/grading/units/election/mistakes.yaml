@@ -37,6 +37,15 @@
     - replace: not (is_free and is_current)
       with: not is_free
 
+- name: votes-twice
+  description:
+    en: votes for two candidates in one term
+    es: vota por dos candidatos en un mismo término
+  must: [keeps]
+  edits:
+    - replace: ' and node.voted_for in (None, request.candidate)'
+      with: ''
+
 - name: never-loads
   description:
     en: saves its log, but does not read it at a restart

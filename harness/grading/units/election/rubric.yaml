@@ -32,7 +32,7 @@ items:
       en: No acknowledged write is lost
       es: No se pierde ninguna escritura confirmada
     points: 25
-    tests: [lost-with-leader, lost-in-election]
+    tests: [lost-with-leader, lost-in-election, lost-to-rival]
     requires: [starts]
   - id: steps-down
     title:

@@ -43,5 +43,5 @@ items:
       en: Every follower gets every write, also those that it missed
       es: Cada seguidor recibe todas las escrituras, también las que se perdió
     points: 28
-    tests: [missed-while-away]
+    tests: [follower-stays-behind]
     requires: [starts]
