@@ -1,4 +1,5 @@
 /** The README of a hand-out, in English and Spanish. */
+import { release } from '../../build/release.ts';
 import { textIn, toolLabel, type Rubric, type ToolVersion } from '../../contract/grading.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { programsOf } from '../trials/plan.ts';
@@ -53,9 +54,14 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
     `Your instructor's machine has ${tools}. Ask before you use features of a newer version.`,
   course: 'Each folder has one assignment. Hand in this folder with all of them, under the same names.',
   test: 'Test your node',
+  setUp: (
+    file: string,
+  ) => `You need Node.js 20.19 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
+these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.`,
   steps: [
     'run a single node',
-    'install Ordeal once; your instructor provides this file',
+    'make npm install into this folder',
+    'install Ordeal once',
     'test a cluster under faults',
     'compute your score',
   ],
@@ -100,9 +106,14 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
     `La máquina de tu docente tiene ${tools}. Pregunta antes de usar características de una versión posterior.`,
   course: 'Cada carpeta tiene una tarea. Entrega esta carpeta con todas ellas, sin cambiarles el nombre.',
   test: 'Prueba tu nodo',
+  setUp: (
+    file,
+  ) => `Necesitas Node.js 20.19 o posterior, y el archivo \`${file}\` de tu docente. Guárdalo junto a esta carpeta, no dentro,
+y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.`,
   steps: [
     'ejecutar un solo nodo',
-    'instalar Ordeal una sola vez; tu docente proporciona este archivo',
+    'hacer que npm instale en esta carpeta',
+    'instalar Ordeal una sola vez',
     'probar un clúster con fallos',
     'calcular tu nota',
   ],
@@ -173,14 +184,17 @@ function aboutProgram({ rubric, language, tools }: Assignment): Paragraphs {
 
 function aboutGrading({ rubric, language }: Assignment, runTests: string, runNode?: string): Paragraphs {
   const words = wordsIn(language);
+  const packageFile = `ordeal-${release()}.tgz`;
   const commands = [
     runNode,
-    'npm install /path/to/ordeal.tgz',
+    'npm init -y',
+    `npm install ../${packageFile}`,
     commandIn(runTests, language),
     commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
   return [
     `## ${words.test}`,
+    words.setUp(packageFile),
     ['```sh', ...commands, '```'].join('\n'),
     words.sandbox,
     `## ${words.rubric}`,

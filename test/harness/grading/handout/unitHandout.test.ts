@@ -73,6 +73,13 @@ describe("a unit's hand-out", () => {
     }
   });
 
+  it('installs the file that npm pack writes, in the section to which its statement refers', () => {
+    const { name, version } = JSON.parse(textAt('package.json')) as { name: string; version: string };
+    const text = textAt(handOut('g-counter'), 'README.md');
+    assert.match(text, /«(.+)»[^]*\n## \1\n[^]*\nnpm init -y /);
+    assert(text.includes(`\nnpm install ../${name}-${version}.tgz `));
+  });
+
   it('has the same web.py throughout the course', () => {
     const copies = Object.values(courseUnits).map((name) =>
       unitFiles(builtInUnitFolder(name), 'starter').get('web.py'),
