@@ -93,6 +93,9 @@ export class VirtualFiles {
   private readonly folder: string;
   private readonly directories: readonly string[];
   private packages: readonly string[] = [];
+  private readonly fileInodes = new WeakMap<VirtualFile, number>();
+  private readonly pathInodes = new Map<string, number>();
+  private lastInode = 1;
 
   /** `folder` holds the program. It and `directories` exist from the start. */
   constructor(folder: string, directories: readonly string[]) {
@@ -117,6 +120,12 @@ export class VirtualFiles {
     return this.entries.get(path) ?? null;
   }
 
+  /** The file at this path, if the node has ever used it. Any other is as on the real disk. */
+  touched(path: string): VirtualFile | undefined {
+    const entry = this.entries.get(path);
+    return entry instanceof VirtualFile ? entry : undefined;
+  }
+
   /**
    * Whether a real run would find a file here that the overlay does not expose. The scratch directories always start
    * empty.
@@ -132,6 +141,20 @@ export class VirtualFiles {
 
   makeDirectories(path: string): void {
     for (let at = path; this.entries.get(at) !== 'directory'; at = dirname(at)) this.set(at, 'directory');
+  }
+
+  /** Numbers are given on demand. A file keeps its own when it is renamed, and a directory is known by its path. */
+  inodeOf(path: string, entry: Entry): number {
+    if (entry === 'directory') return this.inodeAt(path);
+    if (!this.fileInodes.has(entry)) this.fileInodes.set(entry, ++this.lastInode);
+    return this.fileInodes.get(entry)!;
+  }
+
+  /** Whether what was found at this path still has a name, there or elsewhere. */
+  isLinked(path: string, entry: Entry): boolean {
+    const found = this.get(path);
+    if (found !== null && this.inodeOf(path, found) === this.inodeOf(path, entry)) return true;
+    return entry !== 'directory' && [...this.entries.values()].includes(entry);
   }
 
   /** Sorted. */
@@ -158,6 +181,11 @@ export class VirtualFiles {
 
   losePower(cut: PowerCut): DiskLoss {
     return cutPower(this.filesAtRisk(), cut);
+  }
+
+  protected inodeAt(path: string): number {
+    if (!this.pathInodes.has(path)) this.pathInodes.set(path, ++this.lastInode);
+    return this.pathInodes.get(path)!;
   }
 
   private *filesAtRisk(): Iterable<FileAtRisk> {

@@ -60,6 +60,10 @@ export class NodeFolders extends VirtualFiles {
     return Array.isArray(found) ? 'directory' : new LiveFile(() => this.peek(path), this.nodes);
   }
 
+  override inodeOf(path: string, entry: Entry): number {
+    return entry instanceof LiveFile ? this.inodeAt(path) : super.inodeOf(path, entry);
+  }
+
   override set(path: string, entry: Entry | null): void {
     const [draft, rest] = this.draftAt(path);
     if (draft !== undefined && rest !== undefined) return draft.set(rest, entry);

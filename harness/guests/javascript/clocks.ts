@@ -122,6 +122,7 @@ export class Clocks {
           now: () => this.uptimeMs(),
           timeOrigin: this.machine.wallMs(),
           markResourceTiming: () => undefined,
+          onresourcetimingbufferfull: null,
         },
         performance,
       ),

@@ -40,9 +40,12 @@ export class CommonJs {
   private readonly machine: Machine;
   /** By path. Null for a file that shares the bundle's scope, such as an ES module. */
   private readonly bundled = new Map<string, Body | null>();
-  private readonly instances = new Map<string, GuestModule>();
+  /** `require.cache`. */
+  private readonly cache = Object.create(null) as Record<string, GuestModule>;
   private readonly requires = new Map<string, Require>();
-  private readonly modulePrototype = guard({}, realModule, (name) => this.unsupported(`module.${name}`));
+  private readonly modulePrototype = guard({ isPreloading: false }, realModule, (name) =>
+    this.unsupported(`module.${name}`),
+  );
   private main: object | undefined;
 
   constructor(parts: Parts) {
@@ -61,7 +64,7 @@ export class CommonJs {
     const [path, body] = Object.entries(wrapper)[0]!;
     const file = resolve(folder, path);
     this.bundled.set(file, body);
-    return () => (this.instances.get(file) ?? this.evaluate(file, body)).exports;
+    return () => (this.cache[file] ?? this.evaluate(file, this.savedJson(file) ?? body)).exports;
   }
 
   requireOf(from: string | URL): Require {
@@ -85,10 +88,9 @@ export class CommonJs {
     const require: Require = (name) => {
       if (isBuiltin(name) || name.startsWith('node:')) return this.parts.require(name);
       const file = this.locate(pathOf(name), from);
-      return (this.instances.get(file) ?? this.evaluate(file, this.bodyOf(file) ?? this.refuse(name)))
-        .exports;
+      return (this.cache[file] ?? this.evaluate(file, this.bodyOf(file) ?? this.refuse(name))).exports;
     };
-    Object.assign(require, { main: this.main, resolve: createRequire(from).resolve });
+    Object.assign(require, { main: this.main, cache: this.cache, resolve: createRequire(from).resolve });
     return guard(require, realRequire, (name) => this.unsupported(`require.${name}`));
   }
 
@@ -116,18 +118,30 @@ export class CommonJs {
   /** Null unless the file is JSON or plain CommonJS. */
   private bodyOf(file: string): Body | null {
     const bundled = this.bundled.get(file);
-    if (bundled !== undefined) return bundled;
+    if (bundled !== undefined) return this.savedJson(file) ?? bundled;
     const files = this.machine.files();
     files.expose(packageFolders([file], this.machine.script));
     const entry = files.get(file);
     if (!(entry instanceof VirtualFile) || !/\.(c?js|json)$/.test(file)) return null;
+    if (file.endsWith('.json')) return this.jsonBody(entry);
     const text = entry.content.toString().replace(/^\uFEFF?(#!.*)?/, '');
     const { global } = this.parts.realm;
-    if (file.endsWith('.json')) return (_, module) => void (module.exports = global.JSON.parse(text));
     if (!isPlainScript(text)) return null;
     const source = `(function (exports, require, module, __filename, __dirname) {${text}\n})`;
     const run = new Script(source, { filename: file }).runInContext(global) as (...args: unknown[]) => void;
     return (exports, module) => run.call(exports, exports, this.requireOf(file), module, file, dirname(file));
+  }
+
+  /** Programs save their state as JSON and `require` it, but the bundle has the file as it was handed in. */
+  private savedJson(file: string): Body | undefined {
+    if (!file.endsWith('.json') || this.machine.sharedFolder !== undefined) return undefined;
+    const saved = this.machine.files().touched(file);
+    return saved && this.jsonBody(saved);
+  }
+
+  private jsonBody({ content }: VirtualFile): Body {
+    const text = content.toString().replace(/^\uFEFF/, '');
+    return (_, module) => void (module.exports = this.parts.realm.global.JSON.parse(text));
   }
 
   private evaluate(file: string, body: Body): GuestModule {
@@ -141,11 +155,11 @@ export class CommonJs {
       loaded: false,
       require: (name: string) => this.requireOf(file)(name),
     };
-    this.instances.set(file, module);
+    this.cache[file] = module;
     try {
       body(module.exports, module);
     } catch (error) {
-      this.instances.delete(file);
+      delete this.cache[file];
       throw error;
     }
     module.loaded = true;

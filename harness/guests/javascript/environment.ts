@@ -112,6 +112,8 @@ export class Environment implements ModuleParts {
       // Packages such as axios recognise Node by this.
       [Symbol.toStringTag]: 'process',
       execArgv: [],
+      debugPort: 9229,
+      allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
       ...Object.fromEntries(['getuid', 'getgid', 'geteuid', 'getegid'].map((name) => [name, () => userId])),
       env: { ...machine.env },
       pid: machine.pid,

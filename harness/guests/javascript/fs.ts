@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { message } from '../../contract/messages/index.ts';
 import { sampleUs, type Latency } from '../../simulator/latency.ts';
 import type { Machine } from '../machine.ts';
+import { abortError } from './clocks.ts';
 import { SyncFs } from './fsSync.ts';
 import { guardAs, unsupportedValue } from './unsupported.ts';
 import type { Realm } from './realm.ts';
@@ -49,11 +50,28 @@ export async function loadRealHandle(): Promise<void> {
 
 type Later = (name: string, args: readonly unknown[], done: Done) => void;
 
+/** The functions that take a `signal`, in their last argument. */
+const abortable = /^((read|write|append)File|f?stat)$/;
+const readBytesDefault = 16_384;
+
+function signalOf(name: string, args: readonly unknown[]): AbortSignal | undefined {
+  return abortable.test(name) ? (args.at(-1) as { signal?: AbortSignal } | undefined)?.signal : undefined;
+}
+
+/** An asynchronous `read` may have its buffer among its options, or none. */
+function withBuffer(name: string, args: readonly unknown[]): readonly unknown[] {
+  const [fd, options] = args;
+  if (name !== 'read' || ArrayBuffer.isView(options)) return args;
+  return [fd, Reflect.get(Object(options), 'buffer') ?? Buffer.alloc(readBytesDefault), options];
+}
+
 /** Runs the functions of `core` asynchronously, in the same system calls as Node. */
 function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): Later {
   const prng = machine.prng.fork('files');
   const call: Later = (name, args, done) =>
     machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
+      const signal = signalOf(name, args);
+      if (signal?.aborted) return done(abortError(signal));
       let result: unknown;
       try {
         result = core[name]?.(...args);
@@ -68,9 +86,10 @@ function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): L
     const target = (first as { fd?: number } | null | undefined)?.fd ?? first;
     if (name !== 'writeFile' && name !== 'appendFile') return call(name, [target, ...rest], done);
     const [data, options] = rest as [unknown, { flag?: string; mode?: unknown } | string | null | undefined];
-    if (!ArrayBuffer.isView(data) && (Symbol.asyncIterator in Object(data) || Array.isArray(data)))
+    const isIterable = Symbol.asyncIterator in Object(data) || Symbol.iterator in Object(data);
+    if (isIterable && typeof data !== 'string' && !ArrayBuffer.isView(data))
       machine.unsupported(message('stream-as-data', { name }).text);
-    if (typeof target === 'number' || /^\/dev\/std/.test(String(target)))
+    if (typeof target === 'number' || /^\/dev\/std/.test(String(target)) || signalOf(name, rest)?.aborted)
       return call(name, [target, ...rest], done);
     // Opening empties the file, and others can see it empty until the write.
     const { flag = name === 'writeFile' ? 'w' : 'a', mode } =
@@ -89,18 +108,20 @@ export function createFs(machine: Machine, stdio: Stdio, realm: Realm): Record<s
   const later = threadPoolOf(machine, core);
   const fs: Record<string, unknown> = {};
 
-  const callAsync = (name: string, ...args: unknown[]): Promise<unknown> =>
-    new Promise((resolve, reject) =>
+  const callAsync = (name: string, ...given: unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      const args = withBuffer(name, given);
       later(name, args, (error, result) => {
         const field = transfers[name];
         if (error === null) resolve(field === undefined ? result : { [field]: result, buffer: args[1] });
         else reject(error);
-      }),
-    );
+      });
+    });
 
   for (const name of names) {
-    const withCallback: Call = (...args) => {
-      const callback = typeof args.at(-1) === 'function' ? (args.pop() as Call) : undefined;
+    const withCallback: Call = (...given) => {
+      const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : undefined;
+      const args = withBuffer(name, given);
       later(name, args, (error, result) =>
         name === 'exists'
           ? callback?.(result)
@@ -153,6 +174,7 @@ function handleMembers(
     ([method, name]) => [method, callAsync.bind(null, name, fd)] as const,
   );
   let closing: Promise<unknown> | undefined;
-  const close = (): Promise<unknown> => (closing ??= callAsync('close', fd));
+  // It fails only if a stream of this handle has closed the descriptor already.
+  const close = (): Promise<unknown> => (closing ??= callAsync('close', fd).catch(() => undefined));
   return { fd, ...Object.fromEntries(methods), close, [Symbol.asyncDispose]: close };
 }

@@ -6,7 +6,8 @@ import { message } from '../../contract/messages/index.ts';
 import { FileMeter } from '../fileLimits.ts';
 import { VirtualFile, type Entry } from '../files.ts';
 import type { Machine } from '../machine.ts';
-import { direntOf, Stats, userId } from './fileStats.ts';
+import { direntOf, Stats, userId, type StatOptions } from './fileStats.ts';
+import { refuseOptions } from './unsupported.ts';
 
 type Path = string | Buffer | URL;
 type Data = string | NodeJS.ArrayBufferView;
@@ -14,6 +15,9 @@ type Options =
   | BufferEncoding
   | null
   | { encoding?: BufferEncoding | null; flag?: string; flush?: boolean; mode?: unknown };
+
+type NameEncoding = BufferEncoding | 'buffer';
+type NameOptions = NameEncoding | null | { encoding?: NameEncoding | null };
 
 interface OpenFile {
   readonly path: string;
@@ -32,6 +36,7 @@ const errorTexts = {
   ENOENT: 'no such file or directory',
   EEXIST: 'file already exists',
   EISDIR: 'illegal operation on a directory',
+  ENOTDIR: 'not a directory',
   ENOTEMPTY: 'directory not empty',
   EBADF: 'bad file descriptor',
 } as const;
@@ -136,8 +141,9 @@ export class SyncFs {
     file.truncate(size);
   }
 
-  fstat(fd: number): object {
-    return new Stats(this.#open.get(fd)?.entry ?? fail('EBADF', 'fstat'), this.#machine);
+  fstat(fd: number, options?: StatOptions): object {
+    const { path, entry } = this.#open.get(fd) ?? fail('EBADF', 'fstat');
+    return new Stats(path, entry, this.#machine, options);
   }
 
   readFile(target: Path | number, options?: Options): Buffer | string {
@@ -196,34 +202,29 @@ export class SyncFs {
     return Boolean(path) && this.#machine.files().get(this.#resolve(path)) !== null;
   }
 
-  realpath(path: Path): string {
-    return this.#existing(path, 'realpath')[0];
+  realpath(path: Path, options?: NameOptions): string | Buffer {
+    return encodeName(this.#existing(path, 'realpath')[0], options);
   }
 
-  stat(path: Path, { throwIfNoEntry = true, bigint = false } = {}): object | undefined {
-    if (bigint) this.#machine.unsupported('fs.BigIntStats');
-    return throwIfNoEntry || this.exists(path)
-      ? new Stats(this.#existing(path, 'stat')[1], this.#machine)
-      : undefined;
+  stat(path: Path, options?: StatOptions): object | undefined {
+    if (options?.throwIfNoEntry === false && !this.exists(path)) return undefined;
+    return new Stats(...this.#existing(path, 'stat'), this.#machine, options);
   }
 
-  lstat(path: Path, options?: { throwIfNoEntry?: boolean }): object | undefined {
+  lstat(path: Path, options?: StatOptions): object | undefined {
     return this.stat(path, options);
   }
 
-  readdir(given: Path, options?: { withFileTypes?: boolean; recursive?: boolean }): unknown[] {
+  readdir(given: Path, options?: NameOptions & { withFileTypes?: boolean; recursive?: boolean }): unknown[] {
     if (options?.recursive === true) this.#machine.unsupported(message('recursive-readdir').text);
-    const [path] = this.#existing(given, 'scandir');
+    const [path, entry] = this.#existing(given, 'scandir');
+    if (entry !== 'directory') fail('ENOTDIR', 'scandir', path);
     const names = this.#machine.files().list(path);
-    return options?.withFileTypes === true
-      ? names.map((name) =>
-          direntOf(
-            name,
-            this.#existing(join(path, name), 'scandir')[1],
-            typeof given === 'string' ? given : path,
-          ),
-        )
-      : names;
+    if (options?.withFileTypes !== true) return names.map((name) => encodeName(name, options));
+    const folder = typeof given === 'string' ? given : path;
+    return names.map((name) =>
+      direntOf(encodeName(name, options), this.#existing(join(path, name), 'scandir')[1], folder),
+    );
   }
 
   mkdir(given: Path, options?: { recursive?: boolean }): void {
@@ -250,9 +251,13 @@ export class SyncFs {
     this.#machine.files().set(path, null);
   }
 
-  rmdir(given: Path): void {
+  rmdir(given: Path, options?: object): void {
     const [path] = this.#existing(given, 'rmdir');
-    if (this.readdir(path).length > 0) fail('ENOTEMPTY', 'rmdir', path);
+    if (this.readdir(path).length > 0) {
+      // Its meaning depends on the version of Node.
+      refuseOptions(this.#machine, 'fs.rmdir', options, ['recursive']);
+      fail('ENOTEMPTY', 'rmdir', path);
+    }
     this.#machine.files().set(path, null);
   }
 
@@ -333,6 +338,11 @@ function rangeOf(
   const start = Number(offset ?? 0);
   const buffer = bytesOf(view).subarray(start, typeof length === 'number' ? start + length : undefined);
   return { buffer, position: Number(position ?? -1) < 0 ? null : Number(position) };
+}
+
+function encodeName(name: string, options: NameOptions | undefined): string | Buffer {
+  const encoding = (typeof options === 'string' ? options : options?.encoding) ?? 'utf8';
+  return encoding === 'buffer' ? Buffer.from(name) : Buffer.from(name).toString(encoding);
 }
 
 function bitsOf(mode: unknown): number {

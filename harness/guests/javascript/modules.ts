@@ -131,7 +131,8 @@ function createChannels(machine: Machine): Members {
   const tracing = { ...channel, ...Object.fromEntries(phases), traceSync: trace, tracePromise: trace };
   guardAs(machine, 'Channel', channel, channels.channel('ordeal'));
   guardAs(machine, 'TracingChannel', tracing, channels.tracingChannel('ordeal'));
-  return { channel: () => channel, tracingChannel: () => tracing, hasSubscribers: () => false };
+  const named = (name: unknown): object => ({ __proto__: channel, name });
+  return { channel: named, tracingChannel: () => tracing, hasSubscribers: () => false };
 }
 
 export function createModule(name: string, parts: ModuleParts): unknown {
@@ -145,11 +146,12 @@ export function createModule(name: string, parts: ModuleParts): unknown {
   const own: Record<string, unknown> = Object.hasOwn(simulated, name) ? (simulated[name]?.(parts) ?? {}) : {};
   for (const member of Object.keys(own))
     if (isHolder(member) && own[member] === module[member]) share(own[member], 0);
-  for (const member of Object.keys(module).filter((one) => !(one in own)))
+  for (const [member, { enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(module))) {
+    const create = (): unknown =>
+      isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`);
     // Lazily, because some of Node's getters print deprecation warnings.
-    defineLazily(own, member, () =>
-      isData(member, module[member]) ? share(module[member]) : unsupportedValue(machine, `${name}.${member}`),
-    );
+    if (!(member in own)) defineLazily(own, member, create, enumerable);
+  }
   return guardAs(machine, name, own, module);
 }
 

@@ -1,16 +1,72 @@
 /** A guest's standard streams and `console`. They are Node's own classes, on virtual pipes. */
 import { Console } from 'node:console';
-import { Readable, Writable } from 'node:stream';
+import { Socket } from 'node:net';
+import { Duplex, type DuplexOptions, type Readable, type Writable } from 'node:stream';
 import { format } from 'node:util';
 import type { Machine, OutputStream } from '../machine.ts';
 import type { Tracer } from './source/tracer.ts';
-import { guardAs } from './unsupported.ts';
+import { guard, guardAs } from './unsupported.ts';
 
 export interface Stdio {
   readonly stdin: Readable;
   readonly stdout: Writable;
   readonly stderr: Writable;
   readonly console: Console;
+}
+
+/** In Node, a standard stream on a pipe is a `net.Socket` without an address. */
+class Pipe extends Duplex {
+  readonly fd: number;
+  readonly connecting = false;
+  readonly pending = false;
+  readonly server = null;
+  bytesRead = 0;
+  bytesWritten = 0;
+  readonly #machine: Machine;
+
+  static {
+    for (const end of ['local', 'remote'])
+      for (const part of ['Address', 'Port', 'Family']) Reflect.set(this.prototype, end + part, undefined);
+    guard(this.prototype, Socket.prototype, (name, pipe) =>
+      pipe.#machine.unsupported(`process.${['stdin', 'stdout', 'stderr'][pipe.fd]}.${name}`),
+    );
+  }
+
+  constructor(machine: Machine, fd: number, options: DuplexOptions) {
+    const direction = { readable: fd === 0, writable: fd !== 0 };
+    super({ ...options, ...direction });
+    this.fd = fd;
+    this.#machine = machine;
+  }
+
+  get bufferSize(): number {
+    return this.writableLength;
+  }
+
+  get readyState(): string {
+    return this.fd === 0 ? 'readOnly' : 'writeOnly';
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  override push(bytes: Uint8Array | string | null): boolean {
+    this.bytesRead += Buffer.byteLength(bytes ?? '');
+    return super.push(bytes);
+  }
+
+  /** Leaves it open. Node's `pipe` never ends a standard stream, but recognises only those of the simulator. */
+  override end(...args: unknown[]): this {
+    if (typeof args.at(-1) === 'function') this.once('finish', args.pop() as () => void);
+    if (args[0]) this.write(...(args as [string, BufferEncoding]));
+    process.nextTick(() => this.emit('finish'));
+    return this;
+  }
 }
 
 export function createStdio(machine: Machine, tracer: Tracer): Stdio {
@@ -21,9 +77,11 @@ export function createStdio(machine: Machine, tracer: Tracer): Stdio {
   const pipe = (stream: OutputStream, fd: number): Writable => {
     const write = (chunk: Buffer | string, _: unknown, done: () => void): void => {
       if (machine.isRead(stream)) print(stream, chunk.toString());
+      created.bytesWritten += Buffer.byteLength(chunk);
       done();
     };
-    return Object.assign(new Writable({ write, decodeStrings: false }), { fd });
+    const created = new Pipe(machine, fd, { write, decodeStrings: false, emitClose: false });
+    return created;
   };
   const printer =
     (stream: OutputStream) =>
@@ -43,6 +101,6 @@ export function createStdio(machine: Machine, tracer: Tracer): Stdio {
     profileEnd: ignore,
     createTask: () => ({ run: (task: () => unknown) => task() }),
   });
-  const stdin = Object.assign(new Readable({ read: ignore }), { fd: 0, ref: ignore, unref: ignore });
+  const stdin = new Pipe(machine, 0, { read: ignore });
   return { stdin, stdout, stderr, console: guardAs(machine, 'console', console, globalThis.console) };
 }

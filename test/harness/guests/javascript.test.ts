@@ -230,6 +230,55 @@ describe('a JavaScript guest', () => {
     );
   });
 
+  it('looks at every option that Node looks at, unless it has no effect in a simulation', async () => {
+    const ignored = [
+      // A node is one process with one address, which never exits for lack of work.
+      /\.(exclusive|localAddress|autoSelectFamily\w*|hints|order|verbatim|ref)$/,
+      // Queues have no limit, and permissions are not enforced.
+      /\.(backlog|(recv|send)BufferSize)$|^mkdir\.mode$/,
+      // These are refused if the port is taken.
+      /\.(reuseAddr|reusePort|ipv6Only)$/,
+      // These are for browsers, and the last is how Node recognises a handle.
+      /^fetch\.(cache|credentials|keepalive|mode|priority|referrer\w*|window)$|^bind\.recvStart$/,
+    ];
+    const real = (await printedByNode('options.cjs')).split('\n');
+    assert(real.includes('stat.bigint'));
+    const seen = new Set((await printedInSimulator('options.cjs')).split('\n'));
+    assert.deepEqual(
+      real.filter((option) => !seen.has(option) && !ignored.some((names) => names.test(option))),
+      [],
+    );
+  });
+
+  it('may look for, copy and log what is not imitated', async () => {
+    const script = written(
+      'probes.cjs',
+      `const { report } = process;
+      if (require.extensions) require.extensions['.text'] = () => {};
+      for (const one of [report, require.extensions, module.children, performance.nodeTiming])
+        console.error(one, JSON.stringify(one), { ...one });
+      console.log('' + report, typeof report, typeof report.getReport, report.misspelt, report === process.report);
+      console.log(typeof require.extensions['.text'], process.stdout.isTTY, typeof process.stdout.unref?.());`,
+    );
+    const printed = await printedInSimulator(script);
+    assert(printed.endsWith(await printedByNode(script)), printed);
+  });
+
+  it('requires the JSON that it has saved, and not what was bundled', async () => {
+    written('state.json', '1');
+    const script = written(
+      'reloads.cjs',
+      `const first = require('./state.json');
+      require('fs').mkdirSync(__dirname, { recursive: true });
+      require('fs').writeFileSync(__dirname + '/state.json', '2');
+      const cached = require('./state.json');
+      delete require.cache[require.resolve('./state.json')];
+      console.log(first, cached, require('./state.json'));`,
+    );
+    assert.equal(await printedInSimulator(script), '1 1 2\n');
+    assert.equal(await printedByNode(script), '1 1 2\n');
+  });
+
   for (const [source, error] of [
     [
       `require('fs').promises.open('/data/log', 'a').then((file) => file.apend(''))`,
@@ -289,8 +338,15 @@ describe('a JavaScript guest', () => {
 
   for (const [feature, source] of [
     ['FileHandle.utimes', `require('fs').promises.open('/data/log', 'a').then((file) => file.utimes(0, 0))`],
-    ['the ino of a file', `console.log(require('fs').statSync('/data').ino)`],
-    ['process.report', `process.report.getReport()`],
+    ['the mtime of a file', `console.log(require('fs').statSync('/data').mtime > 0)`],
+    ['process.report.getReport', `process.report.getReport()`],
+    ['performance.nodeTiming.duration', `console.log(performance.nodeTiming.duration > 0)`],
+    ['process.stdout.setTimeout', `process.stdout.setTimeout(1)`],
+    ['fetch with the option integrity', `fetch('http://localhost:9000', { integrity: 'sha256-' })`],
+    [
+      'listen with the option reusePort',
+      `for (const _ of 'ab') require('net').createServer().listen({ port: 9000, reusePort: true })`,
+    ],
     ['import.meta.resolve', `import.meta.resolve('fs')`],
     ['HTTPS', `fetch('https://localhost:9000')`],
     ['https.get', `require('node:https').get('https://localhost:9000')`],

@@ -84,6 +84,10 @@ export const refusalMessages = {
     en: () => 'net.connect with localPort',
     es: () => 'net.connect con localPort',
   }),
+  'call-option': entry<Texts<'call' | 'name'>>({
+    en: ({ call, name }) => `${call} with the option ${name}`,
+    es: ({ call, name }) => `${call} con la opción ${name}`,
+  }),
   'socket-option': entry<Texts<'name'>>({
     en: ({ name }) => `net.Socket with the option ${name}`,
     es: ({ name }) => `net.Socket con la opción ${name}`,

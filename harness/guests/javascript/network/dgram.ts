@@ -1,10 +1,9 @@
 /** `node:dgram` on simulated datagrams, without broadcast or multicast. */
-import type { SocketOptions } from 'node:dgram';
-import dgram from 'node:dgram';
+import dgram, { type SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { message } from '../../../contract/messages/index.ts';
-import { guard } from '../unsupported.ts';
+import { guard, refuseOptions } from '../unsupported.ts';
 import type { DatagramSocket, SocketAddress } from '../../sockets/sockets.ts';
 import { codedError, familyOf, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import { addressArguments } from './socket.ts';
@@ -25,6 +24,7 @@ const groupMethods = [
 class UdpSocket extends EventEmitter {
   readonly type: string;
   readonly #host: NetworkHost;
+  readonly #options: Options;
   #state: 'unbound' | 'binding' | 'bound' | 'closed' = 'unbound';
   #bound: DatagramSocket | undefined;
   #address = '';
@@ -49,6 +49,8 @@ class UdpSocket extends EventEmitter {
       );
     this.type = type;
     this.#host = host;
+    this.#options = options;
+    refuseOptions(host.machine, 'dgram.Socket', options, ['lookup', 'receiveBlockList', 'sendBlockList']);
     if (onMessage !== undefined) this.on('message', onMessage);
     signal?.addEventListener('abort', () => this.#state !== 'closed' && this.close());
     for (const name of groupMethods) Reflect.set(this, name, () => host.machine.unsupported('UDP multicast'));
@@ -67,6 +69,12 @@ class UdpSocket extends EventEmitter {
       if (this.#state === 'closed') return;
       const sockets = this.#host.machine.sockets();
       const bound = error ?? sockets.bind(port, (bytes, from) => this.#receive(bytes, from));
+      if (bound === 'EADDRINUSE')
+        refuseOptions(this.#host.machine, 'dgram.Socket', this.#options, [
+          'reuseAddr',
+          'reusePort',
+          'ipv6Only',
+        ]);
       const waiting = this.#waiting.splice(0);
       if (typeof bound === 'string' || 'message' in bound) {
         this.#state = 'unbound';

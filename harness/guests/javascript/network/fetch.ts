@@ -5,6 +5,7 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { message } from '../../../contract/messages/index.ts';
+import { refuseOptions } from '../unsupported.ts';
 import { FetchResponse, ResponseBody } from './fetchResponse.ts';
 import { codedError, type NetworkHost } from './host.ts';
 import type { Http } from './http.ts';
@@ -64,6 +65,7 @@ export function createFetch(
     const isRequest = typeof input === 'object' && input !== null && 'url' in input && 'method' in input;
     const init = isRequest ? { ...(await initOf(input as Request)), ...given } : (given ?? {});
     if ('dispatcher' in init && init.dispatcher) host.machine.unsupported(message('fetch-dispatcher').text);
+    refuseOptions(host.machine, 'fetch', init, ['integrity']);
     let url = urlOf(String(isRequest ? input.url : input));
     let outgoing = outgoingOf(host, init);
     for (let redirects = 0; ; redirects++) {

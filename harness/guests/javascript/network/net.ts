@@ -3,6 +3,7 @@ import net from 'node:net';
 import { message } from '../../../contract/messages/index.ts';
 import type { Stream, StreamEvents } from '../../sockets/sockets.ts';
 import { construct, guestClass, type GuestClass } from '../guestClass.ts';
+import { refuseOptions } from '../unsupported.ts';
 import { codedError, familyOf, hostKey, portOf, systemError, unmapped, type NetworkHost } from './host.ts';
 import {
   addressArguments,
@@ -48,23 +49,25 @@ export function listen<Self extends net.Server>(this: Self, ...args: unknown[]):
   if (options['fd'] !== undefined || options['_handle'] || options['handle'])
     host.machine.unsupported(message('listen-handle').text);
   if (options.path && options.port === undefined) host.machine.unsupported(message('unix-sockets').text);
+  refuseOptions(host.machine, 'net.Server', server, ['blockList']);
   const port = portOf(options.port ?? 0);
   if (onListening !== undefined) server.once('listening', onListening);
   options.signal?.addEventListener('abort', () => server.close(), { once: true });
   const id = server._listeningId;
-  if (!options.host) bind(server, '::', port);
+  if (!options.host) bind(server, '::', port, options);
   else
     host.resolve(options.host, (error, address) => {
       if (error !== null) server.emit('error', error);
-      else if (id === server._listeningId) bind(server, address, port);
+      else if (id === server._listeningId) bind(server, address, port, options);
     });
   return this;
 }
 
-function bind(server: AnyServer, address: string, port: number): void {
+function bind(server: AnyServer, address: string, port: number, options: SocketOptions): void {
   const prefix = address === '::' ? '::ffff:' : '';
   const bound = server[hostKey].machine.sockets().listen(port, (stream) => accept(server, stream, prefix));
   if (bound === 'EADDRINUSE') {
+    refuseOptions(server[hostKey].machine, 'listen', options, ['reusePort', 'ipv6Only']);
     const error = systemError('listen', bound, { address, port }, ': address already in use');
     return process.nextTick(() => server.emit('error', error));
   }

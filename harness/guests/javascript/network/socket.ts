@@ -50,6 +50,7 @@ export class Socket extends Duplex {
   declare connecting: boolean;
   declare bytesRead: number;
   declare bytesWritten: number;
+  declare server: object | null;
   declare timeout: number | undefined;
   /** Set by Node's `http`. */
   declare parser: object | null | undefined;
@@ -234,7 +235,7 @@ export class Socket extends Duplex {
 }
 
 export function initializeSocket(socket: Socket, host: NetworkHost, options: SocketOptions = {}): void {
-  for (const name of ['fd', 'handle', 'onread'])
+  for (const name of ['fd', 'handle', 'onread', 'blockList'])
     if (options[name] !== undefined) host.machine.unsupported(message('socket-option', { name }).text);
   const { allowHalfOpen = false, signal, highWaterMark } = options;
   construct(Duplex, socket, { allowHalfOpen, signal, highWaterMark, emitClose: false, decodeStrings: false });
@@ -252,7 +253,7 @@ export function initializeSocket(socket: Socket, host: NetworkHost, options: Soc
   };
   socket.connecting = false;
   socket.bytesRead = socket.bytesWritten = 0;
-  socket._server = null;
+  socket.server = socket._server = null;
   socket.on('end', refuseWrites);
 }
 

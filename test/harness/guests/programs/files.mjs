@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { open, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { text } from 'node:stream/consumers';
 
 /** @type {(...names: string[]) => string} */
@@ -64,6 +65,22 @@ const { mode, uid, gid } = fs.statSync(at('secret'));
 fs.chownSync(at('secret'), uid, gid);
 fs.chmodSync(at('secret'), '640');
 console.log(mode.toString(8), fs.statSync(at('secret')).mode.toString(8), uid === process.getuid?.());
+
+const { ino } = fs.statSync(at('secret'));
+const moved = await open(at('secret'), 'r+');
+fs.renameSync(at('secret'), at('moved'));
+console.log(fs.statSync(at('moved')).ino === ino, fs.statSync(at('log')).ino === ino);
+console.log((await moved.stat({ bigint: true })).nlink, fs.statSync(at('log'), { bigint: true }).size);
+fs.unlinkSync(at('moved'));
+await moved.write('abc', 0);
+console.log((await moved.stat()).nlink, (await moved.read({ buffer, position: 1 })).bytesRead);
+await once(moved.createWriteStream().end('x'), 'close');
+await moved.close();
+console.log(await writeFile(at('log'), '', { signal: AbortSignal.abort() }).catch((error) => error.code));
+console.log(fs.readdirSync(at('a'), 'buffer'), codeOf(() => fs.readdirSync(at('log'))));
+await once(fs.createReadStream(at('log')).pipe(process.stdout), 'unpipe');
+await pipeline(fs.createReadStream(at('log')), process.stdout, { end: false });
+process.stdout.write(' and it is still open\n');
 
 const sizes = new Set();
 // In a real run, another thread may finish the write between two looks.
