@@ -314,7 +314,10 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly timeoutMs?: number;
   /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */
   readonly readySeconds?: number;
-  /** For `convergence`: nodes have diverged once their results differ and stay the same for this long. Default: 5. */
+  /**
+   * For `convergence`: nodes have diverged once their results differ and stay the same for this long. Replicas get at least 2.
+   * Default: 5.
+   */
   readonly convergeSeconds?: number;
 }
 

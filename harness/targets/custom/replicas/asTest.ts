@@ -12,6 +12,8 @@ import { realPlatform } from './platform.ts';
 import { placeVariable, replicaPort, type Place } from './wire.ts';
 
 const countDefault = 3;
+/** Within less time, a message may still be waiting for the network, a new connection or its turn in link.ts. */
+const convergeSecondsMin = 2;
 /** Most libraries keep their state in memory, so none of these ends a process. */
 const faultsDefault: readonly FaultName[] = ['partition', 'slow', 'flaky', 'pause'];
 const endingKinds: readonly FaultKind[] = ['crashes', 'disks'];
@@ -30,6 +32,7 @@ export function replicasAsTest(replicas: ReplicasTest, file: string, platform = 
     operations,
     view,
     state,
+    convergeSeconds,
     ...shared
   } = replicas;
   const names = [...Object.keys(operations), ...(view ? ['view'] : [])];
@@ -37,6 +40,7 @@ export function replicasAsTest(replicas: ReplicasTest, file: string, platform = 
     ...(view && shared.spec === undefined && { guarantee: 'convergence' }),
     ...(shared.protocol === undefined && count > 1 && { writeOrder: 'merged' }),
     ...shared,
+    ...(convergeSeconds !== undefined && { convergeSeconds: Math.max(convergeSeconds, convergeSecondsMin) }),
     faults: shared.faults ?? faultsDefault,
     nodes: { replica: roleOf(file, count) },
     connect: ({ address }: TestNode) => connectToReplica(address, platform),
