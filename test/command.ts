@@ -28,8 +28,9 @@ const limitSecondsDefault = 150;
 export async function runCommand(
   args: readonly string[],
   limitSeconds = limitSecondsDefault,
+  env: NodeJS.ProcessEnv = process.env,
 ): Promise<CommandResult> {
-  return limited(startCommand(args), limitSeconds);
+  return limited(startCommand(args, env), limitSeconds);
 }
 
 /** Runs `npm run -s SCRIPT -- ARGS`. */

@@ -1,11 +1,12 @@
 /** Whole JavaScript programs on Node's own network stacks, in worker processes. */
 import assert from 'node:assert/strict';
 import { simulate } from '../../../harness/campaign/simulate.ts';
+import { isLong } from '../../depth.ts';
 
 const quick = { seed: 1, seeds: 2, jobs: 1, timeLimit: 1, shrink: false };
 
 describe('a simulated JavaScript store', () => {
-  for (const name of ['eventual-node', 'eventual-grpc'])
+  for (const name of ['eventual-grpc', ...(isLong ? ['eventual-node'] : [])])
     it(`passes, with one hash whether or not its seeds share a process: ${name}`, async () => {
       const options = { ...quick, submission: `test/submissions/${name}` };
       const [together, apart] = [await simulate(options), await simulate({ ...options, jobs: 2 })];

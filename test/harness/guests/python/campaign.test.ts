@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { simulate } from '../../../../harness/campaign/simulate.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong } from '../../../depth.ts';
+import { itLong } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython, pythonWith, withFiles } from './running.ts';
 
@@ -93,25 +93,27 @@ describe('sim with a Python program', function () {
     });
   });
 
-  it('stops at the fifth failure, at the same seed with any number of jobs, unless --seeds is given', async function () {
-    needs(this, missingPython());
-    const flags = [
-      'sim',
-      '--submission',
-      'test/submissions/quorum-python-wrong',
-      '--seed',
-      '1',
-      '--no-store',
-      '--json',
-      ...(isLong ? [] : ['--faults', 'none', '--time-limit', '1', '--nodes', '3']),
-    ];
-    const run = async (...more: string[]) =>
-      JSON.parse((await runCommand([...flags, ...more])).stdout) as SimResult;
-    const [one, three] = [await run('--jobs', '1'), await run('--jobs', '3')];
-    assert.equal(one.failures.length, 5);
-    assert.equal(one.failures.at(-1)?.seed, one.seeds);
-    assert.match(one.caveats?.at(-1) ?? '', /stopped after 5 failures; --seeds 100/);
-    assert.equal(three.hash, one.hash);
-    assert.equal((await run('--seeds', String(one.seeds + 2))).seeds, one.seeds + 2);
-  });
+  itLong(
+    'stops at the fifth failure, at the same seed with any number of jobs, unless --seeds is given',
+    async function () {
+      needs(this, missingPython());
+      const flags = [
+        'sim',
+        '--submission',
+        'test/submissions/quorum-python-wrong',
+        '--seed',
+        '1',
+        '--no-store',
+        '--json',
+      ];
+      const run = async (...more: string[]) =>
+        JSON.parse((await runCommand([...flags, ...more])).stdout) as SimResult;
+      const [one, three] = [await run('--jobs', '1'), await run('--jobs', '3')];
+      assert.equal(one.failures.length, 5);
+      assert.equal(one.failures.at(-1)?.seed, one.seeds);
+      assert.match(one.caveats?.at(-1) ?? '', /stopped after 5 failures; --seeds 100/);
+      assert.equal(three.hash, one.hash);
+      assert.equal((await run('--seeds', String(one.seeds + 2))).seeds, one.seeds + 2);
+    },
+  );
 });

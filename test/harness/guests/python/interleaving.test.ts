@@ -66,7 +66,7 @@ describe('a Python program in the simulator', function () {
   });
 
   it('loses what it has not synced in a power loss, but not in a kill', async () => {
-    const flags = (fault: string): string => `--faults ${fault} --seed 1 --seeds 2`;
+    const flags = (fault: string): string => `--faults ${fault} --seed 1 --seeds ${isLong ? 2 : 1}`;
     assert.equal(await exitCodeOf(['no-fsync'], flags('disk')), 1);
     assert.equal(await exitCodeOf(['no-fsync'], flags('kill')), 0);
     assert.equal(await exitCodeOf([], flags('disk')), 0);
@@ -89,7 +89,17 @@ describe('a Python program in the simulator', function () {
   });
 
   it('shares a folder between its nodes only if the manifest says so', async () => {
-    const flags = ['--seeds', '2', '--seed', '1', '--jobs', '1', '--no-store', '--faults', 'none'];
+    const flags = [
+      '--seeds',
+      isLong ? '2' : '1',
+      '--seed',
+      '1',
+      '--jobs',
+      '1',
+      '--no-store',
+      '--faults',
+      'none',
+    ];
     const codes = [];
     for (const sharedFolder of [true, false]) {
       const run = [pythonWith(), 'node.py', '{port}', '.'];

@@ -1,17 +1,18 @@
 /** One table of ways to save a file, against every runtime. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { readScenario } from '../../../../harness/campaign/failureFolder.ts';
 import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { itLong } from '../../../depth.ts';
+import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
-import { missingProgram, needs } from '../../../programs.ts';
+import { needs } from '../../../programs.ts';
 import { written } from '../../targets/custom/virtual/simulated.ts';
 import { missingFor } from '../native/running.ts';
+import { missingPython, pythonWith } from '../python/running.ts';
 
 const test = 'test/harness/guests/saving/save.mjs';
-const sim = 'sim --seeds 3 --jobs 1 --no-shrink';
+const sim = `sim --seeds ${isLong ? 3 : 1} --jobs 1 --no-shrink`;
 const commands = {
   javascript: `${sim} --set language=javascript`,
   python: sim,
@@ -39,7 +40,7 @@ const table: readonly Row[] = [
   { way: 'append', damage: 'cut', cause: unsynced },
   { way: 'rename', damage: 'cut', cause: unsynced },
   { way: 'truncate-late', damage: 'cut', cause: truncated },
-  { way: 'truncate-sync', damage: 'cut', cause: truncated, isRare: true, quick: ['native'] },
+  { way: 'truncate-sync', damage: 'cut', cause: truncated, isRare: true },
   { way: 'shrink-sync', damage: 'cut', cause: truncated, isRare: true, quick: ['python'] },
   { way: 'overwrite-late', damage: 'tear', cause: torn },
   { way: 'append-late-keeps-tail', damage: 'tear', cause: torn },
@@ -51,7 +52,7 @@ const table: readonly Row[] = [
 
 async function missingIn(runtime: Runtime): Promise<readonly string[]> {
   if (runtime === 'javascript') return [];
-  const python = missingProgram('python3');
+  const python = missingPython();
   if (runtime === 'python') return python;
   return [...python, ...(runtime === 'real' ? missingForPowerLoss() : await missingFor())];
 }
@@ -64,7 +65,9 @@ describe('a way to save a file', function () {
     // The timing of a real run is a matter of chance, so it gets more power losses.
     const seconds = runtime === 'real' ? 15 : 5;
     const line = `${commands[runtime]} --system ${test} --set way=${way} --rate 40 --seed 1 --time-limit ${seconds}`;
-    return runCommand([...line.split(' '), ...flags, '--out', folder()], 120);
+    // A version manager's `python3` is a shell script, which the native guest would run at every restart.
+    const PATH = [dirname(pythonWith() ?? ''), process.env['PATH']].join(delimiter);
+    return runCommand([...line.split(' '), ...flags, '--out', folder()], 120, { ...process.env, PATH });
   }
 
   function scheduleOf(runtime: Runtime, damage: Row['damage']): string {

@@ -8,6 +8,7 @@ import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { mergeShards } from '../../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../../harness/campaign/simulate.ts';
 import { simulateTests } from '../../../../harness/campaign/simulateTests.ts';
+import { isLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
@@ -50,7 +51,9 @@ describe('the lines of a program', function () {
     return { submission, seed: 1, jobs: 1, out: join(folder(), 'runs') };
   }
 
-  for (const [file, isolation] of [['threads.py'], ['tasks.py'], ['promises.ts', 'sandbox']] as const)
+  const traced: [file: string, isolation?: 'sandbox'][] = [['threads.py'], ['promises.ts', 'sandbox']];
+  if (isLong) traced.push(['tasks.py']);
+  for (const [file, isolation] of traced)
     it(`names what sent, caught and responded in ${file}, and leaves the run as it is`, async function () {
       if (isolation) needsSandbox(this);
       const options = { ...optionsFor(this, file), ...(isolation && { isolation }) };

@@ -7,10 +7,13 @@ import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
 import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
 import { realPlatform } from '../../../../../harness/targets/custom/replicas/platform.ts';
 import { runCommand } from '../../../../command.ts';
-import { isLong } from '../../../../depth.ts';
+import { isLong, itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
-import { errorOf, passingSeeds, simulated, written } from '../virtual/simulated.ts';
+import { errorOf, passingSeeds, searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
+
+/** With a given rate, a seed has few operations and keys. */
+const brief = { seeds: 1, timeLimit: 1, shrink: false, ...(!isLong && { rate: 30 }) };
 
 describe('defineReplicas', function () {
   this.timeout(150_000);
@@ -19,11 +22,11 @@ describe('defineReplicas', function () {
 
   it('reports an exception in an operation as a crash, with its line', async () => {
     const file = fileWith('operations: { add: (logs) => logs.n4.push(1) }');
-    const { message } = await errorOf(simulated(file, { shrink: isLong }));
+    const { message } = await errorOf(simulated(file, { ...brief, shrink: isLong }));
     assert.match(message, /crashed with TypeError.*\n +at logs.mjs:19/);
   });
 
-  it('keeps the final views while it shrinks what a checker found', async () => {
+  itLong('keeps the final views while it shrinks what a checker found', async () => {
     const file = fileWith(`view: (logs) => Math.min(2, Object.values(logs).flat().length), faults: [],
       checkers: { kept: (history) => {
         const seen = history.findLast(({ f }) => f === 'view')?.result ?? 0;
@@ -53,7 +56,7 @@ describe('defineReplicas', function () {
   for (const [what, [view, expected]] of Object.entries(unreadable))
     it(`does not pass a view that ${what}`, async () => {
       const file = fileWith(`start: ({ name }) => name, operations: { add() {} }, faults: [], view: ${view}`);
-      const { message } = await errorOf(simulated(file, { seeds: 1, timeLimit: 1, shrink: false }));
+      const { message } = await errorOf(simulated(file, brief));
       assert.match(message, expected);
     });
 
@@ -66,12 +69,11 @@ describe('defineReplicas', function () {
   for (const [what, fields] of Object.entries(alike))
     it(`passes a view that ${what}`, async () => {
       const file = fileWith(`faults: [], ${fields}`);
-      assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
+      assert.equal((await searched(file, brief)).valid, true);
     });
 
-  it('finds a divergence that the next write would hide, and replays it', async () => {
-    // Of two writes with the same count, each replica keeps the one that it saw first.
-    const file = fileWith(`convergeSeconds: 1,
+  /** Of two writes with the same count, each replica keeps the one that it saw first. */
+  const keepsFirst = `
       start(node) {
         const cells = {};
         node.onMessage(([key, theirs]) => { if (theirs.count > (cells[key]?.count ?? 0)) cells[key] = theirs; });
@@ -81,32 +83,43 @@ describe('defineReplicas', function () {
         cells[key] = { by: node.name, count: (cells[key]?.count ?? 0) + 1 };
         node.broadcast([key, cells[key]]);
       } },
-      view: (cells, key) => cells[key] ?? null`);
-    const [failure] = (await errorOf(simulated(file, { seeds: 1, seed: 1, shrink: isLong }))).result.failures;
+      view: (cells, key) => cells[key] ?? null`;
+
+  it('finds a divergence that the next write would hide', async () => {
+    const [failure] = (await searched(fileWith(keepsFirst), { seeds: 1, timeLimit: 1 })).failures;
     assert.deepEqual([failure?.profile, failure?.kind], ['conflicts', 'convergence']);
+  });
+
+  itLong('shrinks such a divergence, and replays it', async () => {
+    const [failure] = (await errorOf(simulated(fileWith(keepsFirst), { seeds: 1 }))).result.failures;
     const replay = await runCommand(['sim', '--replay', failure!.folder!, '--exact', '--no-store']);
     assert.equal(replay.code, 1, replay.stdout + replay.stderr);
   });
 
   it('waits for a key whose updates are queued behind those of other keys', async () => {
-    const file = fileWith(`convergeSeconds: 1,
+    const file = fileWith(`
       start(node) {
         const replica = { counts: {}, queue: [] };
         node.onMessage((key) => { replica.counts[key] = (replica.counts[key] ?? 0) + 1; });
-        setInterval(() => replica.queue.length > 0 && node.broadcast(replica.queue.sort().shift()), 30);
+        setInterval(() => replica.queue.length > 0 && node.broadcast(replica.queue.sort().shift()), 60);
         return replica;
       },
       operations: { add({ counts, queue }, _, key) { counts[key] = (counts[key] ?? 0) + 1; queue.push(key); } },
       view: ({ counts }, key) => counts[key] ?? 0`);
     // An eighth of this time would leave no room for a fault.
-    assert.equal((await simulated(file, { seeds: 1, timeLimit: 0.5, shrink: false })).valid, true);
+    assert.equal((await searched(file, { seeds: 1, timeLimit: 0.5, shrink: false })).valid, true);
   });
 
-  it("loads a file that wasm-bindgen's glue requires", async () => {
+  it('waits for its own transport, however soon the replicas claim to converge', async () => {
+    const file = fileWith('convergeSeconds: 0.01, transport: { reorders: true }');
+    assert.equal((await searched(file, { ...brief, set: ['repair=reorders'] })).valid, true);
+  });
+
+  itLong("loads a file that wasm-bindgen's glue requires", async () => {
     written(folder(), 'snippet.cjs', 'exports.one = 1;');
     written(folder(), 'glue.cjs', 'exports.at = __dirname + require(String.raw`./snippet.cjs`).one;');
     const file = written(folder(), 'glued.mjs', `import './glue.cjs';\n${logs('faults: []')}`);
-    assert.equal((await simulated(file, { seeds: 1, timeLimit: 1 })).valid, true);
+    assert.equal((await searched(file, brief)).valid, true);
   });
 
   it('runs on real processes too', async () => {
@@ -118,7 +131,7 @@ describe('defineReplicas', function () {
     const file = 'test/examples/yjs/yjs.ordeal.ts';
     const code = readFileSync(file, 'utf8').replace(/^.*\n/, '');
     assert.ok(readFileSync('harness/docs/simulated-tests.md', 'utf8').includes(code));
-    await simulated(file, { seeds: passingSeeds, out: folder() });
+    await simulated(file, { seeds: isLong ? passingSeeds : 1, out: folder() });
   });
 
   it('copies a message exactly, or rejects it', () => {

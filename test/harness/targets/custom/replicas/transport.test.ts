@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { openCampaign } from '../../../../../harness/campaign/workers.ts';
 import { isLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
-import { errorOf, passingSeeds, simulated, written } from '../virtual/simulated.ts';
+import { searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
 
 describe('defineReplicas', function () {
@@ -20,9 +20,14 @@ describe('defineReplicas', function () {
       const file = fileWith(`transport: { ${liberty}: true }`);
       // With a fixed concurrency, every seed goes to the profiles with long faults.
       const concurrency = 6;
-      const { result } = await errorOf(simulated(file, { concurrency, shrink: false }));
-      assert.equal(result.failures[0]?.kind, 'convergence');
-      await simulated(file, { concurrency, seeds: passingSeeds, set: { repair: liberty } });
+      const { failures, seeds } = await searched(file, { concurrency });
+      assert.equal(failures[0]?.kind, 'convergence');
+      const repaired = await searched(file, {
+        concurrency,
+        set: [`repair=${liberty}`],
+        ...(!isLong && { seeds }),
+      });
+      assert.equal(repaired.valid, true);
     });
 
   it('kills replicas only if messages may be lost', async () => {
