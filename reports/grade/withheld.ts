@@ -50,8 +50,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   rename: {
     remedy: {
-      en: 'Read the program. If you trust it, grade it with --only and --unsafe-no-sandbox',
-      es: 'Lee el programa. Si confías en él, califícalo con --only y --unsafe-no-sandbox',
+      en: 'If --out is under /tmp, choose another. Otherwise read the program and, if you trust it, grade it with --only and --unsafe-no-sandbox',
+      es: 'Si --out está dentro de /tmp, elige otra carpeta. Si no, lee el programa y, si confías en él, califícalo con --only y --unsafe-no-sandbox',
     },
   },
   disk: {

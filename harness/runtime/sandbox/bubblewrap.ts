@@ -7,7 +7,7 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import type { Limits } from '../process/supervisor/limits.ts';
 import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
-import { diskMounts } from './nodeDisk.ts';
+import { diskMounts, temporaryOn } from './nodeDisk.ts';
 import { inMemory, keptIn } from './temporaryFolders.ts';
 import { contains, installationsFor, packagesAbove, type Machine } from './toolFolders.ts';
 
@@ -97,7 +97,9 @@ export function bubblewrapPrefix(
     ...systemMounts(),
     ...masked.flatMap((folder) => ['--tmpfs', folder]),
     ...['--proc', '/proc', '--dev', '/dev'],
-    ...(temporary === undefined ? inMemory(bytes(memoryMiB)) : keptIn(temporary, mountPoints)),
+    ...(temporary === undefined
+      ? inMemory(bytes(memoryMiB))
+      : keptIn(temporary, mountPoints, disk && temporaryOn(disk))),
     ...files,
     ...[...reads].flatMap(readOnly),
     ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),

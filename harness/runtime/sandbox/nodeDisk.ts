@@ -55,12 +55,18 @@ export class NodeDisk implements MountedDisk {
   }
 }
 
+/** The disk's temporary folder, as the sandbox shows it. */
+export function temporaryOn({ folder }: MountedDisk): string {
+  return join(folder, 'tmp');
+}
+
 /** The arguments of bubblewrap that mount the disk, and send temporary files to it. */
-export function diskMounts({ folder, store }: MountedDisk): readonly string[] {
+export function diskMounts(disk: MountedDisk): readonly string[] {
+  const { folder, store } = disk;
   return [
     ...['--ro-bind', folder, coveredFolder],
     ...['--bind', store, folder],
-    ...['--symlink', join(folder, 'tmp'), temporaryLink],
+    ...['--symlink', temporaryOn(disk), temporaryLink],
     ...['--setenv', 'TMPDIR', temporaryLink],
     // Java ignores TMPDIR.
     ...['--setenv', 'JDK_JAVA_OPTIONS', `-Djava.io.tmpdir=${temporaryLink}`],

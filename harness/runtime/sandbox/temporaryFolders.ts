@@ -19,12 +19,17 @@ export function inMemory(bytes: string): readonly string[] {
 /**
  * Prepares the folders in `store`, and returns the arguments of bubblewrap that mount them. `mountPoints` are the paths
  * that are mounted afterwards. No sandbox may be using `store`.
+ *
+ * `onDisk` is the temporary folder on the node's disk. /tmp becomes a link to it, so that files can be renamed from there,
+ * unless that would change the real path of a mount point.
  */
-export function keptIn(store: string, mountPoints: readonly string[]): readonly string[] {
+export function keptIn(store: string, mountPoints: readonly string[], onDisk?: string): readonly string[] {
   const mounts = Object.entries(temporaryFolders).flatMap(([path, name]) => {
+    const inside = mountPoints.filter((point) => contains(path, point));
+    if (path === '/tmp' && onDisk !== undefined && inside.length === 0) return ['--symlink', onDisk, path];
     const folder = join(store, name);
     mkdirSync(folder, { recursive: true });
-    for (const point of mountPoints) if (contains(path, point)) clearWay(folder, relative(path, point));
+    for (const point of inside) clearWay(folder, relative(path, point));
     return ['--bind', folder, path];
   });
   // libfaketime names its files after the process id, which is the same at every start, and fails if they exist.

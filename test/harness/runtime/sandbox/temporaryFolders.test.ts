@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
-import { existsSync, lstatSync, mkdirSync, symlinkSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, lstatSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeId, type NodeId } from '../../../../harness/base/ids.ts';
 import { startCluster } from '../../../../harness/runtime/process/processCluster.ts';
-import { nodeLimits, sandboxFor } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
+import {
+  Bubblewrap,
+  machineHiding,
+  nodeLimits,
+  sandboxFor,
+} from '../../../../harness/runtime/sandbox/bubblewrap.ts';
+import { NodeDisk } from '../../../../harness/runtime/sandbox/nodeDisk.ts';
 import { keptIn } from '../../../../harness/runtime/sandbox/temporaryFolders.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { eventually } from '../../../eventually.ts';
@@ -53,6 +60,31 @@ describe('the temporary folders of a sandboxed node', () => {
     }
     for (const one of [node, other])
       assert.equal(existsSync(join(folder(), 'nodes', one, 'temporary')), false);
+  });
+
+  it('let it rename from /tmp, if the run is elsewhere', function () {
+    needsSandbox(this);
+    const run = mkdtempSync('/var/tmp/ordeal-test-');
+    const script = 'echo saved >/tmp/draft && ln /tmp/draft kept && cat kept';
+    try {
+      const disk = new NodeDisk(join(run, 'n1'), join(run, 'disk'));
+      const data = join(disk.folder, 'data');
+      mkdirSync(data, { recursive: true });
+      // Like a rename, a hard link fails between mounts. Unlike mv, ln does not copy instead.
+      const command = ['sh', '-c', script];
+      const machine = { ...machineHiding([]), env: { PATH: '/usr/bin:/bin' } };
+      const [program, ...args] = new Bubblewrap(run, machine, nodeLimits).enter({
+        command,
+        workingDirectory: data,
+        writable: disk.gather([data]),
+        readable: [],
+        temporary: join(run, 'temporary'),
+        disk,
+      });
+      assert.equal(execFileSync(program!, [...args, ...command], { encoding: 'utf8' }), 'saved\n');
+    } finally {
+      rmSync(run, { recursive: true, force: true });
+    }
   });
 
   it('lose a link that is in the way of a mount point, and keep other links', () => {
