@@ -113,6 +113,11 @@ export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** Capitalises an ordinary first word, but not a name such as `n1` or `node.py`. */
+export function asSentence(text: string): string {
+  return /^\p{Ll}+(?:[,:]? |$)/u.test(text) ? capitalised(text) : text;
+}
+
 interface UndoneWords {
   readonly bytes: (bytes: number) => string;
   readonly writes: (writes: NonNullable<FaultReport['writes']>) => string;

@@ -1,5 +1,11 @@
 /** Says where an item's trials ran, and what was checked in them. */
-import { textIn, type GradedTrial, type ItemGrade, type Runtime } from '../../harness/contract/grading.ts';
+import {
+  decidingTrial,
+  textIn,
+  type GradedTrial,
+  type ItemGrade,
+  type Runtime,
+} from '../../harness/contract/grading.ts';
 import type { GradeWords } from './words.ts';
 
 const runtimes: readonly Runtime[] = ['sim', 'process'];
@@ -17,6 +23,16 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
   if (setAside.length > 0) places.push(`${evidence.setAside}: ${setAside.join(', ')}.`);
   const hasInvariants = trials.some(({ invariants = [] }) => invariants.length > 0);
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
+}
+
+/** The likely cause and its fix. Empty for a blocked item, since the item that blocks it gives them. */
+export function adviceFor(
+  { status, trials }: ItemGrade,
+  language: string,
+): NonNullable<GradedTrial['advice']>[string] {
+  if (status === 'blocked') return [];
+  const advice = decidingTrial(trials, status === 'withheld')?.advice;
+  return advice?.[language] ?? advice?.['en'] ?? [];
 }
 
 /** One for each violation that was seen, but for which no item takes points. */

@@ -26,7 +26,7 @@ import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
-import { evidenceLine, whyNative, whyNotSimulated } from './itemEvidence.ts';
+import { adviceFor, evidenceLine, whyNative, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
@@ -117,8 +117,9 @@ function shown(
   language: Language,
 ): ItemView {
   const trial = decidingTrial(item.trials, item.status === 'withheld');
-  // A request that was not served proves nothing against an item that is about something else.
-  const isProof = trial?.isUnavailable !== true || trial.outcome === 'violated';
+  // Another item's mistake, or a request that was not served, proves nothing against this item.
+  const isProof =
+    item.status !== 'blocked' && (trial?.isUnavailable !== true || trial.outcome === 'violated');
   const run = isProof ? evidence.get(trial?.evidence ?? '') : undefined;
   return { item, trial, proof: run && proofIn(run, number, language) };
 }
@@ -277,7 +278,7 @@ function Deduction({
   const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof?.printed;
-  const advice = trial?.advice?.[language] ?? trial?.advice?.['en'] ?? [];
+  const advice = adviceFor(item, language);
   return (
     <>
       {item.status !== 'failed' && item.status !== 'withheld' && (

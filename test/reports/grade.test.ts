@@ -123,6 +123,19 @@ describe('the page of a submission', () => {
     assert.deepEqual(order, ['article other', 'article available', 'details reads', 'details repair']);
   });
 
+  it('holds no counterexample or advice against a blocked item', () => {
+    const blocked = itemGrade('reads', 0, { status: 'blocked', why: 'could not be tested', trials: [trial] });
+    const lost = submissionGrade('ana', [blocked]);
+    const page = renderSubmission({ grade: lost, book, language: 'en', evidence: new Map([['run-1', run]]) });
+    assert.match(page, /--test stale-read/);
+    assert.doesNotMatch(page, /<svg class="lanes"|ask a majority/);
+    assert.match(feedbackOf(lost, 'en'), /\. Could not be tested$/);
+  });
+
+  it("starts the feedback's sentences with a capital, unless they start with a name", () => {
+    assert.match(feedbackOf(grade, 'en'), /\. n3 answered .*\. Try: ask/);
+  });
+
   it('finds the printed error in Spanish too', () => {
     const results = withCoded({
       ...run.results,
@@ -211,7 +224,7 @@ describe('the CI output of grading', () => {
     const [suite] = suitesOf([submissionGrade('eva', [lost])], 'en');
     assert.deepEqual(
       suite?.cases.map(({ outcome, message }) => [outcome, message]),
-      [['error', '0 of 10. it has no submission.json']],
+      [['error', '0 of 10. It has no submission.json']],
     );
   });
 });

@@ -1,12 +1,7 @@
 /** Plain-text feedback for a student: each item that lost points, what happened and how to fix it. */
-import {
-  decidingTrial,
-  sumOf,
-  textIn,
-  type ItemGrade,
-  type SubmissionGrade,
-} from '../../contract/grading.ts';
-import { unchargedLines } from '../../../reports/grade/itemEvidence.ts';
+import { sumOf, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
+import { asSentence, capitalised } from '../../../reports/data/format.ts';
+import { adviceFor, unchargedLines } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { localized } from '../../contract/messages/index.ts';
 
@@ -33,11 +28,10 @@ export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why =
     item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);
-  const trial = decidingTrial(item.trials, item.status === 'withheld');
-  const advice = (trial?.advice?.[language] ?? trial?.advice?.['en'])?.at(-1);
+  const advice = adviceFor(item, language).at(-1);
   return [
     item.status === 'withheld' ? words.withheld(item.max) : words.of(item.points, item.max),
-    why.replace(/\.$/, ''),
-    ...(advice === undefined ? [] : [`${advice.label}: ${advice.text}`]),
+    asSentence(why.replace(/\.$/, '')),
+    ...(advice === undefined ? [] : [`${capitalised(advice.label)}: ${advice.text}`]),
   ].join('. ');
 }

@@ -35,7 +35,7 @@ describe('Spanish feedback', () => {
       /^formato no admitido/,
       /^no se puede descomprimir/,
       /^link es un enlace a /,
-      /falta el programa quorum/,
+      /Falta el programa quorum/,
       /no carga un adaptador indicado por la entrega \(own\.mjs\)/,
     ];
     assert.equal(book.submissions.length, expected.length);
