@@ -13,7 +13,8 @@ export const paceTests: readonly string[] = [
 
 /**
  * Holds only the times that are longer than usual, in whole seconds, so that noise seldom changes it. If there are none,
- * it is undefined, unless the test waited in vain: the empty pace then keeps later tests from waiting as long. O(events).
+ * it is undefined, unless a request was never served: the empty pace then keeps later tests from waiting as long. It would not
+ * shorten a wait for repair. O(events).
  */
 export function measuredPace(history: readonly Op[]): Pace | undefined {
   const expected = expectedIn(history);
@@ -25,8 +26,8 @@ export function measuredPace(history: readonly Op[]): Pace | undefined {
     if (completion?.type === 'ok') note('responseSeconds', (completion.timeNs - invocation.timeNs) / 1e6);
   let hasWaitedInVain = false;
   for (const { outcome, tookMs } of expected.values()) {
-    if (tookMs === undefined) hasWaitedInVain = true;
-    else note(outcome === 'repair' ? 'convergenceSeconds' : 'failoverSeconds', tookMs);
+    if (tookMs !== undefined) note(outcome === 'repair' ? 'convergenceSeconds' : 'failoverSeconds', tookMs);
+    else if (outcome !== 'repair') hasWaitedInVain = true;
   }
   const slow = Object.entries(longestMs)
     .filter(([name, ms]) => ms > 1000 * ordinaryPace[name as keyof Pace])

@@ -8,7 +8,7 @@ import type { SimOptions } from '../campaign/simulate.ts';
 import type { ChosenTest } from '../campaign/simulateTests.ts';
 import { openCampaign } from '../campaign/workers.ts';
 import { UsageError } from '../contract/exit.ts';
-import { textIn, type Rubric } from '../contract/grading.ts';
+import { textIn, type GradedTrial, type Rubric } from '../contract/grading.ts';
 import type { Language } from '../contract/language.ts';
 import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import type { Pace } from '../contract/pace.ts';
@@ -23,6 +23,7 @@ import { explainMismatch } from './rubrics/omissions.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
 import { Scheduler } from './scheduler.ts';
+import { restartTest } from './scoring/attribution.ts';
 import { Simulator } from './simulation/simulator.ts';
 import { programFolder } from './submissions/program.ts';
 import { atPace, needsPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
@@ -35,6 +36,12 @@ export interface SelfCheck {
   readonly tests?: readonly ChosenTest[];
   /** What these tests do not cover. */
   readonly notes: readonly Phrase[];
+}
+
+/** The trial that measured the program's pace, and the item under whose settings it ran. */
+interface Measurement {
+  readonly trial: GradedTrial;
+  readonly plan: ItemPlan;
 }
 
 /** As a hand-out names it. */
@@ -77,10 +84,12 @@ async function followRubric(file: string, folder: string, options: SimOptions): 
   const runnable = plans.filter(({ withheld, unimplemented }) => (withheld ?? unimplemented) === undefined);
   if (runnable.every(({ item }) => item.tests === undefined))
     throw new UsageError(message('self-check.no-tests'));
-  const pace = await measuredPace(rubric, runnable, options.signal);
+  const measurement = await measure(rubric, runnable, options.signal);
+  const pace = measurement && paceFrom(measurement.trial, measurement.plan.program);
+  const tests = testsIn(rubric, runnable, pace);
   const notes = plans.flatMap((plan) => notesOn(plan, options.language ?? 'en'));
   return {
-    tests: testsIn(rubric, runnable, pace),
+    tests: measurement === undefined ? tests : withFailedMeasurement(rubric, tests, measurement),
     notes: [message('self-check.rubric', { file: relative('', file) }), ...notes],
   };
 }
@@ -101,29 +110,42 @@ function testsIn(rubric: Rubric, plans: readonly ItemPlan[], pace: Pace | undefi
   return [...tests.values()];
 }
 
-/** Undefined if it is the usual one or cannot be measured. The tests themselves then show what is wrong. */
-async function measuredPace(
+/** If the rubric demands restarts, that trial can cost points although no item lists it (scoring/measurement.ts). */
+function withFailedMeasurement(
+  rubric: Rubric,
+  tests: readonly ChosenTest[],
+  { trial, plan }: Measurement,
+): readonly ChosenTest[] {
+  const names = tests.map(({ test }) => test);
+  if (trial.outcome !== 'violated' || names.includes(trial.name) || !names.includes(restartTest))
+    return tests;
+  const { guarantee: _, ...item } = plan.item;
+  return [...tests, ...testsIn(rubric, [{ ...plan, item: { ...item, tests: [trial.name] } }], undefined)];
+}
+
+/** Undefined if the pace cannot be measured. The tests themselves then show what is wrong. */
+async function measure(
   rubric: Rubric,
   plans: readonly ItemPlan[],
   signal: AbortSignal = new AbortController().signal,
-): Promise<Pace | undefined> {
+): Promise<Measurement | undefined> {
   const plan = plans.find(({ item }) => needsPace(item));
   const trial = plan && paceTrialOf(rubric, plan.item, plan.program);
   if (plan === undefined || trial === undefined) return undefined;
   const runners = new Scheduler(capacityFor(1, 1));
-  let pace: Pace | undefined;
+  let measurement: Measurement | undefined;
   await runners.runAll([plan], signal, async () => {
     const out = mkdtempSync(join(tmpdir(), 'ordeal-pace-'));
     const simulator = new Simulator({ runners, signal });
     try {
       const measured = await simulator.run(trial, { ...plan, out, runs: out });
-      if (!('whyNot' in measured)) pace = paceFrom(measured, plan.program);
+      if (!('whyNot' in measured)) measurement = { trial: measured, plan };
     } finally {
       await simulator.close();
       rmSync(out, { recursive: true, force: true });
     }
   });
-  return pace;
+  return measurement;
 }
 
 function notesOn({ item, withheld, unimplemented }: ItemPlan, language: Language): readonly Phrase[] {

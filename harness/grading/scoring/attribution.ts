@@ -168,6 +168,19 @@ function anomaliesIn({ symptoms = [] }: GradedTrial): readonly Symptom[] {
   return symptoms.filter((symptom) => symptom !== 'incomplete');
 }
 
+/** A program that fails this test may go wrong in any way after a restart. */
+export const restartTest = 'forgets-after-kill';
+
+/** Whether a violation shows no other mistake than `paid`, another violation of the same program. */
+export function repeats(trial: GradedTrial, paid: GradedTrial): boolean {
+  const owned = directedTestNamed(trial.name)?.owns;
+  return (
+    (owned !== undefined && owned === directedTestNamed(paid.name)?.owns) ||
+    (trial.brokenInvariant !== undefined && trial.brokenInvariant === paid.brokenInvariant) ||
+    (paid.name === restartTest && killsNodes(trial))
+  );
+}
+
 export function killsNodes({ name }: GradedTrial): boolean {
   return faultsIn(directedTestNamed(name) ?? { steps: [] }).includes('kill');
 }

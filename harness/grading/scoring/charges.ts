@@ -1,5 +1,6 @@
 /** Keeps the violations that do not count where they were seen, so that each ends up in the gradebook. */
 import type { GradedTrial, ItemGrade, RubricItem } from '../../contract/grading.ts';
+import { repeats } from './attribution.ts';
 import { gradeOfItem } from './itemGrade.ts';
 import { provesUnavailable } from './unavailability.ts';
 
@@ -32,8 +33,10 @@ export class Charges {
       grades.some(({ id, status, points }) => id === item.id && status === 'failed' && points === 0),
     );
     const paidTests = [...violations.map(({ name }) => name), ...lost.flatMap(({ tests = [] }) => tests)];
-    const isPaid = ({ name, isUnavailable }: GradedTrial): boolean =>
-      paidTests.includes(name) || (isUnavailable === true && grades.some(provesUnavailable));
+    const isPaid = (trial: GradedTrial): boolean =>
+      paidTests.includes(trial.name) ||
+      violations.some((paid) => repeats(trial, paid)) ||
+      (trial.isUnavailable === true && grades.some(provesUnavailable));
     const unlisted = this.all.filter(({ trial }) => !isPaid(trial));
     return grades.map((grade) => {
       const uncharged = unlisted.filter(({ seenIn }) => seenIn === grade.id).map(({ trial }) => trial);

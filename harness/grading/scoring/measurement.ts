@@ -3,7 +3,7 @@
  * it, so it counts only once the program has earned an item for surviving restarts. A lack of durability is thus paid for once.
  */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
-import { chargedItems, sharesSettings } from './attribution.ts';
+import { chargedItems, restartTest, sharesSettings } from './attribution.ts';
 import { withCharges } from './charges.ts';
 import { gradeOfItem } from './itemGrade.ts';
 
@@ -13,7 +13,6 @@ export interface MeasuredViolation {
   readonly source: RubricItem;
 }
 
-const restartTest = 'forgets-after-kill';
 /** It demands the same as the measurement, but of the first kill only. */
 const failoverTest = 'leader-down';
 

@@ -33,8 +33,11 @@ export function paceTrialOf(
   // The trials of an invalid manifest report what is wrong with it.
   const traits = orElse(() => traitsOf(program), undefined);
   if (traits === undefined) return undefined;
+  const demanded = rubric.items
+    .filter((each) => each.program === item.program)
+    .flatMap(({ tests = [] }) => tests);
   const test = paceTests.find((name) =>
-    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, name, rubric)),
+    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, name, demanded)),
   );
   if (test === undefined) return undefined;
   const { random: _, guarantee: __, ...rest } = item;
@@ -79,10 +82,9 @@ function traitsOf(program: TrialOptions): ProgramTraits | undefined {
   return manifest && declaredProgram(manifest, 'netns');
 }
 
-/** A measurement judges nothing, so it may go beyond the program's claims. But it waits only for what the rubric demands. */
-function isHarmless(mismatch: Mismatch, paceTest: string, { items }: Rubric): boolean {
+/** A measurement may go beyond the program's claims. But it waits only for what the program's own tests demand. */
+function isHarmless(mismatch: Mismatch, paceTest: string, demanded: readonly string[]): boolean {
   if (mismatch.kind !== 'option') return mismatch.kind === 'fault' || mismatch.kind === 'guarantee';
   const valueIn = (test: string): unknown => directedTestNamed(test)?.options?.[mismatch.name];
-  const tests = items.flatMap(({ tests = [] }) => tests);
-  return mismatch.name !== 'type' && tests.some((test) => valueIn(test) === valueIn(paceTest));
+  return mismatch.name !== 'type' && demanded.some((test) => valueIn(test) === valueIn(paceTest));
 }

@@ -38,6 +38,10 @@ describe('the measured pace', () => {
   it('is empty if a wait never ended', () => {
     assert.deepEqual(measuredPace(historyOf(5, { outcome: 'answer' })), {});
   });
+
+  it('is not set by a repair that never came', () => {
+    assert.equal(measuredPace(historyOf(5, { outcome: 'repair' })), undefined);
+  });
 });
 
 describe('the plan for a slow program', () => {

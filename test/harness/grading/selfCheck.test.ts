@@ -71,6 +71,18 @@ describe("a student's self-check", () => {
     assert.match(stdout, /“Any faults” also has random runs/);
   });
 
+  itLong('includes the measurement of pace if it fails and may cost points', async function () {
+    needs(this, missingProgram('python3'));
+    const submission = writeVariant(variantOf('raft', 'needs-all'), folder());
+    const tests = ['leader-down', 'forgets-after-kill'];
+    writeRubric(submission, { pace: {}, items: [item('graded', { tests })] });
+    const plan = await planSelfCheck({ submission, out: join(folder(), 'runs') });
+    assert.deepEqual(
+      plan.tests?.map(({ test }) => test),
+      [...tests, 'one-node-down'],
+    );
+  });
+
   itLong('waits for a slow program as grading does', async function () {
     needs(this, missingProgram('python3'));
     const { code, stdout, stderr } = await checked(variantOf('crdt', 'gossip-30s'), 'many-additions');

@@ -163,6 +163,19 @@ describe('a violation in a directed test', () => {
     assert.equal(statusesOf(owned), 'passed, failed');
     assert.deepEqual(unchargedLines(owned, gradeWords('en'), 'en'), []);
   });
+
+  for (const [model, measured, paid, symptom] of [
+    ['quorum', 'one-node-down', 'forgets-after-kill', 'lost-write'],
+    ['eventual', 'missed-twice', 'missed-while-away', 'diverged'],
+  ] as const)
+    it(`is not called free if ${measured} repeats the mistake of ${paid}`, async () => {
+      const notices = async (violations: Violations): Promise<number> => {
+        const grades = await graded([item('own', { tests: [paid] })], violations, model);
+        return unchargedLines(grades, gradeWords('en'), 'en').length;
+      };
+      assert.equal(await notices({ [measured]: [symptom] }), 1);
+      assert.equal(await notices({ [measured]: [symptom], [paid]: [symptom] }), 0);
+    });
 });
 
 describe('a violation while the pace is measured', () => {

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import { atPace, paceFrom } from '../../../../harness/grading/trials/pacing.ts';
+import { join } from 'node:path';
+import { atPace, paceFrom, paceTrialOf } from '../../../../harness/grading/trials/pacing.ts';
+import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
+import { item } from '../items.ts';
 
 describe('a measured pace', () => {
   it('lengthens the times that the rubric sets, and never shortens them', () => {
@@ -14,6 +17,17 @@ describe('a measured pace', () => {
   it('stretches the time limit of a trial as it stretches the run', () => {
     const { timeoutMs } = atPace({ program: {}, identity: [] }, { failoverSeconds: 8 });
     assert.equal(timeoutMs, 8 * 15 * 60_000);
+  });
+
+  it("comes from a failover only if the program's own tests demand one", () => {
+    const submission = join(builtInUnitFolder('storage-node'), 'starter');
+    const own = item('available', { program: 'storage', tests: ['follower-down'] });
+    const measuredBeside = (program: string): string | undefined => {
+      const items = [own, item('majority', { program, tests: ['no-majority'] })];
+      return paceTrialOf({ title: 'Lab', items }, own, { submission })?.name;
+    };
+    assert.equal(measuredBeside('quorum'), 'one-node-silent');
+    assert.equal(measuredBeside('storage'), 'one-node-down');
   });
 
   it('replaces a declared pace that the program does not need', () => {
