@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Rubric } from '../../../../harness/contract/grading.ts';
+import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
+import { writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
+import { replace } from '../../../../harness/grading/catalogue/edits.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { identify } from '../../../../harness/grading/toolchain/identify.ts';
 import { keyWordsOf, Toolchain } from '../../../../harness/grading/toolchain/toolchain.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
+import { variantOf } from '../../directed/variants.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 
 describe('the toolchain of a grading', () => {
@@ -69,6 +76,39 @@ describe('the toolchain of a grading', () => {
     assert.deepEqual(keyFor('python3'), before);
     install('venv', 'echo 3.14.8');
     assert.notDeepEqual(keyFor('sh'), before);
+  });
+
+  itLong('repairs a withheld mark in the same folder after an upgrade', async function () {
+    needs(this, missingProgram('python3'));
+    const python = execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], {
+      encoding: 'utf8',
+    }).trim();
+    // It fails in a request, since a journal never reuses a failed start.
+    const handler = 'def handle(path: str, body: Json) -> Response:\n';
+    const needsUpgrade = replace(
+      handler,
+      `${handler}    assert __import__("os").environ["RELEASE"] == "3.14.8"\n`,
+    );
+    const program = writeVariant(variantOf('eventual', needsUpgrade), join(folder(), 'class'));
+    writeFiles(program, { '.python-version': '3.14\n' });
+    const lab: Rubric = {
+      ...rubric,
+      runtime: 'process',
+      pace: {},
+      items: [{ ...rubric.items[0]!, tests: ['write-and-read'] }],
+    };
+    const statusUnder = async (release: string): Promise<string> => {
+      writeFiles(folder(), { 'venv/pyvenv.cfg': `home = ${dirname(python)}\n` });
+      install(
+        'venv',
+        `case "$*" in *version*) echo ${release};; *) RELEASE=${release} exec ${python} "$@";; esac`,
+      );
+      const [graded] = await gradeFolders([program], lab, join(folder(), 'out'), { jobs: 1 });
+      assert.deepEqual(graded!.toolchain, [{ name: 'python', version: release }]);
+      return graded!.items[0]!.status;
+    };
+    assert.equal(await statusUnder('3.11.2'), 'withheld');
+    assert.equal(await statusUnder('3.14.8'), 'passed');
   });
 
   it('is announced as the rubric states it', () => {
