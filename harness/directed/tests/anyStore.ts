@@ -61,6 +61,7 @@ export const anyStoreTests: readonly DirectedTest[] = [
   {
     name: 'older-after-restart',
     mistake: message('mistake-older-after-restart'),
+    shownBy: ['lost-write', 'unstable-read', 'diverged', 'wrong-result'],
     models: stores,
     workload: 'register',
     level: 'monotonic-reads',

@@ -69,6 +69,7 @@ export const quorumTests: readonly DirectedTest[] = [
     name: 'late-writer',
     mistake: message('mistake-late-writer'),
     models: ['quorum'],
+    options: majority,
     workload: 'register',
     level: 'regular',
     steps: [
@@ -283,7 +284,7 @@ export const quorumTests: readonly DirectedTest[] = [
     name: 'old-hint-wins',
     mistake: message('mistake-old-hint-wins'),
     models: ['quorum'],
-    options: { handoff: 'on' },
+    options: { ...majority, handoff: 'on' },
     workload: 'register',
     level: 'regular',
     steps: [

@@ -57,6 +57,13 @@ const campaignAtOnce = (key: string, cuts: readonly Step[]): readonly Step[] => 
   ...writeAtBoth(key, 2, 3),
 ];
 
+/** Nodes 2 and 3 each need node 1 for a majority. Nodes 4 and 5 reach one candidate each, so that they cannot win themselves. */
+const twoCamps: readonly Step[] = [
+  ...separate(2, 3),
+  ...[1, 3, 5].flatMap((node) => separate(4, node)),
+  ...[1, 2].flatMap((node) => separate(5, node)),
+];
+
 /** Under pre-vote, a node that knows a leader supports no candidate. A restart makes the paused voters forget theirs. */
 const restartPausedVoters: readonly Step[] = [
   { start: 'kill', nodes: voters },
@@ -210,7 +217,7 @@ export const raftVoteTests: readonly DirectedTest[] = [
     name: 'two-candidates',
     mistake: message('mistake-two-candidates'),
     invariants: ['election-safety', 'one-vote-per-term'],
-    steps: [...depose(), ...campaignAtOnce('a', separate(2, 3)), ...campaignAtOnce('b', []), heal, read('x')],
+    steps: [...depose(), ...campaignAtOnce('a', twoCamps), ...campaignAtOnce('b', []), heal, read('x')],
   },
   {
     ...raftTest,

@@ -91,7 +91,7 @@ export const sweepTests: readonly DirectedTest[] = [
   {
     name: 'crash-during-write',
     mistake: message('mistake-crash-during-write'),
-    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
+    shownBy: ['lost-write', 'wrong-result'],
     models: ['quorum', 'raft', 'leader-follower'],
     options: majority,
     workload: 'register',

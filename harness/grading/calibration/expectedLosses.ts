@@ -155,14 +155,16 @@ const leaderFollower: Rows = {
   'followers-forget': forgetsLog,
   'never-fails-over': stopsServing,
 
-  'no-fencing': keepsOldTerm,
+  // Two leaders number different writes alike, so a follower can confirm one that it does not have.
+  'no-fencing': loses(['replaced'], [...logs, 'majority']),
   'promise-not-persisted': rarelyBreaksLogs,
   'ack-before-replication': acknowledgesEarly,
   'counts-same-follower-twice': acknowledgesEarly,
   'ack-received-not-persisted': forgetsLog,
   'rejoin-keeps-suffix': keepsOldTerm,
   'promotes-any-follower': electsWrongly,
-  'gap-skipped': keepsOldTerm,
+  // A node with a gap serves reads without a write that the others still have.
+  'gap-skipped': loses(['replaced'], [...logs, 'fresh-reads']),
   'snapshot-without-sessions': loses(['refusals']),
   'shows-unconfirmed': loses(['replaced'], ['fresh-reads']),
 };

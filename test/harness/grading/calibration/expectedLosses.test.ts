@@ -19,18 +19,6 @@ const sample: readonly string[] = [
   'raft definite-error-after-append',
 ];
 
-/** Where the directed tests fall short of the table. `grade calibrate` reports these too. */
-const shortfalls: Readonly<Record<string, readonly string[]>> = {
-  // The candidates meet only among three nodes, and calibration uses five.
-  'raft votes-twice': ['kept replaced'],
-  // A write that a broken log loses looks like one that never reached a majority, or like a stale read.
-  'leader-follower no-fencing': ['lost majority'],
-  'leader-follower gap-skipped': ['lost fresh-reads'],
-  // These items are blocked: one of their tests cannot tell the bug from its own.
-  'raft follower-read-without-index': ['lost durable'],
-  'quorum definite-error-after-write': ['lost versions'],
-};
-
 /** It fails an assertion of the model, after which a grading turns to real processes. */
 const needsProcesses = 'leader-follower ack-received-not-persisted';
 
@@ -70,7 +58,7 @@ describe('the expected losses', () => {
         const found = misattributionsOf(model.name, bug.name, await gradeBug(model, bug.name));
         assert.deepEqual(
           found.map(({ kind, item }) => `${kind} ${item}`),
-          shortfalls[name] ?? [],
+          [],
         );
       });
     }
