@@ -81,6 +81,8 @@ export interface OperationStep {
   readonly isFiller?: true;
   /** The next step starts without waiting for this one to complete. */
   readonly isLeftOpen?: true;
+  /** Replaces the client's timeout, for a request that only has to arrive. */
+  readonly timeoutMs?: number;
   /**
    * Starts or stops faults in the middle of the operation, after a message to or from node 1. `each` is the boundary of the
    * sweep's current round.

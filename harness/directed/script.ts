@@ -255,7 +255,7 @@ export class Script {
       value: this.asWritten(value),
       until: until === undefined ? undefined : this.asWritten(until),
       deadlineNs: port.inMs(Math.max(limitMs, withinMs ?? 0)),
-      timeoutMs,
+      timeoutMs: step.timeoutMs ?? timeoutMs,
       withinMs,
       invoke: (attempt) => {
         // Sessions stay with one node, so each node has threads of its own.

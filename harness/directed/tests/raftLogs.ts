@@ -36,6 +36,30 @@ const suspend = (node: number): readonly Step[] => [
   { start: 'pause', nodes: [node], as: `${node}` },
 ];
 
+/** Three entries for each wave, which node 1 cannot replicate. Their clients give up early, to be free for the next wave. */
+const backlog = (key: string, waves: number): readonly Step[] =>
+  Array.from({ length: waves }, (_, wave): readonly Step[] => [
+    ...stranded(1, `${key}${wave}`, 3).map((step) => ({ ...step, timeoutMs: 60 })),
+    { wait: 'answers' },
+  ]).flat();
+
+/** If node 1 has applied entries that were then replaced, clients can see that only when it leads again. */
+const readAtNodeOne = (key: string): readonly Step[] => [
+  isolate(voters, 'voters'),
+  rejoin('1'),
+  rejoin('away'),
+  write(`${key}-last`, 1, [2, 1, 5]),
+  // Only node 1 has the last entry, so it must lead.
+  isolate([2, 5], 'leader'),
+  rejoin('voters'),
+  { ...read(`${key}0-1`), at: [1, ...voters] },
+  { ...read(key), at: [1, ...voters] },
+  // The next leader has never applied the backlog.
+  isolate([1], '1'),
+  rejoin('leader'),
+  { ...read(`${key}0-1`), at: 'others' },
+];
+
 /**
  * Figure 8 for a leader that begins its term with an entry of its own. That entry waits behind a backlog of three entries for
  * each wave, so any batch up to that size arrives without it. `refusals` is how many messages the leader needs to find the
@@ -46,10 +70,7 @@ const commitFirstBatch = (key: string, waves: number, refusals: number): readonl
   isolate([1], 'backlog'),
   isolate([5], 'away'),
   ...suspend(2),
-  ...Array.from({ length: waves }, (_, wave): readonly Step[] => [
-    ...stranded(1, `${key}${wave}`, 3),
-    { wait: 'answers' },
-  ]).flat(),
+  ...backlog(key, waves),
   // Node 2 wins a term, and its first entry reaches nobody.
   ...leadBriefly(2, 1),
   // Node 1 learns of that term, and steps down.
@@ -61,8 +82,8 @@ const commitFirstBatch = (key: string, waves: number, refusals: number): readonl
   // Node 2's log ends in a later term than that batch, so it can still be elected.
   rejoin('2'),
   write(key, 2, [2, ...voters]),
+  ...readAtNodeOne(key),
   heal,
-  read(`${key}0-1`),
 ];
 
 export const raftLogTests: readonly DirectedTest[] = [
@@ -149,14 +170,22 @@ export const raftLogTests: readonly DirectedTest[] = [
     readsAll: true,
     steps: [
       ...depose(),
-      // For a leader that goes back to the end of a follower's log at once.
-      ...commitFirstBatch('a', 6, 1),
+      // For a leader that sends the whole log again, in batches shorter than the eight or so entries before the backlog.
+      ...commitFirstBatch('a', 13, 5),
       // For one that goes back by one entry at a time, or sends the whole log again entry by entry.
-      ...commitFirstBatch('b', 6, 18),
-      // One that steps down without a majority collects only a short backlog.
-      ...commitFirstBatch('c', 1, 3),
+      ...commitFirstBatch('b', 11, 33),
       read('x'),
     ],
+  },
+  {
+    ...raftTest,
+    name: 'large-batch-committed',
+    mistake: message('mistake-large-batch-committed'),
+    shownBy: ['lost-write', 'unstable-read', 'wrong-result'],
+    invariants: ['leader-completeness', 'state-machine-safety'],
+    readsAll: true,
+    // For a leader that finds the end of a follower's log at once, or whose first batch reaches past it.
+    steps: [...depose(), ...commitFirstBatch('a', 43, 1)],
   },
   {
     ...raftTest,

@@ -29,7 +29,7 @@ export const read = (key: string): OperationStep => ({ ask: 'read', key, at: 'an
 /**
  * Writes to new keys that a node accepts but cannot replicate. Each node keeps a client free, so up to three may be open.
  */
-export const stranded = (at: number, key: string, count: number): readonly Step[] =>
+export const stranded = (at: number, key: string, count: number): readonly OperationStep[] =>
   Array.from({ length: count }, (_, index) => ({
     ...{ ask: 'write', key: `${key}-${index + 1}`, value: 10 + index, at, by: index + 1, isLeftOpen: true },
   }));

@@ -30,16 +30,18 @@ describe("the tests of Raft's rules", () => {
       assert(named.includes(failure?.kind ?? ''), failure?.explanation);
     });
 
-  for (const [test, size, styles] of [
-    [it, 16, []],
-    [itLong, 1, []],
-    [itLong, 2, ['backs-off-by-one']],
+  for (const [test, name, size, styles, hasState] of [
+    [it, 'old-batch-committed', 2, [], false],
+    [itLong, 'old-batch-committed', 1, [], true],
+    [itLong, 'old-batch-committed', 16, ['backs-off-by-one'], true],
+    [itLong, 'large-batch-committed', 16, [], false],
+    [itLong, 'large-batch-committed', 128, [], true],
   ] as const)
-    test(`old-batch-committed finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
+    test(`${name} finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
       const batches = replace('"entries": entries,', `"entries": entries[:${size}],`);
       const variant = variantOf('raft', ...styles, batches, remove(' and log[index]["term"] == node.term'));
-      const { failures } = await playVariant('old-batch-committed', { ...variant, hasState: true });
-      assert.equal(failures[0]?.kind, 'leader-completeness');
+      const { failures } = await playVariant(name, { ...variant, hasState });
+      assert.equal(failures[0]?.kind, hasState ? 'leader-completeness' : 'linearizable');
     });
 
   // directedTests.test.ts plays all of them on the reference Raft, in which pre-vote keeps these situations from arising.

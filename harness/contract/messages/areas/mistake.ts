@@ -293,6 +293,12 @@ export const mistakeMessages = {
     es: () =>
       'confirma un lote de entradas de términos anteriores antes de que una de su propio término llegue a una mayoría',
   }),
+  'mistake-large-batch-committed': entry({
+    en: () =>
+      "commits earlier terms' entries by counting replicas, when a long backlog takes several batches",
+    es: () =>
+      'confirma entradas de términos anteriores contando réplicas, cuando hay tantas pendientes que ocupan varios lotes',
+  }),
   'mistake-replaced-but-acknowledged': entry({
     en: () => 'acknowledges a write although an entry of the next leader has taken its place',
     es: () => 'confirma una escritura aunque una entrada del siguiente líder ha ocupado su lugar',

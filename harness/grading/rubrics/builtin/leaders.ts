@@ -98,6 +98,7 @@ const raftTests: Readonly<Record<string, readonly string[]>> = {
     'older-log-campaigns',
     'old-term-committed',
     'old-batch-committed',
+    'large-batch-committed',
     'overtaken-entries',
   ],
   replaced: [
