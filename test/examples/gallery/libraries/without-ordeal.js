@@ -88,14 +88,16 @@ await test('delta-crdts: a lexcounter counts to two', () => {
 });
 
 await test('node-localstorage: a killed writer leaves only its own key', async (context) => {
-  const folder = mkdtempSync(join(tmpdir(), 'storage-'));
-  context.after(() => rmSync(folder, { recursive: true }));
+  const root = mkdtempSync(join(tmpdir(), 'storage-'));
+  context.after(() => rmSync(root, { recursive: true }));
   const script = `
     const storage = new (require('node-localstorage').LocalStorage)(process.argv[1]);
     storage.setItem('x', 1);
     console.log('writing');
     for (;;) storage.setItem('x', 1);`;
   for (let kills = 0; kills < 200; kills++) {
+    // A process reads each folder only once.
+    const folder = join(root, String(kills));
     const writer = spawn(process.execPath, ['--eval', script, folder], { cwd: import.meta.dirname });
     await once(writer.stdout, 'data');
     await setTimeout(20);
