@@ -81,7 +81,7 @@ function totalWrites(events: readonly FaultEvent[]): FaultReport['writes'] {
 
 /**
  * How faults are meant to hit the leader: by `chance`, or by a `script`, which need not be about the leader. With `none`, there is
- * no leader to warn about.
+ * nothing to warn about.
  */
 export type LeaderAim = 'chance' | 'script' | 'none';
 

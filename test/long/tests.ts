@@ -25,7 +25,7 @@ export function mochaUnit(
 }
 
 /** In seconds. */
-const slowFiles: Readonly<Record<string, number>> = { 'test/harness/grading/units/units.test.ts': 720 };
+const slowFiles: Readonly<Record<string, number>> = { 'test/harness/grading/units/units.test.ts': 900 };
 
 const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
 

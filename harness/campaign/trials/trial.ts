@@ -116,8 +116,10 @@ export function judgeTrial(plan: JudgedPlan, recorded: Recorded): Results {
 export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTrial(plan, simulated)): Trial {
   const { history, hash, probes, sampled } = simulated;
   const events = faultEventsIn(history);
+  // Rounds need not know the leader. Nor does each short seed if it is fixed, since there is no failover to miss.
   const isRounds = plan.config.test === undefined && plan.script !== undefined;
-  const aim = isRounds ? 'script' : leaderAimOf(plan.config, plan.model);
+  const aim =
+    isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.model);
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(events, aim),
