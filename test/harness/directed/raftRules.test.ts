@@ -31,10 +31,10 @@ describe("the tests of Raft's rules", () => {
     });
 
   for (const [test, name, size, styles, hasState] of [
-    [it, 'old-batch-committed', 2, [], false],
+    [itLong, 'old-batch-committed', 2, [], false],
     [itLong, 'old-batch-committed', 1, [], true],
     [itLong, 'old-batch-committed', 16, ['backs-off-by-one'], true],
-    [itLong, 'large-batch-committed', 16, [], false],
+    [it, 'large-batch-committed', 16, [], false],
     [itLong, 'large-batch-committed', 128, [], true],
   ] as const)
     test(`${name} finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
