@@ -1,6 +1,6 @@
 /** Tests of Raft's rules for replicating and committing entries (Ongaro, §3.5 and §3.6.2). */
 import { message } from '../../contract/messages/index.ts';
-import type { DirectedTest, Step } from '../directedTest.ts';
+import type { AnyOf, DirectedTest, Step } from '../directedTest.ts';
 import { depose, heal, isolate, raftTest, read, rejoin, settle, stranded, write } from './raftSteps.ts';
 import { slow } from './singleCopy.ts';
 
@@ -43,6 +43,10 @@ const backlog = (key: string, waves: number): readonly Step[] =>
     { wait: 'answers' },
   ]).flat();
 
+/** Its writes overlap, so any of them may be the first entry of the backlog. */
+const readFirstWave = (key: string, at: AnyOf): readonly Step[] =>
+  [1, 2, 3].map((number) => ({ ...read(`${key}0-${number}`), at }));
+
 /** If node 1 has applied entries that were then replaced, clients can see that only when it leads again. */
 const readAtNodeOne = (key: string): readonly Step[] => [
   isolate(voters, 'voters'),
@@ -52,12 +56,12 @@ const readAtNodeOne = (key: string): readonly Step[] => [
   // Only node 1 has the last entry, so it must lead.
   isolate([2, 5], 'leader'),
   rejoin('voters'),
-  { ...read(`${key}0-1`), at: [1, ...voters] },
+  ...readFirstWave(key, [1, ...voters]),
   { ...read(key), at: [1, ...voters] },
   // The next leader has never applied the backlog.
   isolate([1], '1'),
   rejoin('leader'),
-  { ...read(`${key}0-1`), at: 'others' },
+  ...readFirstWave(key, 'others'),
 ];
 
 /**
@@ -170,8 +174,8 @@ export const raftLogTests: readonly DirectedTest[] = [
     readsAll: true,
     steps: [
       ...depose(),
-      // For a leader that sends the whole log again, in batches shorter than the eight or so entries before the backlog.
-      ...commitFirstBatch('a', 13, 5),
+      // For a leader that sends the whole log again, in batches shorter than the ten or so entries before the backlog.
+      ...commitFirstBatch('a', 18, 6),
       // For one that goes back by one entry at a time, or sends the whole log again entry by entry.
       ...commitFirstBatch('b', 11, 33),
       read('x'),
