@@ -27,8 +27,9 @@ class Pipe extends Duplex {
   static {
     for (const end of ['local', 'remote'])
       for (const part of ['Address', 'Port', 'Family']) Reflect.set(this.prototype, end + part, undefined);
+    const streamNames = ['stdin', 'stdout', 'stderr'];
     guard(this.prototype, Socket.prototype, (name, pipe) =>
-      pipe.#machine.unsupported(`process.${['stdin', 'stdout', 'stderr'][pipe.fd]}.${name}`),
+      pipe.#machine.unsupported(`process.${streamNames[pipe.fd]}.${name}`),
     );
   }
 
