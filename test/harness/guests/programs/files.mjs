@@ -77,7 +77,10 @@ console.log((await moved.stat()).nlink, (await moved.read({ buffer, position: 1 
 await once(moved.createWriteStream().end('x'), 'close');
 await moved.close();
 console.log(await writeFile(at('log'), '', { signal: AbortSignal.abort() }).catch((error) => error.code));
-console.log(fs.readdirSync(at('a'), 'buffer'), codeOf(() => fs.readdirSync(at('log'))));
+console.log(
+  fs.readdirSync(at('a'), 'buffer'),
+  codeOf(() => fs.readdirSync(at('log'))),
+);
 await once(fs.createReadStream(at('log')).pipe(process.stdout), 'unpipe');
 await pipeline(fs.createReadStream(at('log')), process.stdout, { end: false });
 process.stdout.write(' and it is still open\n');

@@ -36,7 +36,13 @@ async function main() {
   const socket = new net.Socket().connect(watched('connect', { host, port }));
   await once(socket, 'connect');
   socket.destroy();
-  const upload = { method: 'PUT', body: Readable.from(['x']), duplex: 'half', redirect: 'manual', dispatcher: undefined };
+  const upload = {
+    method: 'PUT',
+    body: Readable.from(['x']),
+    duplex: 'half',
+    redirect: 'manual',
+    dispatcher: undefined,
+  };
   await fetch(`http://${host}:${port}`, watched('fetch', upload));
   server.close();
 
