@@ -43,7 +43,7 @@ describe('a Python Raft in virtual time', function () {
 
     const again = await simulate({ replay: failures[0].folder!, store: true, out: folder(), language: 'es' });
     const spanish = textOfPage(runPaths(again.failures[0]!.folder!).report);
-    assert.match(spanish, /se estancó.*Rondas.*respondió en server\.py:\d+/s);
+    assert.match(spanish, /se estancó.*Rondas.*respondió tras \w+\.py:\d+[^\n]*, en server\.py:\d+/s);
     // The program's own errors, the fields of messages and source lines stay as they are.
     const prose = spanish
       .replaceAll(/not the leader|value does not match|\b(from|number):|^ *\d+ {2}.*/gm, '')
