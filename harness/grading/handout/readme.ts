@@ -58,13 +58,7 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
     file: string,
   ) => `You need Node.js 20.19 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
 these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.`,
-  steps: [
-    'run a single node',
-    'make npm install into this folder',
-    'install Ordeal once',
-    'test a cluster under faults',
-    'compute your score',
-  ],
+  steps: ['run a single node', 'install Ordeal once', 'test a cluster under faults', 'compute your score'],
   sandbox:
     'If `grade` reports that the sandbox is unavailable, add `--unsafe-no-sandbox`. Your program then runs with your own permissions.',
   rubric: 'Rubric',
@@ -112,7 +106,6 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
 y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.`,
   steps: [
     'ejecutar un solo nodo',
-    'hacer que npm instale en esta carpeta',
     'instalar Ordeal una sola vez',
     'probar un clúster con fallos',
     'calcular tu nota',
@@ -187,8 +180,8 @@ function aboutGrading({ rubric, language }: Assignment, runTests: string, runNod
   const packageFile = `ordeal-${release()}.tgz`;
   const commands = [
     runNode,
-    'npm init -y',
-    `npm install ../${packageFile}`,
+    // `npm init` rejects a folder such as `práctica`, and a saved dependency on this file would be handed in.
+    `npm install --prefix . --no-save ../${packageFile}`,
     commandIn(runTests, language),
     commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(54)} # ${words.steps[at]}`]));
