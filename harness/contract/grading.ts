@@ -155,7 +155,8 @@ export interface GradedTrial extends Coded {
  *   isolate the program, or was too busy;
  * - `machine`: any other error of the machine;
  * - `build`: the build failed, and nothing shows whose fault that is;
- * - `link`: the submission links into another.
+ * - `link`: the submission links into another;
+ * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
  */
 export interface Cause {
   readonly kind:
@@ -172,7 +173,8 @@ export interface Cause {
     | 'machine'
     | 'build'
     | 'adapter'
-    | 'link';
+    | 'link'
+    | 'unserved';
   readonly name?: string;
 }
 

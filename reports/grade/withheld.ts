@@ -121,6 +121,16 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Lee el adaptador. Si confías en él, ponlo como "client" en una copia de la rúbrica y califica con ella esta entrega',
     },
   },
+  unserved: {
+    because: (name) => ({
+      en: `the program did not serve a request that the test ${name} needs`,
+      es: `el programa no atendió una solicitud que necesita la prueba ${name}`,
+    }),
+    remedy: {
+      en: 'The report names that request. Judge the item by reading the program, and enter the grade yourself',
+      es: 'El informe indica esa solicitud. Evalúa el criterio leyendo el programa, y pon tú la nota',
+    },
+  },
   machine: {
     remedy: { en: 'Repair that, and grade again', es: 'Corrígelo y vuelve a calificar' },
   },

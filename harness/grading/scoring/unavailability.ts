@@ -19,6 +19,6 @@ export function provesUnavailable({ trials, points, max }: ItemGrade): boolean {
 /** For a program that is proven unavailable: a test that it could not complete is no longer in doubt. */
 export function asPrevented(trial: GradedTrial): GradedTrial {
   if (trial.isUnavailable !== true || trial.outcome !== 'undecided') return trial;
-  const { isSetAside: _, ...rest } = trial;
+  const { isSetAside: _, cause: __, ...rest } = trial;
   return { ...rest, outcome: 'vacuous' };
 }

@@ -119,6 +119,8 @@ function withUnavailability(finding: TrialFinding, { options }: Trial, results: 
   if (!['violated', 'vacuous', 'undecided'].includes(finding.outcome) || !isOnlyUnavailable(results))
     return finding;
   const test = directedTestNamed(options.test ?? '');
+  if (finding.outcome === 'undecided' && test !== undefined && finding.isSetAside !== true)
+    return { ...finding, isUnavailable: true, cause: { kind: 'unserved', name: test.name } };
   if (finding.outcome !== 'violated' || test === undefined || testsAvailability(test))
     return { ...finding, isUnavailable: true };
   return { outcome: 'vacuous', why: whyOf(results), isUnavailable: true };

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { withheldWords } from '../../../../reports/grade/withheld.ts';
+import { models } from '../../../../nodes/index.ts';
+import { directedTestNamed } from '../../../../harness/directed/index.ts';
 import type { Problem } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import {
@@ -11,6 +14,7 @@ import {
 import { textIn, type TrialOutcome } from '../../../../harness/contract/grading.ts';
 import type { Ending } from '../../../../harness/contract/processFailure.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
+import { play } from '../../directed/simulated.ts';
 import { fault, heal, read, times, write, type Step } from '../../results/evidence/runs.ts';
 import {
   crash,
@@ -44,6 +48,20 @@ const eventual = runPlan({ model: 'eventual' });
 function atReplica(value: number): Step {
   return read(value, { node: 'n2' }).map((op) => ({ ...op, process: 1 }));
 }
+
+describe('a follower that neither serves reads nor takes over', () => {
+  it('leaves its item to the teacher, who is not sent to grade again', () => {
+    const test = directedTestNamed('follower-stays-behind')!;
+    const model = models.find(({ name }) => name === 'leader-follower')!;
+    const { results, history } = play(test, model, { options: { reads: 'leader' } });
+    const { outcome: found, why = '', cause } = simulatedOutcomeOf(test.name, results, history);
+    assert.equal(found, 'undecided');
+    assert.match(textIn(why, 'en'), /read of x at n\d .* was rejected/);
+    const { label, remedy } = withheldWords({ why, ...(cause && { cause }), submissions: [] }, 'en');
+    assert.match(label, /did not serve a request that the test follower-stays-behind needs/);
+    assert.doesNotMatch(remedy, /again/);
+  });
+});
 
 describe('the outcome of a trial', () => {
   type Row = readonly [quiet: TrialOutcome, busy: TrialOutcome, directed: TrialOutcome, seed: TrialOutcome];
