@@ -39,11 +39,15 @@ const missedTwice = (update: (round: number) => OperationStep): readonly Step[] 
     },
   ]);
 
-const missedByFollower: readonly Step[] = [
+const missedByFollower = (value: number, at: OperationStep['at']): readonly Step[] => [
   { ...isolation, nodes: [2] },
-  { ask: 'write', value: 2, at: 1 },
+  { ask: 'write', value, at },
   { wait: 'exchange' },
   { stop: 'partition' },
+];
+
+const gapBeforeWrite: readonly Step[] = [
+  ...missedByFollower(2, 1),
   // A later write must not hide the gap before it.
   { ask: 'write', key: 'y', value: 1, at: 'any' },
 ];
@@ -151,11 +155,14 @@ export const availabilityTests: readonly DirectedTest[] = [
         at: 2,
         until: 1,
         // A follower that serves no reads shows its copy only by taking over.
-        otherwise: [...missedByFollower, { wait: 'exchange' }, ...promoteFollower, arrives('x', 2, [2, 3])],
+        otherwise: [...gapBeforeWrite, { wait: 'exchange' }, ...promoteFollower, arrives('x', 2, [2, 3])],
       },
-      ...missedByFollower,
+      ...gapBeforeWrite,
       arrives('x', 2, 'each'),
       arrives('y', 1, 'each'),
+      // No write follows this one, to carry it along.
+      ...missedByFollower(3, 'any'),
+      arrives('x', 3, 2),
     ],
   },
   {

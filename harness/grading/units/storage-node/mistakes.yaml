@@ -56,3 +56,12 @@
   edits:
     - replace: '"a+b"'
       with: '"w+b"'
+
+- name: catches-up-on-write
+  description:
+    en: sends missed writes only along with the next one
+    es: envía las escrituras perdidas solo junto con la siguiente
+  must: [catches-up]
+  edits:
+    - replace: replicate(node_url, body["length"])
+      with: pass
