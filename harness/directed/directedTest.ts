@@ -169,7 +169,7 @@ export interface Stop {
 
 /**
  * Waits for a number of milliseconds, for replicas to synchronize (`exchange`), for all operations to complete
- * (`answers`), or until any election timer must have expired (`timeout`). That time is estimated from how long the last
+ * (`answers`), or until any election timer must have expired (`timeout`). That time is estimated from how long the first
  * `eventually` operation at the `others` took.
  */
 export interface Wait {

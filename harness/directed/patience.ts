@@ -37,8 +37,8 @@ export class Patience {
   /** See `stretchOf`. */
   readonly stretch: number;
   private readonly options: PatienceOptions;
-  /** The time within which a node that hears from no leader starts an election. */
-  private electionTimerMs: number = electionTimer.unmeasuredMs;
+  /** From the first failover only: a later operation may find a leader at once. */
+  private measuredTimerMs: number | undefined;
   private filledMs = 0;
   private hasFailedToFill = false;
   private hasWaitedInVain = false;
@@ -86,7 +86,12 @@ export class Patience {
     if (step.isFiller === true && !hasSucceeded) this.hasFailedToFill = true;
     if (!hasSucceeded && tookMs >= this.availabilityMs) this.hasWaitedInVain = true;
     if (hasSucceeded && step.expect === 'eventually' && step.at === 'others')
-      this.electionTimerMs = Math.min(maxMs, Math.max(minMs, Math.round(failovers * tookMs)));
+      this.measuredTimerMs ??= Math.min(maxMs, Math.max(minMs, Math.round(failovers * tookMs)));
+  }
+
+  /** The time within which a node that hears from no leader starts an election. */
+  private get electionTimerMs(): number {
+    return this.measuredTimerMs ?? electionTimer.unmeasuredMs;
   }
 
   private get ordinaryMs(): number {
