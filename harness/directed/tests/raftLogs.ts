@@ -47,8 +47,16 @@ const backlog = (key: string, waves: number): readonly Step[] =>
 const readFirstWave = (key: string, at: AnyOf): readonly Step[] =>
   [1, 2, 3].map((number) => ({ ...read(`${key}0-${number}`), at }));
 
+const compareLeaders = (key: string): readonly Step[] => [
+  ...readFirstWave(key, [1, ...voters]),
+  // The next leader has never applied the backlog.
+  isolate([1], '1'),
+  rejoin('leader'),
+  ...readFirstWave(key, 'others'),
+];
+
 /** If node 1 has applied entries that were then replaced, clients can see that only when it leads again. */
-const readAtNodeOne = (key: string): readonly Step[] => [
+const readAtNodeOne = (key: string, waves: number): readonly Step[] => [
   isolate(voters, 'voters'),
   rejoin('1'),
   rejoin('away'),
@@ -56,12 +64,17 @@ const readAtNodeOne = (key: string): readonly Step[] => [
   // Only node 1 has the last entry, so it must lead.
   isolate([2, 5], 'leader'),
   rejoin('voters'),
-  ...readFirstWave(key, [1, ...voters]),
-  { ...read(key), at: [1, ...voters] },
-  // The next leader has never applied the backlog.
-  isolate([1], '1'),
-  rejoin('leader'),
-  ...readFirstWave(key, 'others'),
+  {
+    ...read(key),
+    at: [1, ...voters],
+    // It answers nothing through its log until that has grown past the entries that it applied.
+    otherwise: [
+      ...backlog(`${key}-more`, waves),
+      { ...read(key), at: [1, ...voters] },
+      ...compareLeaders(key),
+    ],
+  },
+  ...compareLeaders(key),
 ];
 
 /**
@@ -86,7 +99,7 @@ const commitFirstBatch = (key: string, waves: number, refusals: number): readonl
   // Node 2's log ends in a later term than that batch, so it can still be elected.
   rejoin('2'),
   write(key, 2, [2, ...voters]),
-  ...readAtNodeOne(key),
+  ...readAtNodeOne(key, waves),
   heal,
 ];
 

@@ -36,6 +36,7 @@ describe("the tests of Raft's rules", () => {
     [itLong, 'old-batch-committed', 16, ['backs-off-by-one'], true],
     [it, 'large-batch-committed', 16, [], false],
     [itLong, 'large-batch-committed', 128, [], true],
+    [itLong, 'large-batch-committed', 128, [], false],
   ] as const)
     test(`${name} finds Figure 8 behind a no-op, in batches of ${size}`, async () => {
       const batches = replace('"entries": entries,', `"entries": entries[:${size}],`);
