@@ -10,6 +10,11 @@ import { addressArguments } from './socket.ts';
 
 type Sent = (error: Error | null, bytes?: number) => void;
 type Options = SocketOptions | SocketOptions['type'];
+type Lookup = (
+  name: string,
+  family: number,
+  done: (error: Error | null | undefined, address: string) => void,
+) => void;
 
 /** The largest payload of an IPv4 datagram. */
 const bytesMax = 65_507;
@@ -50,7 +55,7 @@ class UdpSocket extends EventEmitter {
     this.type = type;
     this.#host = host;
     this.#options = options;
-    refuseOptions(host.machine, 'dgram.Socket', options, ['lookup', 'receiveBlockList', 'sendBlockList']);
+    refuseOptions(host.machine, 'dgram.Socket', options, ['receiveBlockList', 'sendBlockList']);
     if (onMessage !== undefined) this.on('message', onMessage);
     signal?.addEventListener('abort', () => this.#state !== 'closed' && this.close());
     for (const name of groupMethods) Reflect.set(this, name, () => host.machine.unsupported('UDP multicast'));
@@ -65,7 +70,7 @@ class UdpSocket extends EventEmitter {
     const name = (options['address'] as string | undefined) ?? options.host;
     if (onListening !== undefined) this.once('listening', onListening);
     this.#state = 'binding';
-    this.#host.resolve(name || (this.type === 'udp4' ? '0.0.0.0' : '::'), (error, address) => {
+    this.#lookUp(name || (this.type === 'udp4' ? '0.0.0.0' : '::'), (error, address) => {
       if (this.#state === 'closed') return;
       const sockets = this.#host.machine.sockets();
       const bound = error ?? sockets.bind(port, (bytes, from) => this.#receive(bytes, from));
@@ -201,12 +206,18 @@ class UdpSocket extends EventEmitter {
   /** Binds the socket first, if need be. */
   #resolve(name: string | null | undefined, done: (error: Error | null, address: string) => void): void {
     const proceed = (): void =>
-      this.#host.resolve(name || (this.type === 'udp4' ? '127.0.0.1' : '::1'), (error, address) => {
+      this.#lookUp(name || (this.type === 'udp4' ? '127.0.0.1' : '::1'), (error, address) => {
         if (this.#state !== 'closed') done(error, address);
       });
     if (this.#state === 'unbound') this.bind();
     if (this.#state === 'bound') proceed();
     else this.#waiting.push(proceed);
+  }
+
+  #lookUp(name: string, done: (error: Error | null, address: string) => void): void {
+    const lookup = Reflect.get(Object(this.#options), 'lookup') as Lookup | undefined;
+    if (lookup === undefined) this.#host.resolve(name, done);
+    else lookup(name, this.type === 'udp4' ? 4 : 6, (error, address) => done(error ?? null, address));
   }
 
   #checkRunning(): void {

@@ -89,6 +89,16 @@ console.log(
   from.port === port,
   second.address().address,
 );
+const mapped = dgram.createSocket({
+  type: 'udp4',
+  lookup(name, family, done) {
+    console.log('lookup', name, family);
+    done(null, host, 4);
+  },
+});
+mapped.send('mapped', port, 'alias');
+console.log(String((await once(mapped, 'message'))[0]), mapped.address().address);
+mapped.close();
 await new Promise((resolve) => second.connect(port, host, () => resolve(null)));
 second.send('');
 console.log(JSON.stringify(String((await once(second, 'message'))[0])));
