@@ -142,6 +142,7 @@ export class SyncFs {
   }
 
   fstat(fd: number, options?: StatOptions): object {
+    if (fd >= 0 && fd <= 2) this.#machine.unsupported(`fs.fstat(${fd})`);
     const { path, entry } = this.#open.get(fd) ?? fail('EBADF', 'fstat');
     return new Stats(path, entry, this.#machine, options);
   }

@@ -341,6 +341,7 @@ describe('a JavaScript guest', () => {
     ['the mtime of a file', `console.log(require('fs').statSync('/data').mtime > 0)`],
     ['process.report.getReport', `process.report.getReport()`],
     ['performance.nodeTiming.duration', `console.log(performance.nodeTiming.duration > 0)`],
+    ['fs.fstat(0)', `require('fs').fstatSync(0)`],
     ['process.stdout.setTimeout', `process.stdout.setTimeout(1)`],
     ['fetch with the option integrity', `fetch('http://localhost:9000', { integrity: 'sha256-' })`],
     [
