@@ -41,6 +41,8 @@ export interface ConvergenceOptions {
   readonly rounds?: number;
   /** Only equal responses agree. For a user's operations, whose results may merely look like sets or siblings. */
   readonly isExact?: boolean;
+  /** Disagreement counts only if no key has changed for this long, because its updates may wait behind those of others. */
+  readonly quietMs?: number;
 }
 
 const roundsDefault = 2;
@@ -48,14 +50,14 @@ const roundsDefault = 2;
 /** Checks that the nodes eventually agree. O(n log n) in operations. */
 export function convergence(spec: SequentialSpec, options: ConvergenceOptions = {}): Checker {
   const rounds = Math.max(roundsDefault, options.rounds ?? roundsDefault);
+  const { isExact = false, quietMs = 0 } = options;
   return objectChecker(
     {
       name: 'convergence',
       evidence: [...storedData, 'replica-read', 'view-changed'],
       meaning: 'after the last update, all replicas converge to the same value',
     },
-    (history, findings, budget) =>
-      check(history, findings, budget, spec, { rounds, isExact: options.isExact === true }),
+    (history, findings, budget) => check(history, findings, budget, spec, { rounds, isExact, quietMs }),
   );
 }
 
@@ -69,7 +71,7 @@ function check(
   findings: Findings,
   budget: Budget,
   spec: SequentialSpec,
-  { rounds, isExact }: Required<ConvergenceOptions>,
+  { rounds, isExact, quietMs }: Required<ConvergenceOptions>,
 ): Stats | Phrase {
   const gone = downNodes(history);
   if (gone.length > 0) findings.markUnknown(silenceReason(gone));
@@ -77,6 +79,8 @@ function check(
   const isProxied = hasSingleProxy(history);
   const isAlone = hasSingleNode(history);
   const replicas = comparedReplicas(history);
+  // A proxy's responses change whenever it reaches another replica.
+  const isChanging = quietMs > 0 && !isProxied && unchangedNs(history, names, spec) < quietMs * 1e6;
   const stats = { compared: 0, agreed: 0, undecided: 0 };
   for (const rows of rowsByKey(history, spec)) {
     const { finalReads, openUpdates } = quiescenceOf(history, rows, spec);
@@ -91,7 +95,7 @@ function check(
       if (nodes < 2 && !isProxied && !isAlone) continue;
       if (!budget.spend(reads.length)) return budgetUsedUp;
       stats.compared++;
-      const thresholds = { openUpdates, rounds };
+      const thresholds = { openUpdates, rounds: isChanging ? Infinity : rounds };
       const outcome = isMarked
         ? compareMarked(names, reads, openUpdates)
         : nodes < 2
@@ -107,6 +111,24 @@ function check(
   }
   if (stats.compared === 0) findings.markUnknown(message('nothing-to-compare'));
   return { ...stats, diverged: findings.count('diverged'), ...(isAlone && { nodes: 1 }) };
+}
+
+/** The time from the last change that a final read saw, of any key, to the last such read. Infinite without a change. */
+function unchangedNs(history: History, names: ResponseNames, spec: SequentialSpec): number {
+  let changedNs = -Infinity;
+  let lastNs = 0;
+  for (const rows of rowsByKey(history, spec))
+    for (const reads of byRequest(history, quiescenceOf(history, rows, spec).finalReads)) {
+      const lastRow = new Map<number, number>();
+      for (const row of reads) {
+        const node = nodeOf(history, row);
+        const timeNs = history.events.timeNs[history.operations.end[row]!]!;
+        if (names.of(row) !== names.of(lastRow.get(node) ?? row)) changedNs = Math.max(changedNs, timeNs);
+        lastNs = Math.max(lastNs, timeNs);
+        lastRow.set(node, row);
+      }
+    }
+  return lastNs - changedNs;
 }
 
 /** The reads grouped by request, in invocation order. */

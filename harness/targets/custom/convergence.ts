@@ -11,10 +11,13 @@ const convergeSecondsDefault = 5;
 /** Results that still change get this many times as long, and then the verdict is unknown. */
 const deadlineFactor = 4;
 
-export function convergenceTiming({
-  convergeSeconds = convergeSecondsDefault,
-}: TestDefinition): ConvergenceTiming {
-  const quietMs = 1000 * convergeSeconds;
+/** How long results must stay the same before a difference is a violation. */
+export function quietMsOf({ convergeSeconds = convergeSecondsDefault }: TestDefinition): number {
+  return 1000 * convergeSeconds;
+}
+
+export function convergenceTiming(test: TestDefinition): ConvergenceTiming {
+  const quietMs = quietMsOf(test);
   return { intervalMs: quietMs / quietIntervals, deadlineMs: deadlineFactor * quietMs };
 }
 

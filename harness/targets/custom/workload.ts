@@ -19,7 +19,7 @@ import { defineSpec, specs, type SpecDefinition } from '../../specs/index.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { checkerOf } from '../../verdict/levels.ts';
 import { Clients } from './clients.ts';
-import { convergenceTiming, specForConvergence } from './convergence.ts';
+import { convergenceTiming, quietMsOf, specForConvergence } from './convergence.ts';
 import type { CustomTest, Random, TestClient, TestDefinition } from './defineTest.ts';
 import { drains, type NextFinal } from './drain.ts';
 import { asUsageError, guarded } from './guard.ts';
@@ -64,7 +64,8 @@ export function customWorkload(test: CustomTest, name: string): Workload {
     action: ({ f, key = '', value }) => ({ kind: 'call', f, key, value }),
     completed: (_, result) => result,
     checker: (level) => {
-      if (spec && isExact && level === 'convergence') return convergence(spec, { isExact });
+      if (spec && isExact && level === 'convergence')
+        return convergence(spec, { isExact, quietMs: quietMsOf(test) });
       return given ? checkerFor(given, level) : null;
     },
     always: [],

@@ -96,18 +96,26 @@ describe('defineReplicas', function () {
     assert.equal(replay.code, 1, replay.stdout + replay.stderr);
   });
 
-  it('waits for a key whose updates are queued behind those of other keys', async () => {
-    const file = fileWith(`
+  /** Each replica sends one update in each interval, in the order of the keys. */
+  const queues = (intervalMs: number): string => `
       start(node) {
         const replica = { counts: {}, queue: [] };
         node.onMessage((key) => { replica.counts[key] = (replica.counts[key] ?? 0) + 1; });
-        setInterval(() => replica.queue.length > 0 && node.broadcast(replica.queue.sort().shift()), 60);
+        setInterval(() => replica.queue.length > 0 && node.broadcast(replica.queue.sort().shift()), ${intervalMs});
         return replica;
       },
       operations: { add({ counts, queue }, _, key) { counts[key] = (counts[key] ?? 0) + 1; queue.push(key); } },
-      view: ({ counts }, key) => counts[key] ?? 0`);
+      view: ({ counts }, key) => counts[key] ?? 0`;
+
+  it('waits for a key whose updates are queued behind those of other keys', async () => {
+    const file = fileWith(queues(60));
     // An eighth of this time would leave no room for a fault.
     assert.equal((await searched(file, { seeds: 1, timeLimit: 0.5, shrink: false })).valid, true);
+  });
+
+  it('does not call replicas diverged that still work off a backlog at the deadline', async () => {
+    const { failures, unknown } = await searched(fileWith(queues(1500)), { ...brief, rate: 30 });
+    assert.deepEqual([failures, unknown], [[], 1]);
   });
 
   it('waits for its own transport, however soon the replicas claim to converge', async () => {
