@@ -77,6 +77,19 @@ function ownerOf(
   return candidates.find((item) => item === catchAllAfter(rubric, source));
 }
 
+/**
+ * Whether a test has to run although its item is already lost. The item's trials so far show the symptom that the test owns,
+ * and without its proof, other items that see the same symptom would be called violated.
+ */
+export function mayProveOwner(test: string, earlier: readonly GradedTrial[]): boolean {
+  const symptom = directedTestNamed(test)?.owns;
+  if (symptom === undefined || !ambiguous.includes(symptom)) return false;
+  const isSeen = earlier.some(
+    (trial) => trial.outcome === 'violated' && anomaliesIn(trial).includes(symptom),
+  );
+  return isSeen && !earlier.some((trial) => isProofOf(symptom, trial));
+}
+
 function owns({ tests = [], random }: RubricItem, symptom: Symptom): boolean {
   return random === undefined && tests.some((name) => directedTestNamed(name)?.owns === symptom);
 }

@@ -1,8 +1,15 @@
-/** Runs the items of a rubric for one submission, in order, but those about availability and repair early. Skips trials that can no longer change the score. */
+/** Runs the items of a rubric for one submission, in order, but those about availability and repair early. Skips trials that can no longer change a grade. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
-import { chargedItems, excused, killsNodes, reportedOnce, runsEarly } from '../scoring/attribution.ts';
+import {
+  chargedItems,
+  excused,
+  killsNodes,
+  mayProveOwner,
+  reportedOnce,
+  runsEarly,
+} from '../scoring/attribution.ts';
 import { Charges, withCharges } from '../scoring/charges.ts';
 import { withMeasurement, type MeasuredViolation } from '../scoring/measurement.ts';
 import { requireState } from '../scoring/stateRules.ts';
@@ -199,7 +206,8 @@ class ItemsRun {
     const counted = [...listed];
     const planned = plan.trials.length + counted.length;
     for (const trial of plan.trials) {
-      if (prerequisite === undefined && !isDecided(item, counted, planned)) {
+      const isNeeded = !isDecided(item, counted, planned) || mayProveOwner(trial.name, counted);
+      if (prerequisite === undefined && isNeeded) {
         const runs = (await runPlanned(trial, context))
           ?.map((run) => (context.isUnavailable === true ? asPrevented(run) : run))
           .map((run) => this.attribute(run, item));

@@ -150,6 +150,18 @@ describe('a violation in a directed test', () => {
     );
   });
 
+  it('is put down to the elections even if another test has already lost their item', async () => {
+    const items = [
+      item('majority', { tests: ['confirmed-too-early'] }),
+      item('elections', { tests: ['leader-lost', 'late-node-leads'] }),
+    ];
+    const lost: Violations = { 'confirmed-too-early': ['lost-write'], 'leader-lost': ['lost-write'] };
+    const statusesWith = async (more: Violations): Promise<string> =>
+      statusesOf(await graded(items, { ...lost, ...more }, 'raft'));
+    assert.equal(await statusesWith({ 'late-node-leads': ['lost-write'] }), 'blocked by elections, failed');
+    assert.equal(await statusesWith({}), 'failed, failed');
+  });
+
   it('is shown at no cost if it was seen only while the pace was measured', async () => {
     const down: Violations = { 'one-node-down': ['incomplete'] };
     const grades = await graded([reads], down);
