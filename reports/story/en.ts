@@ -148,7 +148,8 @@ function step(each: TestStep): string {
   if (each.kind === 'operation') {
     const { operation, outcome } = each.observation.operation;
     const text = outcome === 'ok' ? describeOperation(operation, 40) : describeRequest(operation);
-    return `${text} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
+    const key = each.otherKey === undefined ? '' : ` on key ${each.otherKey}`;
+    return `${text}${key} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
   }
   const { fault: name, cutOff, nodes } = each.band;
   const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [

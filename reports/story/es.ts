@@ -192,7 +192,8 @@ function step(each: TestStep): string {
   if (each.kind === 'operation') {
     const { operation, outcome } = each.observation.operation;
     const text = outcome === 'ok' ? labelOf(operation, 60, 'es') : describeRequest(operation, 'es');
-    return `«${text}» en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
+    const key = each.otherKey === undefined ? '' : ` sobre la clave ${each.otherKey}`;
+    return `«${text}»${key} en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
   }
   const { fault: name, cutOff, nodes } = each.band;
   const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [

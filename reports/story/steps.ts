@@ -1,11 +1,12 @@
 /** What a directed test did on the way to a violation, taken from the history, so that it names the actual nodes. */
+import { visible, visibleJson } from '../data/text.ts';
 import type { Band } from '../data/bands.ts';
 import type { HistoryData, TimedOperation } from '../data/view.ts';
 import { isRead, observationOf } from './observations.ts';
 import { observationsOf, type Observation, type Witness } from './witness.ts';
 
 export type TestStep =
-  | { readonly kind: 'operation'; readonly observation: Observation }
+  | { readonly kind: 'operation'; readonly observation: Observation; readonly otherKey?: string }
   | { readonly kind: 'start' | 'stop'; readonly band: Band }
   | { readonly kind: 'omitted'; readonly count: number };
 
@@ -13,7 +14,7 @@ const stepsMax = 14;
 /** More faults than this would crowd out the operations. */
 const faultsMax = 4;
 
-/** The operations on the witness's key, and the faults up to the witness. */
+/** The operations on the witness's key, and the faults up to the witness. No fault is shown empty if it hid an update. */
 export function stepsTo(
   witness: Witness,
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
@@ -28,9 +29,11 @@ export function stepsTo(
   // In a test with rounds, each has a key and faults of its own. In others, an earlier fault may have done the damage.
   const hasRounds = breakpoints.length > 0 || earlier.length > faultsMax;
   const faults = hasRounds && overlapping.length > 0 ? overlapping : earlier;
+  const hidden = faults.flatMap((band) => otherUpdateDuring(band, onKey, operations, endNs));
   const timed: (readonly [number, TestStep])[] = [
     ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
     ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),
+    ...[...new Set(hidden)].map((each) => [each.startNs, stepOnOtherKey(each)] as const),
     ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
   ];
   const steps = withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step));
@@ -41,6 +44,25 @@ export function stepsTo(
     { kind: 'omitted', count: steps.length - stepsMax },
     ...steps.slice(-half),
   ];
+}
+
+/** The first acknowledged update during a fault that ended by `endNs`, unless the witness's key was used meanwhile. */
+function otherUpdateDuring(
+  { fromNs, toNs }: Band,
+  onKey: readonly TimedOperation[],
+  operations: readonly TimedOperation[],
+  endNs: number,
+): readonly TimedOperation[] {
+  const isDuring = ({ startNs }: TimedOperation): boolean => startNs >= fromNs && startNs <= toNs;
+  if (toNs >= endNs || onKey.some(isDuring)) return [];
+  const update = operations.find((each) => isDuring(each) && each.outcome === 'ok' && !isRead(each));
+  return update === undefined ? [] : [update];
+}
+
+function stepOnOtherKey(update: TimedOperation): TestStep {
+  const { key = null } = update.operation.invocation;
+  const otherKey = typeof key === 'string' ? visible(key, 40) : visibleJson(key, 40);
+  return { kind: 'operation', observation: observationOf(update), otherKey };
 }
 
 function isRetried(

@@ -376,6 +376,21 @@ describe('an explanation', () => {
       /^stale-read\. Sus pasos: aislar n3; «.* 2» en n5; reconectar n3; /,
     );
   });
+
+  it('lists an update of another key if it is all that happened during a fault', () => {
+    const drawing = `
+      p0@n5  |- y: write 7 -|          |- x: write 2 -|
+      p1@n3                                              |- x: read -> null -|
+    `;
+    const stepsWith = (toSeconds) =>
+      explain(drawing, {
+        config: { test: 'stale-read' },
+        bands: [band('partition', 'n3', 0, toSeconds)],
+        proof: [1, 2],
+      }).rows[0].text;
+    assert.match(stepsWith(2.6), /cut off n3; write 7 on key y at n5; reconnect n3; write 2 at n5; read/);
+    assert.doesNotMatch(stepsWith(5), /write 7/);
+  });
 });
 
 describe('the explanation of replicas that diverge', () => {
