@@ -382,7 +382,7 @@ describe('an explanation', () => {
       p0@n5  |- y: write 7 -|          |- x: write 2 -|
       p1@n3                                              |- x: read -> null -|
     `;
-    const stepsWith = (toSeconds) =>
+    const stepsWith = (toSeconds: number) =>
       explain(drawing, {
         config: { test: 'stale-read' },
         bands: [band('partition', 'n3', 0, toSeconds)],
