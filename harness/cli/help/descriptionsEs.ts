@@ -130,8 +130,6 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'how many seeds to try': 'cuántas semillas probar',
   'test the current code against a run folder, a scenario file or a folder of runs':
     'prueba el código actual con una ejecución guardada, un archivo de escenario o una carpeta de ejecuciones',
-  '{}, or a file with your own test or system definition':
-    '{}, o un archivo con tu propia prueba o definición de sistema',
   'simulate Python and JavaScript at their system calls':
     'simula Python y JavaScript al nivel de sus llamadas al sistema',
   'virtual time per run': 'tiempo virtual de cada ejecución',

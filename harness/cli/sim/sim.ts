@@ -56,7 +56,7 @@ function addSimFlags(command: Command): Command {
     ],
     'System under test:': [
       flag('submission'),
-      flag('system', { help: 'etcd, redis, or a file with your own test or system definition' }),
+      flag('system'),
       flag('manifest'),
       flag('rules'),
       flag('sandbox'),
