@@ -110,7 +110,8 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     const buggy = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
     return itemStats(id, correct, new Map(buggy));
   });
-  const missed = bugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
+  const gradedBugs = bugs.filter((bug) => graded.some((each) => each.bug === bug));
+  const missed = gradedBugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
   // Without --rubric, the styles are graded as `grade --rubric MODEL` grades a class.
   const assignment = options.rubric === undefined ? standardAssignment(rubric) : rubric;
   const styles = await gradeStyles(selected, assignment, join(out, 'styles'), options);

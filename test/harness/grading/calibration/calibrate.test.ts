@@ -27,6 +27,20 @@ describe('calibrating a rubric file', () => {
     assert(items[0].tried < bugs.length);
   });
 
+  it('does not call a bug missed if it is interrupted before grading it', async () => {
+    const out = join(folder(), 'interrupted');
+    const { bugs, missed, misattributions } = await calibrate({
+      model: 'crdt',
+      runs: 0,
+      styles: 0,
+      jobs: 1,
+      out,
+      signal: AbortSignal.abort(),
+    });
+    assert(bugs.length > 0);
+    assert.deepEqual([missed, misattributions], [[], []]);
+  });
+
   it("reports the styles that lose points, although the rubric has the teacher's own command and API", async function () {
     needs(this, missingProgram('python3'));
     const rubric = join(folder(), 'impatient.json');
