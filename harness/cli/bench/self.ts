@@ -102,7 +102,7 @@ export function benchCheckersCommand(): Command {
     });
 }
 
-/** A round is a command so that it starts exactly as `check` does. */
+/** A round is a command so that it starts in a new process, as `check` does. */
 export function benchRoundCommand(): Command {
   return new Command('bench-round')
     .description('Run one round of bench:checkers (internal)')
