@@ -149,9 +149,11 @@ function sizeOf({
   const events = faultEventsIn(history);
   const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
   const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;
+  // Rounds and directed tests start their faults themselves.
+  const isScheduled = rounds === undefined && schedule.length > 0;
   return {
     nodes,
-    faults: rounds === undefined ? schedule.length : events.filter(({ kind }) => kind === 'start').length,
+    faults: isScheduled ? schedule.length : events.filter(({ kind }) => kind === 'start').length,
     ...(rounds && { rounds: rounds.length }),
     operations: trial.operations,
     ...(finalOperations > 0 && { finalOperations }),

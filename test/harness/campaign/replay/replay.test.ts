@@ -100,7 +100,9 @@ describe('a replay whose scenario passes', function () {
       seed: 1,
       seeds: 1,
     };
-    const replay = (await simulate({ ...campaign, store: true, out: out() })).failures[0]!.folder!;
+    const failure = (await simulate({ ...campaign, store: true, out: out() })).failures[0]!;
+    assert.equal((failure.shrunk ?? failure.unshrunk)?.faults, 1);
+    const replay = failure.folder!;
     edit(replay, ({ options: { bug: _, ...options }, ...stored }) => ({ ...stored, options }));
     const result = await simulate({ replay, out: out() });
     assert.deepEqual([result.valid, triedIn(result)], [true, ['scenario: 1', 'timings: 5']]);
