@@ -80,6 +80,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
 
   const journal = new Journal(join(out, 'journal.jsonl'));
   const graded: KnownGrade[] = [];
+  const finished = new Set<BugSpec | null>();
   const grading = scheduler.runAll(programs, signal, async (known) => {
     const { bug, name, hidesState } = known;
     const number = programs.filter((program) => program.bug === null).indexOf(known) + 1;
@@ -100,29 +101,42 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
       },
       onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
     });
-    graded.push(...(grades ?? []).map((grade) => ({ bug, grade })));
+    if (grades === undefined) return;
+    finished.add(bug);
+    graded.push(...grades.map((grade) => ({ bug, grade })));
   });
   await grading.finally(() => journal.close());
 
-  const items = rubric.items.map(({ id }) => {
-    const itemGrades = graded.filter(({ grade }) => grade.id === id);
-    const correct = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [grade] : []));
-    const buggy = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
-    return itemStats(id, correct, new Map(buggy));
-  });
-  const gradedBugs = bugs.filter((bug) => graded.some((each) => each.bug === bug));
+  const items = rubric.items.map(({ id }) => statsOfItem(id, graded));
+  const gradedBugs = bugs.filter((bug) => finished.has(bug));
   const missed = gradedBugs.filter(({ name }) => !items.some(({ catches }) => catches.includes(name)));
   // Without --rubric, the styles are graded as `grade --rubric MODEL` grades a class.
   const assignment = options.rubric === undefined ? standardAssignment(rubric) : rubric;
   const styles = await gradeStyles(selected, assignment, join(out, 'styles'), options);
   const misattributions = misattributionsIn(graded, model.name, bugs);
   const unit = ownPrograms && (await gradeUnit(ownPrograms, join(out, 'unit'), options));
-  return { rubric, model: model.name, items, bugs, missed, misattributions, styles, ...(unit && { unit }) };
+  return {
+    rubric,
+    model: model.name,
+    items,
+    bugs: gradedBugs,
+    missed,
+    misattributions,
+    styles,
+    ...(unit && { unit }),
+  };
 }
 
 interface KnownGrade {
   readonly bug: BugSpec | null;
   readonly grade: ItemGrade;
+}
+
+function statsOfItem(id: string, graded: readonly KnownGrade[]): ItemStats {
+  const itemGrades = graded.filter(({ grade }) => grade.id === id);
+  const correct = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [grade] : []));
+  const buggy = itemGrades.flatMap(({ bug, grade }) => (bug === null ? [] : [[bug.name, grade] as const]));
+  return itemStats(id, correct, new Map(buggy));
 }
 
 /** An item counts as built in if it has the id and the title of one, as in a copy of the rubric with other points. */

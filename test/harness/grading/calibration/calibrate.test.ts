@@ -16,7 +16,7 @@ describe('calibrating a rubric file', () => {
     const item = { id: 'once', title: 'Once', points: 1, tests: ['counted-twice'] };
     const runtime = isLong ? 'process' : 'sim';
     writeFileSync(rubric, JSON.stringify({ title: 'Counter', model: 'crdt', runtime, items: [item] }));
-    const { items, bugs } = await calibrate({
+    const { items, bugs, missed } = await calibrate({
       rubric,
       runs: 0,
       styles: 0,
@@ -25,6 +25,7 @@ describe('calibrating a rubric file', () => {
     });
     assert.deepEqual(items[0]?.catches, ['merge-adds']);
     assert(items[0].tried < bugs.length);
+    assert.equal(missed.length, bugs.length - 1);
   });
 
   it('does not call a bug missed if it is interrupted before grading it', async () => {
@@ -37,8 +38,7 @@ describe('calibrating a rubric file', () => {
       out,
       signal: AbortSignal.abort(),
     });
-    assert(bugs.length > 0);
-    assert.deepEqual([missed, misattributions], [[], []]);
+    assert.deepEqual([bugs, missed, misattributions], [[], [], []]);
   });
 
   it("reports the styles that lose points, although the rubric has the teacher's own command and API", async function () {
