@@ -58,7 +58,12 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
     file: string,
   ) => `You need Node.js 20.19 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
 these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.`,
-  steps: ['run a single node', 'install Ordeal once', 'test a cluster under faults', 'compute your score'],
+  steps: [
+    'run a single node',
+    'install Ordeal; repeat after any other npm install',
+    'test a cluster under faults',
+    'compute your score',
+  ],
   sandbox:
     'If `grade` reports that the sandbox is unavailable, add `--unsafe-no-sandbox`. Your program then runs with your own permissions.',
   rubric: 'Rubric',
@@ -106,7 +111,7 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
 y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.`,
   steps: [
     'ejecutar un solo nodo',
-    'instalar Ordeal una sola vez',
+    'instalar Ordeal; repítelo tras cualquier otro npm install',
     'probar un clúster con fallos',
     'calcular tu nota',
   ],
