@@ -30,7 +30,7 @@ describe('the table of costs', () => {
       waits: { ...cheap, seconds: 20 },
       spawns: { ...cheap, usesSystem: true },
     };
-    const quick = [...Object.keys(table), 'new'].filter((name) => isQuick(name, table));
+    const quick = [...Object.keys(table), 'new', 'new.root.test.ts'].filter((name) => isQuick(name, table));
     assert.deepEqual(quick, ['cheap', 'new']);
   });
 

@@ -18,6 +18,7 @@ export function allTestFiles(): readonly string[] {
 /** Whether `npm test` runs the file. */
 export function isQuick(file: string, costs: Costs): boolean {
   if (mainUses.includes(file)) return true;
+  if (file.includes(rootMark)) return false;
   const { cpuSeconds, seconds, usesSystem } = costOf(file, costs);
   return !usesSystem && cpuSeconds <= quickCpuSecondsMax && seconds <= quickSecondsMax;
 }
