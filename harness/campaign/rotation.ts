@@ -87,7 +87,7 @@ function hasElections({ model, config }: Planned): boolean {
   return (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
 }
 
-/** By the finds per CPU second in harness/selfbench/README.md. With 0, rounds get one turn like any other profile. */
+/** By the finds per CPU second in harness/docs/reference/measurements.md. With 0, rounds get one turn like any other profile. */
 function roundsPerTimedSeed(planned: Planned): number {
   if (hasElections(planned)) return 3;
   return planned.target.isSimulatable ? 1 : 0;

@@ -1,6 +1,6 @@
 /**
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
- * Scores are a pure function of the rubric and the trials.
+ * Points follow from the rubric and the trials, but lost ones may then be withheld (grading/blame/lostPoints.ts).
  */
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';

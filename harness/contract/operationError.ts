@@ -1,7 +1,7 @@
 /**
  * Why an operation failed. A history stores this as one string that starts with a code: a fixed tag, or the status of
- * the response. The tags are part of the stored format and never change. What follows a code is for people, and no
- * decision depends on it.
+ * the response. The tags are part of the stored format and never change. What follows a code is free text. Grading
+ * searches it for a program's complaints about the machine or the toolchain (harness/grading/blame).
  */
 
 /** The errors that have no status. */

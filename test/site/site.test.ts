@@ -12,7 +12,9 @@ describe('the site', () => {
   it('has every page of the manual in its sidebar, once', () => {
     const index = String(sitePages().get('manual/index.md'));
     const links = sidebarOf(index).flatMap(({ items }) => items.map(({ link }) => link));
-    const pages = readdirSync('harness/docs').filter((name) => name !== 'README.md');
+    const pages = readdirSync('harness/docs', { recursive: true, encoding: 'utf8' }).filter(
+      (name) => name.endsWith('.md') && name !== 'README.md',
+    );
     assert.deepEqual(links.sort(), pages.map((name) => `/manual/${name}`).sort());
   });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { benchCases } from '../../../../harness/selfbench/checkers/cases.ts';
 
-const pages = ['harness/docs/performance.md', 'harness/selfbench/README.md'];
+const pages = ['harness/docs/performance.md', 'harness/docs/reference/measurements.md'];
 const page = pages.map((file) => readFileSync(file, 'utf8')).join('');
 
 /** Maps the first column to the second one, in milliseconds. */
