@@ -19,11 +19,5 @@ export function noteUnrevealedBug(command: Command, action: Command): void {
   const { language, ...settings } = command.opts<ModelSettings & { readonly language: Language }>();
   const bug = plantedIn(settings)?.bug;
   if (bug === undefined || action !== command || process.exitCode !== exitCodes.valid) return;
-  const flags = Object.entries(bug.options ?? {})
-    // The run already had the options that the bug needs.
-    .filter(([name, value]) => !bug.needs?.options?.[name] && !settings.set?.includes(`${name}=${value}`))
-    .map(([name, value]) => `--set ${name}=${value}`);
-  const words = sharedWords[language];
-  const hint = flags.length === 0 ? '' : `. ${words.showsBest(flags.join(' '))}`;
-  printNote(warningLine(words.notRevealed(bug.name, bug.revealedBy) + hint, language));
+  printNote(warningLine(sharedWords[language].notRevealed(bug.name, bug.revealedBy), language));
 }

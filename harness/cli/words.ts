@@ -18,7 +18,6 @@ const english = {
   replaces: (later: string, earlier: string): string => `${later} replaces ${earlier}`,
   notRevealed: (bug: string, revealedBy: string): string =>
     `the planted bug ${bug} was not revealed: ${revealedBy}`,
-  showsBest: (flags: string): string => `It shows best with ${flags}`,
   systemCall: 'system call failed',
   ownBug: 'this is a bug in Ordeal; please report it',
 };
@@ -39,7 +38,6 @@ export const sharedWords: ByLanguage<typeof english> = {
     unknownTests: 'sin veredicto',
     replaces: (later, earlier) => `${later} sustituye a ${earlier}`,
     notRevealed: (bug) => `el error plantado ${bug} no se manifestó; el comando list dice qué lo revela`,
-    showsBest: (flags) => `Se ve mejor con ${flags}`,
     systemCall: 'falló una llamada al sistema',
     ownBug: 'esto es un error de Ordeal; por favor, repórtalo',
   },

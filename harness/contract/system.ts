@@ -53,7 +53,7 @@ export interface BugSpec {
   /** A clause that says which invariants or checkers fail, and under which faults. */
   readonly revealedBy: string;
   readonly needs?: BugNeeds;
-  /** Options under which clients are likely to observe the bug, if the defaults are not. */
+  /** Options under which clients are likely to observe the bug, if the defaults are not. `jepsen --bug` applies them. */
   readonly options?: OptionValues;
   /** The cluster size needed to trigger the bug, if it is harmless in larger clusters. */
   readonly nodes?: number;

@@ -115,19 +115,38 @@ function namedFaults({ test: name = '', faults }: Settings): GivenFaults | undef
   return { flag: `--faults ${faults}`, faults: faults.split(',').map((fault) => fault.trim()) };
 }
 
-function tuning({ model, needs }: Planted, settings: Settings, { isCampaign }: Circumstances): Settings {
-  const { set = [] } = settings;
+/** Seeds draw their own options, and a directed test names its own. Other runs get those under which the bug shows. */
+function tuning(planted: Planted, settings: Settings, { isCampaign }: Circumstances): Settings {
+  const isPlainRun = !isCampaign && settings.test === undefined;
+  const added = isPlainRun ? openOptions(planted, settings) : openDefaults(planted, settings, isCampaign);
+  const tuned = { set: [...(settings.set ?? []), ...added] };
+  const nodes = settings.nodes ?? planted.needs.nodesDefault;
+  return isCampaign || nodes === undefined ? tuned : { ...tuned, nodes };
+}
+
+/** The options work together, as `r` and `w` do. So none is added if the user has chosen against one, or against their cluster size. */
+function openOptions({ model, bug, needs }: Planted, settings: Settings): readonly string[] {
+  const { set = [], nodes = model.nodesDefault } = settings;
+  const replicas = Number(optionsForWorkload(model, set, '')['n']) || nodes;
+  if (bug.nodes !== undefined && bug.nodes !== replicas) return [];
+  const missing = Object.entries({ ...bug.options, ...needs.defaults })
+    // `withBugOptions` sets these, unless the workload has chosen another value that will do.
+    .filter(([name]) => needs.options?.[name] === undefined)
+    .map((pair) => pair.join('='))
+    .filter((pair) => !set.includes(pair));
+  const chosen = set.map(optionName);
+  return missing.some((pair) => chosen.includes(optionName(pair))) ? [] : missing;
+}
+
+function openDefaults({ model, needs }: Planted, settings: Settings, isCampaign: boolean): readonly string[] {
   const test = directedTestNamed(settings.test ?? '');
   const chosen = [
-    ...set.map(optionName),
+    ...(settings.set ?? []).map(optionName),
     ...Object.keys(test === undefined ? {} : neededOptions(test, model)),
     ...model.options.filter(({ vary }) => isCampaign && vary !== undefined).map(({ name }) => name),
   ];
   const defaults = Object.entries(needs.defaults ?? {});
-  const added = defaults.some(([option]) => chosen.includes(option)) ? [] : defaults;
-  const tuned = { set: [...set, ...added.map((pair) => pair.join('='))] };
-  const nodes = settings.nodes ?? needs.nodesDefault;
-  return isCampaign || nodes === undefined ? tuned : { ...tuned, nodes };
+  return defaults.some(([option]) => chosen.includes(option)) ? [] : defaults.map((pair) => pair.join('='));
 }
 
 function cannotAct({ name }: BugSpec, choice: string, need: string): UsageError {

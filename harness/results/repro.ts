@@ -41,8 +41,10 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
   const flagOrDefault: typeof flag = (name, value, defaultValue) =>
     flag(name, value, target.hasOwnDefaults ? null : defaultValue);
   // A planted bug may have defaults of its own, which would replace a value that the command leaves out.
-  const needs = defaults?.bugs?.find(({ name }) => name === config.bug)?.needs;
-  const tuned = Object.keys(needs?.defaults ?? {}).map((name) => `${name}=${config.options[name]}`);
+  const { needs, options: ofBug } = defaults?.bugs?.find(({ name }) => name === config.bug) ?? {};
+  const tuned = Object.keys({ ...(config.test === undefined && ofBug), ...needs?.defaults }).map(
+    (name) => `${name}=${config.options[name]}`,
+  );
   const options = new Set([...changedOptions(config, defaults), ...tuned]);
   // The planner will stretch the run again.
   const stretch = config.scheduleFile === undefined ? stretchOf(paceOf(config)) : 1;

@@ -138,20 +138,24 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
   quorum: {
     'ack-before-write': found('--faults restart-all,kill --fault-interval 1'),
     'hint-lost-on-crash': found(
-      '--set r=1 --set w=1 --set readRepair=off --set antiEntropyInterval=0 --schedule test/long/schedules/hints-lost.json',
+      '--set level=QUORUM --set r=1 --set w=1 --set readRepair=off --set antiEntropyInterval=0 --schedule test/long/schedules/hints-lost.json',
     ),
-    'hint-overwrites-newer': found('--faults partition --fault-interval 1'),
-    'hints-count-as-writes': found('--concurrency 60 --schedule test/long/schedules/straddled.json'),
+    'hint-overwrites-newer': found('--set antiEntropyInterval=1000 --faults partition --fault-interval 1'),
+    'hints-count-as-writes': found(
+      '--set r=2 --set w=2 --concurrency 60 --schedule test/long/schedules/straddled.json',
+    ),
     // A read from one replica sees a value that only that replica has; the next read goes to another.
     'no-write-back': found('--set r=1 --set w=3 --faults slow --fault-interval 1'),
     'no-timestamp-query': found(
       '--set antiEntropyInterval=0 --set handoff=off --faults partition --fault-interval 1',
     ),
     'quorum-of-live-nodes': found('--faults partition --fault-interval 1'),
-    'definite-error-after-write': found('--faults partition --fault-interval 1'),
-    'counts-same-replica-twice': found('--nodes 5 --schedule test/long/schedules/doubled.json'),
+    'definite-error-after-write': found('--set r=2 --set w=2 --faults partition --fault-interval 1'),
+    'counts-same-replica-twice': found(
+      '--set requestTimeoutMs=500 --nodes 5 --schedule test/long/schedules/doubled.json',
+    ),
     'last-range-skipped': found(
-      '--set handoff=off --set readRepair=off --set r=1 --set w=1 --faults partition --fault-interval 1',
+      '--set level=QUORUM --set handoff=off --set readRepair=off --set r=1 --set w=1 --faults partition --fault-interval 1',
     ),
   },
   eventual: {
@@ -195,7 +199,7 @@ export const plantedBugs: Readonly<Record<string, Readonly<Record<string, Detect
     'applied-vector-not-journaled': found(
       '--workload session --set keptWrites=1 --faults kill,restart-all --fault-interval 0.7',
     ),
-    'gap-skipped': found('--workload session --faults slow,flaky --fault-interval 1'),
+    'gap-skipped': found('--set syncInterval=100 --workload session --faults slow,flaky --fault-interval 1'),
     'last-arrival-wins': found('--workload session --faults slow --fault-interval 1'),
     'state-overwrites': found(
       '--workload session --set keptWrites=1 --faults slow,partition --fault-interval 1',

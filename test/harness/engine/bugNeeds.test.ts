@@ -22,6 +22,12 @@ describe("a planted bug's needs", () => {
     [raft('ack-before-commit', { faults: 'none' }), {}],
     [raft('follower-read-without-index'), { set: ['proxy=on'] }],
     [raft('lease-too-long', { set: ['checkQuorum=off'] }), { set: ['checkQuorum=off', 'reads=lease'] }],
+    [raft('stale-leader-read'), { set: ['checkQuorum=off'] }],
+    [raft('stale-leader-read', { set: ['checkQuorum=on'] }), {}],
+    [{ model: 'quorum', bug: 'no-write-back', set: ['w=3'] }, { set: ['w=3', 'r=1'] }],
+    [{ model: 'quorum', bug: 'no-write-back', set: ['w=2'] }, {}],
+    [{ model: 'quorum', bug: 'no-write-back', set: ['n=2'] }, {}],
+    [{ model: 'quorum', bug: 'no-write-back', nodes: 5 }, {}],
     [raft('statements-split'), { set: ['machine=sql'], workload: 'bank' }],
     [raft('statements-split', { test: 'all' }), { set: ['machine=sql'] }],
     [raft('two-changes-at-once'), { faults: 'partition,kill,pause,membership' }],
@@ -74,9 +80,11 @@ describe("a planted bug's needs", () => {
 
   it('can be planned for every bug that a run can reach', () => {
     for (const model of models)
-      for (const { name: bug, needs = {} } of plantableBugs(model)) {
+      for (const { name: bug, needs = {}, options } of plantableBugs(model)) {
         if (needs.request !== undefined) continue;
         const { config } = planRun(referenceTarget(effectiveSettings({ model: model.name, bug })));
+        assert.deepEqual(config.options, { ...config.options, ...options }, bug);
+        assert.notDeepEqual(model.claim(config.options).guarantees, [], bug);
         for (const [name, value] of Object.entries(config.options))
           assert.notEqual(needs.options?.[name]?.includes(String(value)), false, `${bug}: ${name}`);
       }
@@ -87,6 +95,10 @@ describe("a planted bug's needs", () => {
       { model: 'leader-follower', bug: 'counts-same-follower-twice', nodes: 3 },
       { model: 'leader-follower', bug: 'counts-same-follower-twice' },
       { model: 'quorum', bug: 'last-range-skipped', set: ['handoff=on'] },
+      { model: 'quorum', bug: 'no-write-back', set: ['w=2'] },
+      { model: 'quorum', bug: 'no-write-back', nodes: 5 },
+      { model: 'quorum', bug: 'hint-lost-on-crash' },
+      raft('stale-leader-read', { set: ['checkQuorum=on'] }),
     ]) {
       const { config, model } = planRun(referenceTarget(effectiveSettings({ ...given, seed: 1 })));
       const words = reproLine(config, model).split(' -- ')[1]!.split(' ');
