@@ -12,6 +12,8 @@ export interface StateSource {
   readonly name: Phrase;
   /** The field of the response that holds the state. Default: the whole response. */
   readonly within?: string;
+  /** Set if each state is from one moment and already durable, and counts log entries from 1. A reference node's is. */
+  readonly isExact?: true;
   /** Set if the system implements Raft. */
   readonly raft?: {
     read(state: Json): RaftReading;

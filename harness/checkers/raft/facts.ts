@@ -50,6 +50,11 @@ export class NodeFacts {
   /** Facts of this life by the time for which the node had been watched. The first may have settled. */
   private recent: { readonly fact: Fact; readonly watchedNs: number }[] = [];
   private settled: Fact | undefined;
+  private readonly showsOnlyStored: boolean;
+
+  constructor(showsOnlyStored = false) {
+    this.showsOnlyStored = showsOnlyStored;
+  }
 
   /** Undefined if the sample proves nothing yet. */
   add(sample: Read): Fact | undefined {
@@ -67,7 +72,8 @@ export class NodeFacts {
     this.noteCommit(partner.commit, sample.commit);
     const agreed = factOf(partner, sample, this.committed);
     const fact = sample.timeNs < this.doubtUntilNs ? { ...agreed, role: undefined } : agreed;
-    this.settle(fact, sample.isAtomic ? settleNs.atomic : settleNs.torn);
+    if (this.showsOnlyStored) this.settled = fact;
+    else this.settle(fact, sample.isAtomic ? settleNs.atomic : settleNs.torn);
     return fact;
   }
 

@@ -25,7 +25,7 @@ export interface Finding {
 export interface Check {
   /** Facts arrive in order of time. `stored` is what the node had stored before its last restart. */
   add(fact: Fact, stored: Fact | undefined): void;
-  /** The invariants for which the facts had the necessary fields. */
+  /** The invariants that the facts could have broken. */
   readonly checked: ReadonlySet<InvariantName>;
   /** Call it when the run has ended. */
   findings(): readonly Finding[];

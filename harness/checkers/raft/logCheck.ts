@@ -3,7 +3,7 @@
  *
  * They depend on the index of each entry, which is wrong if a program has compacted its log without saying so. Such a
  * log stays shorter than the commit index, whereas one that has lost entries gets them again. So a finding counts only
- * if the logs in it have matched their commit indexes since, and no log is short at the end.
+ * if the logs in it have matched their commit indexes since, and no log is short at the end, or if the indexes are known.
  */
 import type { NodeId } from '../../base/ids.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
@@ -44,14 +44,21 @@ export class LogCheck implements Check {
   /** By term: the last entry that a node in that term considered committed, and the first log of its leader. */
   private readonly commits = new Map<number, { index: number; term: number; fact: Fact }>();
   private readonly leaders = new Map<number, Logged>();
+  private readonly areIndexesKnown: boolean;
+
+  constructor(areIndexesKnown: boolean) {
+    this.areIndexesKnown = areIndexesKnown;
+  }
 
   get checked(): ReadonlySet<InvariantName> {
-    return this.endsShort ? new Set() : this.seen;
+    if (this.endsShort) return new Set();
+    const hasLaterLeader = Math.max(...this.leaders.keys()) > Math.min(...this.commits.keys());
+    return hasLaterLeader ? new Set([...this.seen, 'leader-completeness']) : this.seen;
   }
 
   /** Some log was shorter than its commit index at the end, as after a compaction. */
   get endsShort(): boolean {
-    return [...this.alignments.values()].some(({ isShort }) => isShort);
+    return !this.areIndexesKnown && [...this.alignments.values()].some(({ isShort }) => isShort);
   }
 
   /** Takes every fact, even those that are no longer checked. */
@@ -84,6 +91,7 @@ export class LogCheck implements Check {
       this.checkAppendOnly(before, fact);
       this.checkOwnTerm(before, fact, '');
     } else if (stored?.log !== undefined) {
+      if (stored.log.committed > 0 && this.isUnrepaired(before!, fact)) this.seen.add('durable-log');
       this.checkDurable(stored as Logged, fact);
       this.checkOwnTerm(stored as Logged, fact, message('across-restart'));
     }
@@ -93,6 +101,7 @@ export class LogCheck implements Check {
   }
 
   findings(): readonly Finding[] {
+    if (this.areIndexesKnown) return this.suspicions();
     if (this.endsShort) return [];
     const isAligned = ({ node, timeNs }: Fact): boolean =>
       (this.alignments.get(node)?.matchedNs ?? -1) >= timeNs;
@@ -105,8 +114,8 @@ export class LogCheck implements Check {
   }
 
   private checkAppendOnly(before: Logged, fact: Logged): void {
-    if (fact.role !== undefined) this.seen.add('leader-append-only');
     if (fact.role !== 'leader' || before.role !== 'leader' || before.term !== fact.term) return;
+    this.seen.add('leader-append-only');
     const index = firstLost(before.log.terms, fact.log);
     if (index === undefined) return;
     this.found.add(
@@ -116,9 +125,16 @@ export class LogCheck implements Check {
     );
   }
 
+  /** A leader that had replaced lost entries would also have brought the restarted node's commit index up to date. */
+  private isUnrepaired(before: Logged, { log: { committed } }: Logged): boolean {
+    const isBehind = [...this.alignments.values()].some(
+      ({ highestCommitted }) => committed < highestCommitted,
+    );
+    return isBehind && committed <= before.log.committed;
+  }
+
   /** A later leader may have overwritten any entry that was not committed. */
   private checkDurable(stored: Logged, fact: Logged): void {
-    this.seen.add('durable-log');
     const index = firstLost(stored.log.terms.between(1, stored.log.committed), fact.log);
     if (index === undefined) return;
     this.found.add(
@@ -132,7 +148,6 @@ export class LogCheck implements Check {
   private checkOwnTerm(before: Logged, fact: Logged, when: Phrase): void {
     const { role, term, log } = before;
     if (role !== 'follower' || fact.term !== term || log.terms.runs.at(-1)?.term !== term) return;
-    this.seen.add('durable-log');
     const index = firstLost(log.terms, fact.log);
     if (index === undefined) return;
     this.found.add(
@@ -193,7 +208,6 @@ export class LogCheck implements Check {
   private noteLeadership(fact: Logged): void {
     const { term, role, log } = fact;
     if (term === undefined) return;
-    if (role !== undefined) this.seen.add('leader-completeness');
     if (role === 'leader' && !this.leaders.has(term)) this.leaders.set(term, fact);
     const index = Math.min(log.committed, log.terms.last);
     const entryTerm = log.terms.at(index);

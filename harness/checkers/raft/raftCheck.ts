@@ -5,12 +5,12 @@
 import type { NodeId } from '../../base/ids.ts';
 import { withCoded } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
-import type { RaftReading } from '../../contract/state.ts';
+import type { RaftReading, StateSource } from '../../contract/state.ts';
 import { ElectionCheck } from './electionCheck.ts';
 import { NodeFacts } from './facts.ts';
 import { invariantNames } from './finding.ts';
 import { LogCheck } from './logCheck.ts';
-import { read, readingsOf, type Reading, type Shown } from './readings.ts';
+import { paperReadings, read, readingsOf, type Reading, type Shown } from './readings.ts';
 import { Terms } from './terms.ts';
 
 export type RaftSample = RaftReading & Pick<Shown, 'node' | 'life' | 'askedNs' | 'timeNs' | 'isAtomic'>;
@@ -41,6 +41,11 @@ export class RaftCheck {
   private checkable = Infinity;
   /** No sample had the fields for any invariant. */
   hasNoFields = true;
+  private readonly isExact: boolean;
+
+  constructor({ isExact }: Pick<StateSource, 'isExact'> = {}) {
+    this.isExact = isExact === true;
+  }
 
   add({ raft, hasPlaceholder = false, givenFrom, node, life, askedNs, timeNs, isAtomic }: RaftSample): void {
     const { role, term, votedFor, commit, log, logFrom } = raft;
@@ -68,7 +73,7 @@ export class RaftCheck {
   }
 
   verdict(): RaftVerdict {
-    const { fitting, possible } = readingsOf(this.samples);
+    const { fitting, possible } = this.isExact ? paperReadings : readingsOf(this.samples);
     const first = this.outcomeUnder(fitting[0]!);
     if (first.failures.length === 0 && !first.mayBeCompacted) return verdictOf(first, []);
     const outcomes = [first, ...fitting.slice(1).map((reading) => this.outcomeUnder(reading))];
@@ -81,9 +86,9 @@ export class RaftCheck {
   private outcomeUnder(reading: Reading): Outcome {
     const nodes = new Map<NodeId, NodeFacts>();
     const elections = new ElectionCheck();
-    const logs = new LogCheck();
+    const logs = new LogCheck(this.isExact);
     for (const [at, sample] of this.samples.entries()) {
-      const facts = nodes.get(sample.node) ?? new NodeFacts();
+      const facts = nodes.get(sample.node) ?? new NodeFacts(this.isExact);
       nodes.set(sample.node, facts);
       const fact = facts.add(read(sample, reading));
       if (fact === undefined) continue;
@@ -98,10 +103,11 @@ export class RaftCheck {
       .flatMap(({ kind, facts, explanation }) =>
         facts.slice(-1).map(({ node, timeNs }) => withCoded({ kind, node, timeNs, explanation })),
       );
+    const checked = [...elections.checked, ...logs.checked, ...failures.map(({ kind }) => kind)];
     return {
       failures: failures.sort((one, other) => one.timeNs - other.timeNs),
       broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),
-      invariants: invariantNames.filter((name) => checks.some(({ checked }) => checked.has(name))),
+      invariants: invariantNames.filter((name) => checked.includes(name)),
       mayBeCompacted: logs.endsShort,
       commitWentBack: [...nodes.values()].some(({ commitWentBack }) => commitWentBack),
       reading,

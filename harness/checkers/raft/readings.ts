@@ -50,6 +50,12 @@ export interface Read extends Sample {
   readonly vote: string | null | undefined;
 }
 
+/** For a program that is known to count as the paper does. */
+export const paperReadings: Readings = {
+  fitting: [{ commitOffset: 0, logOffset: 0, isZeroANode: true }],
+  possible: [],
+};
+
 const offsetMin = -1;
 const commitOffsetMax = 1;
 const logOffsetMax = 2;

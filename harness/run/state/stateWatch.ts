@@ -38,7 +38,7 @@ export class StateWatch implements SampledStates {
   private readonly onRaft: StateWatchOptions['onRaft'];
   private readonly onView: StateWatchOptions['onView'];
   private readonly log = new StateLog();
-  private readonly check = new RaftCheck();
+  private readonly check: RaftCheck;
   private readonly progress = new Progress();
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
@@ -48,6 +48,7 @@ export class StateWatch implements SampledStates {
 
   constructor({ source, nodes, onRaft, onView }: StateWatchOptions) {
     this.source = source;
+    this.check = new RaftCheck(source);
     this.nodes = nodes;
     this.onRaft = onRaft;
     this.onView = onView;
@@ -87,9 +88,11 @@ export class StateWatch implements SampledStates {
     // A hook changes what a majority is, and may erase its node.
     if (command.kind === 'send' && hookCallIn(command.request)) this.check.stop();
     if (command.kind !== 'perform') return;
-    for (const { kind } of command.actions) {
+    for (const action of command.actions) {
+      const { kind } = action;
       // A user's own fault may restart a node unnoticed, or erase its data.
       if (kind === 'custom') this.check.stop();
+      if (kind === 'kill' && action.erases === true) this.check.stop();
       if (kind === 'kill' || kind === 'stop') this.onEnded();
     }
   }

@@ -40,6 +40,7 @@ function stateOf({ describe }: NodeModel): StateSource {
     request: { method: 'GET', path: '/status' },
     name: 'GET /status',
     within: 'status',
+    isExact: true,
     ...(describe?.raft && {
       raft: { read: (status) => ({ raft: describe.raft?.(status) ?? {} }), isDurable: true },
     }),

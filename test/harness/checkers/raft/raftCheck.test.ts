@@ -21,8 +21,7 @@ const logOf = (commit: number, ...log: number[]): JsonObject => ({ commit, log }
 const healed = (term: number, ...log: number[]): Step[] =>
   [1, 2, 3].map((node) => follower(node, term, logOf(log.length, ...log)));
 
-function verdictOf(steps: readonly Step[], isAtomic = true): RaftVerdict {
-  const check = new RaftCheck();
+function verdictOf(steps: readonly Step[], isAtomic = true, check = new RaftCheck()): RaftVerdict {
   const lives = new Map<number, number>();
   for (const [at, [node, state]] of steps.entries()) {
     const life = lives.get(node) ?? 0;
@@ -427,13 +426,33 @@ describe('the limits of what samples prove', () => {
     assert.deepEqual(placeOf([incomplete, committed]), ['leader-completeness', 'n1', 100e6]);
   });
 
+  it('do not apply to exact samples', () => {
+    const proofs: Record<string, readonly Step[]> = {
+      'durable-log': [follower(1, 1, logOf(2, 1, 1)), restart(1), follower(1, 1, logOf(0))],
+      'monotonic-commit': [follower(1, 1, logOf(5, 1))],
+    };
+    for (const [kind, steps] of Object.entries(proofs)) {
+      assert.equal(verdictOf(steps).failure, null);
+      const { failure, invariants, mayBeCompacted } = verdictOf(
+        steps,
+        true,
+        new RaftCheck({ isExact: true }),
+      );
+      assert.deepEqual([failure?.kind, invariants.includes(kind), mayBeCompacted], [kind, true, false]);
+    }
+  });
+
   it('counts an invariant as checked once a sample could have broken it', () => {
     const checked = (...steps: Step[]) => verdictOf(steps).invariants;
     const onLogs = ['log-matching', 'state-machine-safety', 'monotonic-commit'];
     const roleless: Step = [1, { term: 1, votedFor: 1, ...logOf(1, 1) }];
     assert.deepEqual(checked(...held(roleless)), onLogs);
-    assert.deepEqual(checked(...held(roleless), restart(1), roleless), [...onLogs, 'durable-log']);
-    assert.deepEqual(checked(...held(follower(1, 1, { votedFor: 2, ...logOf(1, 1) }))), invariantNames);
+    // Its peers may have given the node its log again, along with the commit index.
+    assert.deepEqual(checked(...held(roleless), restart(1), roleless), onLogs);
+    assert.deepEqual(checked(...held(roleless), restart(1), [1, logOf(0, 1)]), [...onLogs, 'durable-log']);
+    const following = held(follower(1, 1, { votedFor: 2, ...logOf(1, 1) }));
+    assert.deepEqual(checked(...following), ['election-safety', ...onLogs, 'one-vote-per-term']);
+    assert.deepEqual(checked(...following, restart(1), ...held(leader(1, 2, logOf(0, 1)))), invariantNames);
     assert.deepEqual(checked([1, logOf(5, 1)]), []);
   });
 });

@@ -45,6 +45,15 @@ describe('polls of the state', () => {
       assert.deepEqual(respond(), ['n1 in life 1', 'n2 in life 0']);
     });
 
+  it('ask a restarted node as soon as it is ready', () => {
+    const { polls, respond } = polling();
+    polls.onReport({ kind: 'exited', node, why: 'crashed' });
+    polls.onCommand({ kind: 'perform', id: 1, actions: [{ kind: 'start', node }] });
+    assert.deepEqual(respond(), []);
+    polls.onReport({ kind: 'performed', id: 1, problems: [] });
+    assert.deepEqual(respond(), ['n1 in life 1']);
+  });
+
   it('count an exit as the end of a life', () => {
     const { polls, respond } = polling();
     polls.onReport({ kind: 'exited', node, why: 'crashed' });
