@@ -1,5 +1,6 @@
 /** Executes a plan on real processes: starts the cluster, records the history in the run folder, and stops everything. */
 import { nsPerMs, type Op } from '../contract/event.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
@@ -7,6 +8,7 @@ import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
+import { EarlyEnd } from './earlyEnd.ts';
 import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 import { deadlineMsOf, runnerOf } from './planned.ts';
@@ -43,15 +45,16 @@ export async function execute(
   const { target, config } = plan;
   const history: Op[] = [];
   const writer = folder.openHistory();
-  const writeFailed = new AbortController();
+  const stopped = new AbortController();
+  // The driver is in the middle of a batch of commands. Ending the run now would record its last events before them.
+  const stop = (): void => queueMicrotask(() => stopped.abort());
   let writeError: Error | undefined;
   const tryWrite = (write: () => void): void => {
     try {
       write();
     } catch (error) {
       writeError ??= error as Error;
-      // The driver is in the middle of a batch of commands. Ending the run now would record its last events before them.
-      queueMicrotask(() => writeFailed.abort());
+      stop();
     }
   };
   const output = new NodeOutput(folder.paths.nodes);
@@ -61,13 +64,15 @@ export async function execute(
     const client = await system.connect();
     const run = runnerOf(plan, { sampling: 'polled', overtimeMs: overtimeMaxMs });
     const preflight = target.preflight?.(run, plan, folder.paths);
+    const earlyEnd = new EarlyEnd(plan, () => ({ history, failure: run.states?.findings().failure ?? null }));
+    let abandoned: Phrase | undefined;
     let nextViewNs = 0;
-    const { interrupted, durationMs } = await driveRun({
+    const { interrupted: isCutShort, durationMs } = await driveRun({
       run: preflight?.run ?? run,
       cluster,
       client,
       capture,
-      signal: AbortSignal.any([context.signal, writeFailed.signal]),
+      signal: AbortSignal.any([context.signal, stopped.signal]),
       deadlineMs: deadlineMsOf(plan) + overtimeMaxMs,
       record: (op) => {
         history.push(op);
@@ -77,17 +82,21 @@ export async function execute(
       onReport: (_, nowNs) => {
         if (nowNs < nextViewNs) return;
         nextViewNs = nowNs + viewIntervalMs * nsPerMs;
-        observer.onView(run.view(nowNs));
+        const view = run.view(nowNs);
+        observer.onView(view);
         output.note(nowNs);
+        abandoned ??= earlyEnd.reasonAt(view);
+        if (abandoned !== undefined) stop();
       },
     });
+    const interrupted = isCutShort && abandoned === undefined;
     const ended = { run, system, history, interrupted, durationMs, printedBy: output.by };
     const recorded = await recordedOf(plan, ended);
     tryWrite(() => writer.close());
     tryWrite(() => folder.writeStates(recorded.sampled?.states ?? []));
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, failure: null, problem };
-    return { ...recorded, writeError, output, system };
+    return { ...recorded, ...(abandoned && { abandoned }), writeError, output, system };
   } finally {
     tryWrite(() => writer.close());
     await system.close();

@@ -175,6 +175,10 @@ export const warningMessages = {
     es: () =>
       'interrumpida: la ejecución terminó antes de tiempo, y solo se comprobó el historial hasta ese momento',
   }),
+  'ended-at-violation': entry({
+    en: () => 'the run already had a violation, so it stopped waiting for the cluster to recover',
+    es: () => 'la ejecución ya tenía una violación, así que dejó de esperar a que el clúster se recuperara',
+  }),
   'state-also-violates': entry<Texts<'kind' | 'explanation'>>({
     en: ({ kind, explanation }) => `the nodes' state also violates ${kind}: ${explanation}`,
     es: ({ kind, explanation }) => `el estado de los nodos también incumple ${kind}: ${explanation}`,

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import type { Op } from '../../../harness/contract/event.ts';
+import type { RunSettings } from '../../../harness/contract/runOptions.ts';
+import type { Phase } from '../../../harness/contract/runView.ts';
+import { EarlyEnd } from '../../../harness/engine/earlyEnd.ts';
+import { planTest } from '../../../harness/engine/planTest.ts';
+
+/** A write of 1, and then a read that returns `value`. */
+function historyReading(value: number | null): Op[] {
+  const events = [
+    { type: 'invoke', f: 'write', value: 1 },
+    { type: 'ok', f: 'write', value: 1 },
+    { type: 'invoke', f: 'read', value: null },
+    { type: 'ok', f: 'read', value },
+  ] as const;
+  return events.map((event, index) => ({
+    ...event,
+    index,
+    timeNs: index,
+    process: 0,
+    key: 'k0',
+    node: 'n1',
+  }));
+}
+
+/** After how many seconds in this phase the run ends, if it does. */
+async function endOf(settings: RunSettings, phase: Phase, read: number | null): Promise<number | undefined> {
+  const plan = await planTest({ ...settings, seed: 1 });
+  const end = new EarlyEnd(plan, () => ({ history: historyReading(read), failure: null }));
+  return [0, 1, 2, 4, 8].find((seconds) => end.reasonAt({ phase, elapsedMs: 30_000 + 1000 * seconds }));
+}
+
+describe('the wait for a healed cluster', () => {
+  const raft = { model: 'raft' };
+
+  it('is short if the run already has a violation', async () => {
+    assert.equal(await endOf(raft, 'recovery', null), 2);
+    assert.equal(await endOf(raft, 'final-reads', null), 2);
+  });
+
+  it('does not begin while faults are injected', async () => {
+    assert.equal(await endOf(raft, 'faults', null), undefined);
+  });
+
+  it('goes on without a violation', async () => {
+    assert.equal(await endOf(raft, 'final-reads', 1), undefined);
+  });
+
+  it('goes on if a missing write may still appear', async () => {
+    assert.equal(await endOf({ ...raft, guarantee: 'no-lost-writes' }, 'final-reads', null), undefined);
+  });
+
+  it("goes on for a user's program", async () => {
+    const program = { submission: 'test/submissions/quorum-python' };
+    assert.equal(await endOf(program, 'final-reads', null), undefined);
+  });
+});
