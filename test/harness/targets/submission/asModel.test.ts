@@ -88,10 +88,11 @@ describe('a submission as a model', () => {
   });
 
   it('gets only the faults that can be injected and that it claims to survive', () => {
+    const fullyInstalled = { ...processRuntime, whyNotHere: () => undefined };
     const survives = (more: Partial<Manifest>, model = 'eventual'): readonly string[] => {
       const it = submitted(model, more);
       const target = { model: it, access: accessOf(manifestOf(model, more)), network: 'links' } as const;
-      return applicableFaults(target, optionsOf(it), processRuntime);
+      return applicableFaults(target, optionsOf(it), fullyInstalled);
     };
     assert.ok(['partition', 'kill', 'pause'].every((fault) => survives({}).includes(fault)));
     assert.ok(!survives({}).includes('disk'), 'a durable program promises only to survive a kill');
