@@ -45,7 +45,7 @@ describe('symlinks in a submission', () => {
     assert.equal(hashWith('/usr/bin/env', 'runs/python'), hash);
   });
 
-  for (const target of ['../rubric.yaml', '../..', '/etc/hostname'])
+  for (const target of ['../rubric.yaml', '../..', '/etc/hosts'])
     it(`may not point to ${target}, which belongs to the grader`, () => {
       assert.throws(() => hashWith(target), /outside the submission/);
     });
