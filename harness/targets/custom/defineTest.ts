@@ -342,7 +342,7 @@ export interface CustomTest<
   /** For code that wraps a `generate` which takes no client. */
   generate(random: Random, index: number, ...none: never[]): NoInfer<Call<Ops>>;
   /** Invoked on each key after all faults are healed, and retried until it succeeds. A function can invoke several. */
-  readonly final?: NoInfer<Call<Ops> | Drain<Ops>>;
+  readonly final?: NoInfer<Call<Ops>> | Drain<NoInfer<Ops>>;
   /** How long a `final` function may take for all keys together. Default: 60. */
   readonly finalSeconds?: number;
   /** An inline spec, the result of `defineSpec`, or the name of a built-in spec. */
