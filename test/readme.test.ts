@@ -65,7 +65,7 @@ describe('the README', () => {
     assert.deepEqual(lines.slice(0, 2), ['npm ci && npm run jepsen -- --model raft', 'npm ci && npm test']);
     const ci = readFileSync('.ci/run', 'utf8');
     assert.ok(
-      ci.includes('\nnpm ci && npm test\n'),
+      ci.includes('\nnpm ci\n.ci/bare npm test\n'),
       'the continuous integration runs exactly the test command',
     );
     assert.ok(ci.includes('\nnpm run -s test:all -- --rest\n'), 'and then all other tests');
