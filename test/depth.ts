@@ -3,10 +3,12 @@
  * `ORDEAL_LONG` set. A full search thus stays beside the quick test that stands for it in CI.
  */
 import type { Context } from 'mocha';
+import { longTests } from './suite/channels.ts';
 
 export const isLong = process.env['ORDEAL_LONG'] !== undefined;
 
-/** A test that exists only in the long run. It is not skipped elsewhere, because in CI a skip is a failure. */
+/** A test that exists only in the long run. Elsewhere it is counted, but not as a skip, which would fail CI. */
 export function itLong(title: string, body: (this: Context) => unknown): void {
   if (isLong) it(title, body);
+  else longTests.publish(title);
 }

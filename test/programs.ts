@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { inEnglish, type Phrase } from '../harness/contract/messages/message.ts';
+import { prerequisites } from './suite/channels.ts';
 
 /** The Debian package of each program. */
 const packages = {
@@ -28,8 +29,9 @@ export function missingProgram(program: keyof typeof packages): readonly string[
   return isInstalled ? [] : [`${program} (apt-get install ${packages[program]})`];
 }
 
-/** Skips a test if anything is missing, and lists it in the title. */
+/** Skips a test if anything is missing, and lists it in the title. Once its cost is recorded, its file is not quick. */
 export function needs(context: Mocha.Context, missing: readonly Phrase[]): void {
+  prerequisites.publish(missing);
   if (missing.length === 0) return;
   const { test } = context;
   if (test) test.title += ` (needs ${missing.map(inEnglish).join(', ')})`;

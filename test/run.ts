@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { sourceFolders } from '../harness/build/compiled.js';
 import { exitCodes } from '../harness/contract/exit.ts';
 import { changedSince, testsNear } from './suite/changed.ts';
-import { costsFile, readCosts, writeCosts } from './suite/costs.ts';
+import { costsFile, readCosts, writeCosts, type Costs } from './suite/costs.ts';
 import { reaching, readReferrers } from './suite/references.ts';
 import { print, Report } from './suite/report.ts';
 import { runSuite } from './suite/runSuite.ts';
@@ -79,9 +79,19 @@ function chooseFiles(): readonly string[] {
   return allowedForUser(flags.all ? all : all.filter((file) => isQuick(file, costs)));
 }
 
+/** No measurement shows that a test merely looks for an installed file, so new quick tests have to be tried without. */
+function record(measured: Costs): void {
+  const updated = { ...costs, ...measured };
+  writeCosts(updated, [...checks, ...all]);
+  const joined = all.filter((file) => isQuick(file, updated) && !isQuick(file, costs));
+  if (joined.length === 0) return;
+  print('\nThese files have become quick. To check that they need only Node: .ci/bare npm test');
+  for (const file of joined) print(`  ${file}`);
+}
+
 const hasChecks = flags.all && !flags.changed && words.length === 0;
 const suite = { checks: hasChecks ? checks : [], files: chooseFiles(), costs, isMeasured: flags.record };
 const report = new Report();
 const measured = await runSuite(suite, report);
-if (flags.record) writeCosts({ ...costs, ...measured }, [...checks, ...all]);
+if (flags.record) record(measured);
 process.exitCode = report.finish(performance.now() / 1000) ? 0 : 1;

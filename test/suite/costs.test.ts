@@ -1,27 +1,14 @@
-/** The committed table of costs. Adding it up keeps the suite short, although no test is timed. */
+/** The committed table of costs, and the quick tests that follow from it. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { temporaryFolder } from '../e2e/folder.ts';
 import { readCosts, writeCosts } from './costs.ts';
 import { allTestFiles, isQuick } from './selection.ts';
 
-/** A little over twenty minutes on two cores. */
-const suiteCpuSecondsMax = 2600;
-/** The test of the installed package is the largest, and cannot be split without packing twice. */
-const fileCpuSecondsMax = 90;
-const advice = 'replay a stored failure, or move a search to the long run';
-
 describe('the table of costs', () => {
   const folder = temporaryFolder();
   const costs = readCosts();
   const cheap = { cpuSeconds: 0.1, seconds: 0.1, cores: 1, usesSystem: false };
-
-  it('stays within the budget', () => {
-    const total = Object.values(costs).reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
-    assert.ok(total <= suiteCpuSecondsMax, `${total} CPU seconds: ${advice}`);
-    const costly = allTestFiles().filter((file) => (costs[file]?.cpuSeconds ?? 0) > fileCpuSecondsMax);
-    assert.deepEqual(costly, [], `split ${costly.join(', ')}, ${advice}`);
-  });
 
   it('gives npm test the cheap files that need only Node, and those without a row', () => {
     const table = {

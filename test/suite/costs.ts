@@ -10,7 +10,7 @@ export interface Cost {
   readonly seconds: number;
   /** How many cores it keeps busy, on average. */
   readonly cores: number;
-  /** Whether it starts a process or opens a connection, and may therefore need more than Node. */
+  /** Whether it calls `needs`, starts a process or opens a connection, and may therefore need more than Node. */
   readonly usesSystem: boolean;
 }
 

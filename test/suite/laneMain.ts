@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
 import { format } from 'node:util';
 import Mocha from 'mocha';
+import { longTests, prerequisites } from './channels.ts';
 import { wholeFailure, type Failure, type Outcome, type Task } from './task.ts';
 
 /** Far above what any test takes on a busy machine: it catches hangs, not slowness. Matches `.mocharc.json`. */
@@ -18,22 +19,27 @@ const environmentOfChecks = { ...process.env };
 delete process.env['NODE_EXTRA_CA_CERTS'];
 
 let usesSystem = false;
-for (const channel of ['child_process', 'net.client.socket', 'net.server.socket', 'udp.socket']) {
+const systemChannels = ['child_process', 'net.client.socket', 'net.server.socket', 'udp.socket'];
+for (const channel of [...systemChannels, prerequisites.name]) {
   subscribe(channel, () => {
     usesSystem = true;
   });
 }
 
+let leftToLong = 0;
+longTests.subscribe(() => leftToLong++);
+
 /** A check's output is shown only when it fails. */
 function runCheck(script: string): Outcome {
   const options = { shell: true, env: environmentOfChecks, encoding: 'utf8', maxBuffer: Infinity } as const;
   const { status, stdout, stderr } = spawnSync(`npm run --silent ${script}`, options);
-  if (status === 0) return { passed: 1, skipped: 0, failures: [], usesSystem: true };
+  if (status === 0) return { passed: 1, skipped: 0, leftToLong: 0, failures: [], usesSystem: true };
   return wholeFailure(`${script}\n${stdout}${stderr}`);
 }
 
 async function runTests(module: string): Promise<Outcome> {
   usesSystem = false;
+  leftToLong = 0;
   const mocha = new Mocha({ timeout: timeoutMs, reporter: Mocha.reporters.Base, forbidOnly: true });
   mocha.addFile(module);
   await mocha.loadFilesAsync();
@@ -44,7 +50,7 @@ async function runTests(module: string): Promise<Outcome> {
       const { passes: passed = 0, pending: skipped = 0 } = runner.stats ?? {};
       // Otherwise its listeners would stay attached to the process.
       mocha.dispose();
-      resolve({ passed, skipped, failures, slowest, usesSystem });
+      resolve({ passed, skipped, leftToLong, failures, slowest, usesSystem });
     });
     runner.on('test end', (test) => {
       const seconds = (test.duration ?? 0) / 1000;

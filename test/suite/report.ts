@@ -15,11 +15,13 @@ export class Report {
   private readonly slowest: NonNullable<Outcome['slowest']>[] = [];
   private passed = 0;
   private skipped = 0;
+  private leftToLong = 0;
 
-  add(task: Task, { passed, skipped, failures, slowest }: Outcome, seconds: number): void {
+  add(task: Task, { passed, skipped, leftToLong, failures, slowest }: Outcome, seconds: number): void {
     const counts = [`${passed} passed`];
     if (failures.length > 0) counts.push(`${failures.length} failed`);
     if (skipped > 0) counts.push(`${skipped} skipped`);
+    if (leftToLong > 0) counts.push(`${leftToLong} left to test:long`);
     print(
       `${failures.length > 0 ? '✘' : '✔'} ${task.name}: ${counts.join(', ')} (${formatSeconds(seconds)})`,
     );
@@ -29,6 +31,7 @@ export class Report {
     }
     this.passed += passed;
     this.skipped += skipped;
+    this.leftToLong += leftToLong;
     if (slowest !== undefined) this.slowest.push(slowest);
   }
 
@@ -43,6 +46,8 @@ export class Report {
     print(`\n${formatSeconds(seconds)}; the slowest tests:`);
     for (const test of slowest.slice(0, slowestShown))
       print(`  ${formatSeconds(test.seconds)}  ${test.title}`);
+    if (this.leftToLong > 0)
+      print(`\nTests of these files that are left to npm run test:long: ${this.leftToLong}`);
     for (const { text, command } of failed) print(`\n✘ ${text.trim()}\n\n  repeat  ${command}`);
     const skipsFail = Boolean(process.env['CI']) && skipped > 0;
     if (skipsFail) print(`\n${skipped} skipped: in CI that is a failure`);

@@ -15,13 +15,15 @@ export interface Failure {
 export interface Outcome {
   readonly passed: number;
   readonly skipped: number;
+  /** The tests that only `npm run test:long` runs. */
+  readonly leftToLong: number;
   readonly failures: readonly Failure[];
   readonly slowest?: { readonly title: string; readonly seconds: number };
-  /** Whether it opened a connection, or started a process without waiting for it. */
+  /** Whether it called `needs`, opened a connection, or started a process without waiting for it. */
   readonly usesSystem: boolean;
 }
 
 /** The outcome of a task that failed outside any test. */
 export function wholeFailure(text: string): Outcome {
-  return { passed: 0, skipped: 0, failures: [{ title: '', text }], usesSystem: false };
+  return { passed: 0, skipped: 0, leftToLong: 0, failures: [{ title: '', text }], usesSystem: false };
 }
