@@ -117,7 +117,7 @@ describe('the computed tolerance of a configuration', () => {
     'eventual 3',
     'causal 3',
     'crdt 3',
-  ])
+  ]) {
     it(`matches the simulator for every set of dead nodes: ${description}`, () => {
       const { system, tolerance, roster } = known(description);
       const runs = subsetsOf(roster.all).map((dead) => ({
@@ -132,15 +132,20 @@ describe('the computed tolerance of a configuration', () => {
         );
         assert.deepEqual(tolerance[kind], { failures: Math.min(...sizes) - 1, stoppingSets }, kind);
       }
-      // With fewer replicas than nodes, a region's figures cover more keys than this one.
-      if (description.includes(' n=')) return;
+    });
+
+    // With fewer replicas than nodes, a region's figures cover more keys than the script's one.
+    if (description.includes(' n=')) continue;
+    it(`matches the simulator for every lost region: ${description}`, () => {
+      const { system, tolerance, roster } = known(description);
       assert.equal(tolerance.regions?.length, 3);
       for (const { region, read: reads, write: writes } of tolerance.regions) {
         const lost = roster.all.filter((node) => placeOf(system.network, node) === region);
-        const run = runs.find(({ dead }) => dead.join() === lost.join());
-        assert.deepEqual(run?.served, { read: reads, write: writes }, region);
+        const served = runScript(system, serviceWithout(roster, lost));
+        assert.deepEqual(served, { read: reads, write: writes }, region);
       }
     });
+  }
 
   it('counts a local level for the worst region, and lets the other regions carry on when one is lost', () => {
     const { write: writes, lostDisks, regions } = known('quorum 8 r=5 w=5 level=LOCAL_QUORUM').tolerance;

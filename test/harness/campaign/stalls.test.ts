@@ -1,12 +1,12 @@
 /** Rounds and stalls of Python programs. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { simulate } from '../../../harness/campaign/simulate.ts';
+import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
 import { above, replace, type Edit } from '../../../harness/grading/catalogue/edits.ts';
 import { families } from '../../../harness/grading/catalogue/index.ts';
 import { writeVariant } from '../../../harness/grading/catalogue/variant.ts';
 import { runPaths } from '../../../harness/store/runFolder.ts';
-import { isLong } from '../../depth.ts';
+import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { englishWord, textOfPage } from '../../english.ts';
 import { storedFailure } from '../../failures/stored.ts';
@@ -59,34 +59,36 @@ describe('a Python Raft in virtual time', function () {
     assert.equal((await simulate({ ...rounds, submission })).valid, true);
   });
 
+  const waitingAfterRestart = (seconds: number): SimOptions => ({
+    ...rounds,
+    submission: raftWith(
+      above('spawn(watch_leader)', `node.election_time += ${seconds} if node.term else 0`),
+      true,
+    ),
+    profile: 'crash',
+    faults: 'restart-all',
+    rules: '{"pace": {"failoverSeconds": 1}}',
+    out: folder(),
+  });
+
   for (const [delay, kinds] of [
     [1e6, ['stall']],
     [50, []],
   ] as const)
     it(`${kinds.length > 0 ? 'stalls' : 'does not stall'} under timed faults if it waits ${delay} s after a restart`, async () => {
-      const submission = raftWith(
-        above('spawn(watch_leader)', `node.election_time += ${delay} if node.term else 0`),
-        true,
-      );
-      const options = {
-        ...rounds,
-        submission,
-        profile: 'crash',
-        faults: 'restart-all',
-        rules: '{"pace": {"failoverSeconds": 1}}',
-        store: isLong,
-        out: folder(),
-      };
-      const { failures, unknown } = await simulate(options);
+      const { failures, unknown } = await simulate({ ...waitingAfterRestart(delay), store: false });
       assert.deepEqual(
         failures.map(({ kind }) => kind),
         kinds,
       );
       assert.equal(unknown, 1 - kinds.length);
-      if (!isLong) return;
-      for (const { folder: replay } of failures)
-        assert.equal((await simulate({ replay: replay!, store: false })).failures[0]?.kind, 'stall');
     });
+
+  itLong('stalls again when a stall under timed faults is replayed', async () => {
+    const { failures } = await simulate({ ...waitingAfterRestart(1e6), store: true });
+    const replayed = await simulate({ replay: failures[0]!.folder!, store: false });
+    assert.equal(replayed.failures[0]?.kind, 'stall');
+  });
 });
 
 describe('the probes of rounds', () => {

@@ -83,11 +83,10 @@ describe('every sequential spec', () => {
   });
 
   it('has footprints that match its steps, for every state and output', () => {
-    for (const behaviour of behaviours)
+    for (const behaviour of behaviours.filter(({ spec }) => spec.footprint !== undefined))
       fc.assert(
         fc.property(tapes, (tape) => {
           const { spec } = behaviour;
-          if (!spec.footprint) return;
           const states: unknown[] = [];
           const done: { asked: { f: string; value: Json }; output: Output }[] = [];
           walk(behaviour, tape, (state, asked, output) => {

@@ -55,7 +55,7 @@ describe('sim with a submission', () => {
   const folder = temporaryFolder();
   const seedCount = isLong ? '2' : '1';
 
-  function sim(fields: object, client = adapter, ...flags: readonly string[]): Promise<CommandResult> {
+  function writeSubmission(fields: object, client: string): void {
     const manifest = {
       ...{ name: 'lines', model: 'quorum', durable: false, client: 'adapter.mjs' },
       ...{ hosts: ['alpha', 'beta', 'gamma'], ports: [7000, 7000, 7000] },
@@ -66,6 +66,10 @@ describe('sim with a submission', () => {
     writeFileSync(join(folder(), 'submission.json'), JSON.stringify(manifest));
     writeFileSync(join(folder(), 'store.txt'), store);
     writeFileSync(join(folder(), 'adapter.mjs'), client);
+  }
+
+  function sim(fields: object, client = adapter, ...flags: readonly string[]): Promise<CommandResult> {
+    writeSubmission(fields, client);
     const seeds = [
       '--seeds',
       seedCount,
@@ -87,16 +91,22 @@ describe('sim with a submission', () => {
     assert(!existsSync(join(folder(), 'store.mjs')));
   });
 
-  it('lets setup reach every node, as jepsen does', async () => {
-    // The first node is opened through the last, by the address that the last has for it.
-    const setup = `async setup({ nodes, proxies }) {
+  // The first node is opened through the last, by the address that the last has for it.
+  const setup = `async setup({ nodes, proxies }) {
       const [first, , last] = nodes;
       if (proxies.length > 0 || !last.peerUrl(first).startsWith('http://')) throw new Error('wrong lists');
       await send(last, 'OPEN');
     }`;
-    const simulated = await sim({}, adapter.replace("setup: (node) => send(node, 'OPEN')", setup));
+  const openingThroughLast = adapter.replace("setup: (node) => send(node, 'OPEN')", setup);
+
+  it('lets setup reach every node', async () => {
+    const simulated = await sim({}, openingThroughLast);
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
-    if (whyNoNamespaces() !== null) return;
+  });
+
+  it('shares that setup with jepsen', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    writeSubmission({}, openingThroughLast);
     const real = await runCommand([
       'jepsen',
       '--submission',

@@ -8,7 +8,7 @@ import { whyNotGradable } from '../../../../harness/grading/calibration/gradeSty
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
 import { choose } from '../../../../harness/text/choice.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { failureIn } from '../simulation/failureIn.ts';
@@ -40,26 +40,40 @@ describe('a sample of styles against mistakes', () => {
     needs(context, why === undefined ? [] : [why]);
   }
 
-  for (const [model, styleName, mistakeName, kind] of pinned)
+  for (const [model, styleName, mistakeName, kind] of pinned) {
+    const family = families.find((each) => each.model === model)!;
+    const style = styleName === undefined ? undefined : choose('style', family.styles, styleName);
+    const mistake = choose('mistake', family.mistakes, mistakeName);
+
     it(`${model}: the test of ${mistakeName} finds it in the style ${styleName ?? 'base'}`, async function () {
-      const family = families.find((each) => each.model === model)!;
-      const style = styleName === undefined ? undefined : choose('style', family.styles, styleName);
-      const mistake = choose('mistake', family.mistakes, mistakeName);
       const variant = { family, style, mistake };
       needsMachineFor(this, variant);
       assert.equal(await failureIn(writeVariant(variant, folder()), mistake.test!), kind);
-      if (isLong)
-        assert.equal(await failureIn(writeVariant({ family, style }, folder()), mistake.test!), undefined);
     });
 
-  it('crdt: rare gossip does not spare a program the updates of a long life', async function () {
+    itLong(`${model}: the test of ${mistakeName} passes the style ${styleName ?? 'base'}`, async function () {
+      needsMachineFor(this, { family, style });
+      assert.equal(await failureIn(writeVariant({ family, style }, folder()), mistake.test!), undefined);
+    });
+  }
+
+  describe('crdt: rare gossip', () => {
     const family = families.find(({ model }) => model === 'crdt')!;
-    const style = family.styles.find(({ name }) => name === 'gossip-30s')!;
-    const mistake = family.mistakes.find(({ name }) => name === 'share-wraps')!;
-    const rubric = rubricOf(family, 'sim', ['many-additions']);
-    needsMachineFor(this, { family, style });
-    if (isLong) assert.deepEqual(await deductions({ family, style }, rubric), []);
-    assert.equal(await losesPoints({ family, style, mistake }, rubric), true);
+    const style = choose('style', family.styles, 'gossip-30s');
+    const mistake = choose('mistake', family.mistakes, 'share-wraps');
+
+    it('does not spare a program the updates of a long life', async function () {
+      needsMachineFor(this, { family, style });
+      assert.equal(
+        await losesPoints({ family, style, mistake }, rubricOf(family, 'sim', ['many-additions'])),
+        true,
+      );
+    });
+
+    itLong('costs a correct program nothing', async function () {
+      needsMachineFor(this, { family, style });
+      assert.deepEqual(await deductions({ family, style }, rubricOf(family, 'sim', ['many-additions'])), []);
+    });
   });
 
   itLong('raft: followers that forward do not hide which node leads after an election', async function () {

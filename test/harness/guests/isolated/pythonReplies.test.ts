@@ -118,15 +118,20 @@ describe('the replies of an isolated Python process', () => {
     thenRecovers(async (run) => {
       const leaveAnswer = 'reply([["address"]], "ask"); host._read(host._input, 1); libc._exit(0)';
       assert.equal((await run(leaveAnswer)).failure?.kind, 'crash');
+    }));
+
+  it('do not reach the next life if they follow an exit', function () {
+    if (process.platform !== 'linux') this.skip();
+    return thenRecovers(async (run) => {
       // The worker reads 64 KiB at a time, so it never sees what follows this line.
       const line = `json.dumps([[["exit", "left"]], None]).ljust(65535) + "\\n"`;
       const widen = 'libc.fcntl(host._output, 1031, 2 ** 17)';
-      if (process.platform === 'linux')
-        assert.equal(
-          (await run(`${widen}; send(${line} + "stale"); receive()`)).failure?.explanation,
-          'n1 left',
-        );
-    }));
+      assert.equal(
+        (await run(`${widen}; send(${line} + "stale"); receive()`)).failure?.explanation,
+        'n1 left',
+      );
+    });
+  });
 
   for (const isolation of new Set([strongest, 'process'] as const))
     it(`are not awaited for ever: ${isolation}`, () =>

@@ -121,11 +121,15 @@ describe('a power loss after saving with', function () {
         const script = join(folder, name);
         assert.equal(await simulatedFate(folder, script, {}), simulated, 'simulated');
         assert.equal(await realFate(disks, disk, folder, script), real, 'real');
-        if (withoutSeccomp === undefined) return;
+      }));
+
+    if (withoutSeccomp === undefined) continue;
+    it(`${title}: ${withoutSeccomp} in the simulator without seccomp`, () =>
+      withFiles({ [name]: source }, async (folder) => {
         const fate = await withFiles({ 'sitecustomize.py': otherProcessor }, (site) =>
-          simulatedFate(folder, script, { PYTHONPATH: site }),
+          simulatedFate(folder, join(folder, name), { PYTHONPATH: site }),
         );
-        assert.equal(fate, withoutSeccomp, 'without seccomp');
+        assert.equal(fate, withoutSeccomp);
       }));
   }
 });

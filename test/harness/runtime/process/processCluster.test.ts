@@ -72,7 +72,11 @@ describe('a cluster of processes', () => {
     assert.equal(env['HOME'], cluster.place(n1).dataDirectory);
     const id = await pid(cluster, n1);
     assert.equal(allProcesses().find((one) => one.id === id)?.group, id, 'leads its group');
-    if (!isLinux) return;
+  });
+
+  it('gives each node its own session', async function () {
+    if (!isLinux) this.skip();
+    const id = await pid(await start(), n1);
     const stat = readFileSync(`/proc/${id}/stat`, 'utf8').split(' ');
     assert.equal(stat[5], stat[0], 'leads its session');
   });

@@ -60,13 +60,19 @@ describe('the Maelstrom services', () => {
     assert.equal(values.size, 1);
   });
 
-  for (const name of ['lin-kv', 'seq-kv', 'lww-kv'])
+  it('lww-kv creates no key by cas, even if asked to', () => {
+    const store = newService('lww-kv');
+    const cas = { type: 'cas', key: 1, from: 0, to: 1 };
+    assert.equal(store.respond('n1', cas)['code'], 20);
+    assert.equal(store.respond('n1', { ...cas, create_if_not_exists: true })['code'], 20);
+  });
+
+  for (const name of ['lin-kv', 'seq-kv'])
     it(`${name} compares values deeply, and returns the right error codes`, () => {
       const store = newService(name);
       const missing = store.respond('n1', { type: 'cas', key: 1, from: 0, to: 1 });
       assert.equal(missing['code'], 20);
       const made = { type: 'cas', key: 1, from: [], to: { a: 1, b: [2] }, create_if_not_exists: true };
-      if (name === 'lww-kv') return assert.equal(store.respond('n1', made)['code'], 20, 'cas creates no key');
       assert.equal(store.respond('n1', made)['type'], 'cas_ok');
       assert.equal(store.respond('n1', { type: 'cas', key: 1, from: { b: [3], a: 1 }, to: 0 })['code'], 22);
       const same = { type: 'cas', key: 1, from: { b: [2], a: 1 }, to: 0 };

@@ -22,15 +22,23 @@ describe('the plan of a database run', () => {
     assert.deepEqual(config.system?.claim.guarantees, []);
   });
 
-  it('keeps the mode of a partition, and refuses link faults without namespaces', async () => {
+  function writeResettingTest(): { system: string; schedule: string } {
     writeFileSync(join(folder(), 'index.js'), described);
     const schedule = join(folder(), 'reset.json');
     const params = { nodes: ['n1'], mode: 'reset' };
     writeFileSync(schedule, JSON.stringify([{ fault: 'partition', atMs: 100, durationMs: 100, params }]));
-    const system = folder();
+    return { system: folder(), schedule };
+  }
+
+  it('refuses link faults without namespaces', async () => {
+    const { system, schedule } = writeResettingTest();
     for (const settings of [{ schedule }, { faults: 'slow' }, { faults: 'flaky' }, { latency: 'lan' }])
       await assert.rejects(planTest({ system, network: 'loopback', ...settings }), /--network netns/);
-    if (!isLinux) return;
+  });
+
+  it('keeps the mode of a partition', async function () {
+    if (!isLinux) this.skip();
+    const { system, schedule } = writeResettingTest();
     const { config } = await planTest({ system, network: 'netns', schedule });
     assert.equal(config.schedule[0]?.params['mode'], 'reset');
   });
