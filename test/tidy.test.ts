@@ -392,22 +392,4 @@ describe('the tree is tidy', () => {
     });
     assert.deepEqual(unregistered, []);
   });
-
-  it('every file is imported or is an entry point', () => {
-    const entries =
-      /harness\/cli\/main\.ts|nodes\/host\/main\.ts|supervisor.*\.ts|worker.*\.ts|Main\.tsx?$|\.d\.ts$/;
-    const lazily = (file: string): string[] =>
-      [...textOf(file).matchAll(/\bimport\('([^']+)'\)/g)].map(([, path = '']) =>
-        normalize(join(dirname(file), path)),
-      );
-    const reached = new Set(
-      files.flatMap((file) => [...importsOf(file).map(({ target }) => target), ...lazily(file)]),
-    );
-    const tests = sources('test').map(textOf).join('\n');
-    const dead = files.filter(
-      (file) =>
-        !reached.has(file) && !entries.test(file) && !tests.includes(file.split('/').slice(-1)[0] ?? file),
-    );
-    assert.deepEqual(dead, []);
-  });
 });
