@@ -45,6 +45,11 @@ export interface StateFindings {
   readonly warnings: readonly Phrase[];
 }
 
+export type InvariantFindings = Pick<StateFindings, 'failure' | 'invariants'>;
+
+/** Set in the environment of a graded run. A reference model then stands for a student's program, and is only sampled. */
+export const onlySampledVariable = 'ORDEAL_ONLY_SAMPLED';
+
 export interface RaftReading {
   readonly raft: RaftState;
   /** The log started with a placeholder, which `raft` omits and `commit` may or may not count. */

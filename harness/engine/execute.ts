@@ -3,6 +3,7 @@ import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
+import { onlySampledVariable } from '../contract/state.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
@@ -58,7 +59,8 @@ export async function execute(
     }
   };
   const output = new NodeOutput(folder.paths.nodes);
-  const system = await target.start(config, { ...context, folder: folder.paths.folder });
+  const checksInvariants = process.env[onlySampledVariable] === undefined;
+  const system = await target.start(config, { ...context, checksInvariants, folder: folder.paths.folder });
   try {
     const { cluster } = system;
     const client = await system.connect();
@@ -67,7 +69,7 @@ export async function execute(
     const earlyEnd = new EarlyEnd(plan, () => ({ history, failure: run.states?.findings().failure ?? null }));
     let abandoned: Phrase | undefined;
     let nextViewNs = 0;
-    const { interrupted: isCutShort, durationMs } = await driveRun({
+    const driven = await driveRun({
       run: preflight?.run ?? run,
       cluster,
       client,
@@ -89,8 +91,10 @@ export async function execute(
         if (abandoned !== undefined) stop();
       },
     });
-    const interrupted = isCutShort && abandoned === undefined;
-    const ended = { run, system, history, interrupted, durationMs, printedBy: output.by };
+    const { durationMs, startedNs } = driven;
+    const interrupted = driven.interrupted && abandoned === undefined;
+    const ofNodes = system.checkInvariants?.(startedNs);
+    const ended = { run, system, history, interrupted, durationMs, ofNodes, printedBy: output.by };
     const recorded = await recordedOf(plan, ended);
     tryWrite(() => writer.close());
     tryWrite(() => folder.writeStates(recorded.sampled?.states ?? []));

@@ -3,7 +3,7 @@ import { serviceOf } from '../client/profile.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
-import type { StateFindings } from '../contract/state.ts';
+import type { InvariantFindings, StateFindings } from '../contract/state.ts';
 import { failureWarnings, type PrintedBy } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { Runner } from '../run/runner.ts';
@@ -18,6 +18,8 @@ interface EndedRun {
   readonly history: readonly Op[];
   readonly interrupted: boolean;
   readonly durationMs: number;
+  /** What the nodes' own record of their state shows. */
+  readonly ofNodes?: InvariantFindings | undefined;
   readonly printedBy?: PrintedBy;
 }
 
@@ -27,12 +29,12 @@ export interface RecordedOnProcesses extends Recorded {
 
 export async function recordedOf(
   { target, config, workload, profile, defaultFaults }: Plan,
-  { run, system, history, interrupted, durationMs, printedBy }: EndedRun,
+  { run, system, history, interrupted, durationMs, ofNodes, printedBy }: EndedRun,
 ): Promise<RecordedOnProcesses> {
   const view = run.view(durationMs * nsPerMs);
   const systemWarnings = (await system.warnings?.()) ?? [];
   const linkCounts = linkProbes(await system.cluster.traffic());
-  const sampled = run.states?.findings();
+  const sampled = run.states?.findings(ofNodes);
   const service = serviceOf(profile);
   const { applied, hasListedLinks } = system.cluster;
   const linkMessages = Object.values(linkCounts).reduce((sum, count) => sum + count, 0);

@@ -107,6 +107,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     name: 'stamps-are-unique',
     source: 'Bieniusa et al. 2012, §4 (unique identifiers); Shapiro et al. 2011, §3.2.1',
     meaning: 'the id of an update (its dot or timestamp) refers to the same value on all replicas',
+    isTestedBy: ({ status }) => ['or-set', 'mv-register', 'lww-register'].includes(status.dataType),
     observer: () => {
       const values = new Map<string, string>();
       return ({ node, status: { dataType, changed } }) => {
@@ -127,6 +128,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     name: 'never-below-zero',
     source: 'Balegas et al. 2015, §3.2',
     meaning: 'the total of a bounded counter over all replicas never goes below zero',
+    isTestedBy: ({ status }) => status.dataType === 'bounded-counter',
     observer: () => {
       const known = new Map<string, State>();
       return ({ node, status: { dataType, changed } }) => {
@@ -146,6 +148,7 @@ export const invariants: readonly Invariant<CrdtProtocol>[] = [
     name: 'kept-is-there',
     source: 'Almeida et al. 2018, §6, algorithm 2 (acknowledgements)',
     meaning: 'a replica discards a delta only after the peer has received that delta',
+    isTestedBy: ({ status }) => status.kept.length > 0,
     observer: () => {
       const held = new Map<NodeId, Map<string, State>>();
       const changeLogs = new Map<NodeId, ChangeLog>();

@@ -91,6 +91,7 @@ export const invariants: readonly Invariant<EventualProtocol>[] = [
     name: 'clock-covers-context',
     source: 'DeCandia et al. 2007, §4.4',
     meaning: "a write's clock dominates the context that its client sent",
+    isTestedBy: ({ status: { write } }) => write !== null && Object.keys(write.context).length > 0,
     observer:
       () =>
       ({ node, status: { write } }) => {

@@ -19,6 +19,7 @@ export interface NodeFlags {
   readonly bug: string | null;
   /** The initial skew of the wall clock. */
   readonly clockOffsetMs: number;
+  readonly statusFolder?: string;
   /** Exit when stdin closes, so that a node never outlives the process that started it. */
   readonly exitWithStdin: boolean;
 }
@@ -29,7 +30,7 @@ export class FlagsError extends Error {
 }
 
 export const usage = `usage: node main.mjs --model NAME --id 1 --port 5001 --peers 2=http://127.0.0.1:5002,3=http://… --data DIR
-       [--options '{"name": value}'] [--seed S] [--bug NAME] [--clock-offset MS] [--exit-with-stdin]`;
+       [--options '{"name": value}'] [--seed S] [--bug NAME] [--clock-offset MS] [--statuses DIR] [--exit-with-stdin]`;
 
 const flagTypes = {
   model: { type: 'string' },
@@ -41,6 +42,7 @@ const flagTypes = {
   seed: { type: 'string', default: '0' },
   bug: { type: 'string' },
   'clock-offset': { type: 'string', default: '0' },
+  statuses: { type: 'string' },
   'exit-with-stdin': { type: 'boolean', default: false },
 } as const;
 
@@ -68,6 +70,7 @@ export function parseFlags(args: readonly string[], models: readonly NodeModel[]
     seed: values.seed,
     bug: values.bug ?? null,
     clockOffsetMs,
+    ...(values.statuses !== undefined && { statusFolder: values.statuses }),
     exitWithStdin: values['exit-with-stdin'],
   };
 }
@@ -82,6 +85,7 @@ interface FlagTexts {
   readonly seed: string;
   readonly bug?: string;
   readonly 'clock-offset': string;
+  readonly statuses?: string;
   readonly 'exit-with-stdin': boolean;
 }
 

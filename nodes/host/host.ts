@@ -26,6 +26,8 @@ export interface HostParts<P extends Protocol> {
   /** Fire and forget (law 4). */
   readonly send: (to: NodeId, message: P['message']) => void;
   readonly clock: () => Now;
+  /** Receives each released status, before the output of its step leaves. */
+  readonly onStatus?: (status: P['status']) => void;
   /** Called after a failed assertion in the core, or a disk error. The host has already been dropped. */
   readonly onFatal: (error: Error) => void;
 }
@@ -202,6 +204,7 @@ export class Host<P extends Protocol> {
   private release(batch: Batch<P>): void {
     if (typeof batch === 'function') return batch();
     this.status = batch.status;
+    this.parts.onStatus?.(batch.status);
     this.counters.sends += batch.sends.length;
     this.counters.replies += batch.replies.length;
     for (const { to, message } of batch.sends) this.parts.send(to, message);

@@ -18,6 +18,7 @@ import { createHttpServer, type Handle } from './http.ts';
 import { Journal } from './journal.ts';
 import { messageCheckOf, type MessageCheck } from './messageCheck.ts';
 import { Peers, type ReceiveBatch } from './peers.ts';
+import { StatusLog } from './statusLog.ts';
 
 export interface NodeSettings<P extends Protocol> {
   readonly model: NodeModel<P>;
@@ -34,6 +35,8 @@ export interface NodeSettings<P extends Protocol> {
   readonly bug: string | null;
   /** The initial skew of the wall clock. */
   readonly clockOffsetMs?: number;
+  /** Where to record the released statuses. Default: nowhere. */
+  readonly statusFolder?: string;
   /** Called on a fatal error, after the node has closed all its connections. */
   readonly onFatal: (error: Error) => void;
 }
@@ -143,6 +146,7 @@ function assemble<P extends Protocol>(
     journal,
     send: senderOf(model, peers, carrier, deliver),
     clock: () => clock.read(),
+    onStatus: statusRecorderOf(settings, incarnation),
     onFatal: (error) => {
       disconnect();
       endpoint.destroy();
@@ -177,6 +181,15 @@ function assemble<P extends Protocol>(
     },
   };
   return { handle: handlerOf(model, host, exchange, viewOf(settings, running, messageCheck)), running };
+}
+
+function statusRecorderOf<P extends Protocol>(
+  { model, self, statusFolder }: NodeSettings<P>,
+  incarnation: number,
+): (status: P['status']) => void {
+  if (statusFolder === undefined) return () => undefined;
+  const log = new StatusLog({ folder: statusFolder, node: self, incarnation, codec: model.statusCodec });
+  return (status) => log.add(status);
 }
 
 /** Delivers the messages piggybacked on a peer's response. An invalid batch is dropped without an error response. */

@@ -63,6 +63,14 @@ export interface Invariant<P extends Protocol> {
   readonly source: string;
   readonly meaning: string;
   observer(): (released: Released<P['status']>) => Phrase | null;
+  /** Whether a status could have broken it. `previous` is the same node's, or `released` if there is none. Default: true. */
+  isTestedBy?(released: Released<P['status']>, previous: Released<P['status']>): boolean;
+}
+
+/** Turns the successive statuses of one incarnation into JSON of size O(change), and back. */
+export interface StatusCodec<Status> {
+  encode(status: Status, previous: Status | undefined): unknown;
+  decoder(): (encoded: unknown) => Status;
 }
 
 /** A node's status, once the step that produced it is durable. */
@@ -75,6 +83,8 @@ export interface Released<Status> {
 export interface NodeModel<P extends Protocol = Protocol> extends System {
   readonly front?: Front<NodeModel>;
   readonly invariants: readonly Invariant<P>[];
+  /** Default: a status is such JSON already. */
+  readonly statusCodec?: StatusCodec<P['status']>;
   /** How it looks in the playground. Default: the fields of its status, and the types of its messages. */
   readonly display?: Display<P>;
   readonly routes: readonly Route<P>[];

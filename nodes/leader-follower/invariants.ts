@@ -60,6 +60,8 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     name: 'safe-entries-survive',
     source: 'Ongaro 2014, §3.2, §3.6.3 (leader completeness)',
     meaning: 'a safe (committed) entry is in the log of every leader of a later epoch',
+    isTestedBy: ({ status: now }, { status: before }) =>
+      now.role === 'leader' && before.role !== 'leader' && before.safeIndex > 0,
     observer: () => fromLogObserver(safety.leaderHasCommitted(terms)),
   },
   {
@@ -95,6 +97,7 @@ export const invariants: readonly Invariant<LeaderFollowerProtocol>[] = [
     name: 'durable-log',
     source: 'acknowledged entries are durable',
     meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
+    isTestedBy: (now, before) => now.incarnation !== before.incarnation && before.status.log.lastIndex > 0,
     observer: () => fromLogObserver(safety.durableLog()),
   },
 ];

@@ -7,13 +7,14 @@ import { anyOf, type Needs, type Redundancy } from '../../harness/contract/redun
 import type { OptionValues } from '../../harness/contract/system.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
+import { logStatusCodec } from '../log/statusCodec.ts';
 import { bugSpecs } from './bugs.ts';
 import { copiesOf } from './confirmations.ts';
 import { LeaderFollowerCore } from './core.ts';
 import { display } from './display.ts';
 import { routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
-import type { LeaderFollowerProtocol } from './messages.ts';
+import type { Entry, LeaderFollowerProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { optionSpecs, parseOptions, type LeaderFollowerOptions } from './options.ts';
 
@@ -97,6 +98,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  statusCodec: logStatusCodec((entry: Entry) => entry.epoch),
   display,
   routes,
   messageSchemas,

@@ -96,6 +96,8 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     name: 'unique-timestamps',
     source: 'Lynch & Shvartsman 1997: timestamps are unique, and increase at each writer',
     meaning: "a coordinator's logical timestamps for a key increase, and carry its node number",
+    isTestedBy: ({ status }) =>
+      status.changes.some(({ type, timestamp }) => type === 'issued' && typeof timestamp !== 'number'),
     observer: () => {
       const latest = new Map<string, Timestamp>();
       return (released) =>
@@ -122,6 +124,7 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     source: 'ABD 1995, §3: an operation ends once a quorum has its timestamp',
     meaning:
       'with strict quorums, an acknowledged write is durable on a write quorum; with readRepair=sync, so is every value that is read',
+    isTestedBy: ({ status }) => status.changes.some(({ type }) => type === 'promised'),
     observer: () => {
       const held = new Map<NodeId, Map<string, Timestamp>>();
       const incarnations = new Map<NodeId, number>();
@@ -154,8 +157,12 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
     name: 'hints-durable',
     source: 'DeCandia et al. 2007, §4.6: hints are kept in a local database',
     meaning: 'an undelivered hint survives a restart',
+    isTestedBy: (now, before) => now.incarnation !== before.incarnation && before.status.hints > 0,
     observer: () => {
       const known = new TimestampsByNode();
+      const stored = new Map<string, Timestamp>();
+      const isNeeded = ([hint, timestamp]: readonly [string, Timestamp]): boolean =>
+        !stored.has(hint) || compareTimestamps(stored.get(hint)!, timestamp) < 0;
       return (released) => {
         const { node } = released;
         const before = known.previousIncarnation(released);
@@ -163,8 +170,11 @@ export const invariants: readonly Invariant<QuorumProtocol>[] = [
         for (const change of released.status.changes) {
           if (change.type === 'hinted') kept.set(`${change.node} ${change.key}`, change.timestamp);
           else if (change.type === 'delivered') kept.delete(`${change.node} ${change.key}`);
+          else if (change.type === 'stored') stored.set(`${node} ${change.key}`, change.timestamp);
         }
-        return before && findLost(before, kept, (hint) => describeHint(node, hint));
+        if (before === null) return null;
+        // A compaction may have dropped a delivered hint, in a step that was durable but not yet released at the crash.
+        return findLost(new Map([...before].filter(isNeeded)), kept, (hint) => describeHint(node, hint));
       };
     },
   },

@@ -44,6 +44,8 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'leader-completeness',
     source: 'Ongaro §3.2, §3.6.3',
     meaning: 'a committed entry is in the log of every leader of a later term',
+    isTestedBy: ({ status: now }, { status: before }) =>
+      now.role === 'leader' && before.role !== 'leader' && before.commitIndex > 0,
     observer: () => fromLogObserver(safety.leaderHasCommitted(terms)),
   },
   {
@@ -94,6 +96,7 @@ export const invariants: readonly Invariant<RaftProtocol>[] = [
     name: 'durable-log',
     source: 'Ongaro §3.8',
     meaning: 'a restart loses no acknowledged entry, unless a later leader has overwritten it',
+    isTestedBy: (now, before) => now.incarnation !== before.incarnation && before.status.log.lastIndex > 0,
     observer: () => fromLogObserver(safety.durableLog()),
   },
 ];

@@ -6,13 +6,14 @@ import type { NodeModel } from '../kernel/model.ts';
 import { anyOf, type Redundancy } from '../../harness/contract/redundancy.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
+import { logStatusCodec } from '../log/statusCodec.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
 import { display } from './display.ts';
 import { describe } from './describe.ts';
 import { membership, routes, servedRoutes, toWireResponse } from './http.ts';
 import { invariants } from './invariants.ts';
-import type { RaftProtocol } from './messages.ts';
+import type { Entry, RaftProtocol } from './messages.ts';
 import { messageSchemas } from './messageSchemas.ts';
 import { clockDriftRatio, optionSpecs, parseOptions, type RaftOptions } from './options.ts';
 import { hasFixedQuorums, quorumSizes, sizedQuorums, whyUnsafe } from './quorums.ts';
@@ -104,6 +105,7 @@ export const raft: NodeModel<RaftProtocol> = {
   options: [...optionSpecs, transportOption],
   bugs: bugSpecs,
   invariants,
+  statusCodec: logStatusCodec((entry: Entry) => entry.term),
   display,
   describe,
   routes,

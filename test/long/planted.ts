@@ -2,6 +2,7 @@
  * Every planted bug that clients can observe is found on real processes within ten seeds, from the history alone,
  * without invariants. The seed that found it passes with the same flags and without the bug.
  */
+import { withoutFailure } from '../../harness/results/internalFailure.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
 import { plantedBugs, type Detection } from './plantedBugs.ts';
@@ -21,7 +22,10 @@ function isFound(model: string, bug: string, detection: Extract<Detection, { fla
     name: `planted: ${model} ${bug}`,
     seconds: 60,
     run: async (): Promise<Outcome> => {
-      const outcome = await searchSeeds([...args, '--bug', bug], ({ code }) => code === 1);
+      const outcome = await searchSeeds(
+        [...args, '--bug', bug],
+        (run) => withoutFailure(run).valid === false,
+      );
       const figure = describeSearch(outcome);
       const [first] = outcome.found;
       if (first === undefined) return { passed: false, figure };

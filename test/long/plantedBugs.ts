@@ -1,6 +1,6 @@
 /**
  * The planted bugs, and the flags of `npm run jepsen` under which clients observe each of them on real processes.
- * Invariants are not checked there, so only the history can show a bug. Bugs that it is unlikely to show are listed
+ * Only a violation in the history counts here, not a broken invariant. Bugs that it is unlikely to show are listed
  * with the reason, and left to the simulator.
  *
  * Clients see some bugs only if faults come in a certain order. The files in schedules/ are for eight-second runs:

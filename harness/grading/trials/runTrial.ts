@@ -24,6 +24,7 @@ import { History } from '../../history/columns/history.ts';
 import { readHistory } from '../../check/library.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { Problem } from '../../contract/results.ts';
+import { onlySampledVariable } from '../../contract/state.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { MachineWatch } from '../../runtime/process/machineWatch.ts';
 import { buildCacheVariable } from '../../targets/submission/build.ts';
@@ -179,6 +180,7 @@ async function execute(
       // The student runs the reproduction command, so it must not depend on how the grader started Ordeal.
       launcher: '',
       env: {
+        [onlySampledVariable]: '1',
         [messageLogVariable]: process.env[messageLogVariable] || messageLogMebibytes,
         ...(buildCache !== undefined && { [buildCacheVariable]: buildCache }),
       },

@@ -11,6 +11,7 @@ import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import {
   raftSummary,
+  type InvariantFindings,
   type SampledStates,
   type StateFindings,
   type StateSource,
@@ -102,7 +103,20 @@ export class StateWatch implements SampledStates {
     if (this.source.raft?.isDurable === false) this.check.stop();
   }
 
-  findings(): StateFindings {
+  /** `ofNodes` comes from the nodes' own record. It misses no change, but may end before the samples do. */
+  findings(ofNodes?: InvariantFindings): StateFindings {
+    const sampled = this.ofSamples();
+    if (ofNodes === undefined || ofNodes.invariants.length === 0) return sampled;
+    return {
+      ...sampled,
+      failure: ofNodes.failure ?? sampled.failure,
+      invariants: [...new Set([...ofNodes.invariants, ...sampled.invariants])],
+      // They are about what the samples left unchecked.
+      warnings: [],
+    };
+  }
+
+  private ofSamples(): StateFindings {
     const { name, raft } = this.source;
     const problems = [...this.problems.values()];
     if (this.lives.size === 0) {

@@ -70,6 +70,8 @@ export interface DriverOptions {
 }
 
 export interface DriverResult {
+  /** The start of the history, on the machine's monotonic clock. */
+  readonly startedNs: number;
   readonly durationMs: number;
   readonly interrupted: boolean;
 }
@@ -220,7 +222,11 @@ class ProcessDriver {
         return this.setWake(command.atNs);
       case 'finish':
         this.isOver = true;
-        return this.resolve({ durationMs: this.nowNs() / 1e6, interrupted: this.isInterrupted });
+        return this.resolve({
+          startedNs: Number(this.startedNs),
+          durationMs: this.nowNs() / 1e6,
+          interrupted: this.isInterrupted,
+        });
       default:
         return assertNever(command);
     }

@@ -14,10 +14,12 @@ export interface ReferenceOptions {
   readonly program: string;
   readonly model: NodeModel;
   readonly config: Pick<RunConfig, 'nodes' | 'options' | 'seed' | 'bug'>;
+  /** Where the nodes record their statuses. Default: nowhere. */
+  readonly statusFolder?: string | undefined;
 }
 
 /** Returns a function that gives the program for each process in the cluster. */
-export function referenceProgram({ program, model, config }: ReferenceOptions): ProgramOf {
+export function referenceProgram({ program, model, config, statusFolder }: ReferenceOptions): ProgramOf {
   const roster = rosterOf(model, config.options, config.nodes);
   return ({ node, number, port, peers, dataDirectory, clockOffsetMs = 0 }) => {
     const assignment = processConfigOf(model, config, roster, node);
@@ -38,6 +40,7 @@ export function referenceProgram({ program, model, config }: ReferenceOptions): 
         ...['--port', String(port)],
         ...['--peers', known.map((peer) => `${peer.number}=${peer.url}`).join(',')],
         ...['--data', dataDirectory],
+        ...(statusFolder === undefined ? [] : ['--statuses', statusFolder]),
         ...(clockOffsetMs === 0 ? [] : [`--clock-offset=${clockOffsetMs}`]),
       ],
     };

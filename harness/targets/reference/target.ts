@@ -1,5 +1,9 @@
 /** `--model raft`: one of the reference implementations in nodes/. */
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { createStatusFolder } from '../../../nodes/host/statusLog.ts';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { RunConfig } from '../../contract/config.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
@@ -8,9 +12,10 @@ import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
 import { linkedNetwork, linkOptions } from '../networks.ts';
-import type { SystemUnderTest } from '../systemUnderTest.ts';
+import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { referenceProgram } from './program.ts';
 import { simulatedReference } from './simulated.ts';
+import { checkStatuses } from './statusCheck.ts';
 
 export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeModel> {
   const simulated = simulatedReference(settings);
@@ -19,20 +24,54 @@ export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeMode
     ...simulated,
     network: linkedNetwork(settings),
     state: stateOf(model),
-    async start(config, { folder, signal, capture }) {
-      const cluster = await startCluster({
-        nodes: rosterOf(model, config.options, config.nodes).all.length,
-        program: referenceProgram({ program: await processProgram('node'), model, config }),
-        folder,
-        seed: config.seed,
-        signal,
-        capture,
-        ...linkOptions(config),
-        ...(config.sandbox === true && { sandbox: sandboxFor(folder, nodeLimits) }),
-      });
-      return { cluster, connect: () => clientOf(config.options), close: () => cluster.close() };
-    },
+    // A sandboxed node can write only to its own data.
+    start: (config, context) =>
+      context.checksInvariants === true && config.sandbox !== true
+        ? startRecording(model, config, context)
+        : start(model, config, context),
   };
+}
+
+async function start(
+  model: NodeModel,
+  config: RunConfig,
+  { folder, signal, capture }: StartContext,
+  statusFolder?: string,
+): Promise<RunningSystem> {
+  const cluster = await startCluster({
+    nodes: rosterOf(model, config.options, config.nodes).all.length,
+    program: referenceProgram({ program: await processProgram('node'), model, config, statusFolder }),
+    folder,
+    seed: config.seed,
+    signal,
+    capture,
+    ...linkOptions(config),
+    ...(config.sandbox === true && { sandbox: sandboxFor(folder, nodeLimits) }),
+  });
+  return { cluster, connect: () => clientOf(config.options), close: () => cluster.close() };
+}
+
+/** The nodes record their statuses, in a folder that lasts as long as the cluster. */
+async function startRecording(
+  model: NodeModel,
+  config: RunConfig,
+  context: StartContext,
+): Promise<RunningSystem> {
+  const folder = resolve(context.folder, 'statuses');
+  const { fronts } = rosterOf(model, config.options, config.nodes);
+  const remove = (): void => rmSync(folder, { recursive: true, force: true });
+  try {
+    createStatusFolder(folder);
+    const system = await start(model, config, context, folder);
+    return {
+      ...system,
+      checkInvariants: (startedNs) => checkStatuses({ folder, model, fronts }, startedNs),
+      close: () => system.close().finally(remove),
+    };
+  } catch (error) {
+    remove();
+    throw error;
+  }
 }
 
 function stateOf({ describe }: NodeModel): StateSource {
