@@ -1,13 +1,16 @@
 /** Suggestions for mistyped names. */
 
+/** A word before a whole name, as in `cas-register`, counts as more than two typing errors, and less than three. */
+const qualifierDistance = 2.5;
+
 /** The candidate closest to a mistyped word, or null if all differ in more than a third of their letters. */
 export function closest(typed: string, candidates: readonly string[]): string | null {
   let best: { candidate: string; distance: number } | null = null;
   for (const candidate of candidates) {
-    const distance = editDistance(typed.toLowerCase(), candidate.toLowerCase());
+    const edits = editDistance(typed.toLowerCase(), candidate.toLowerCase());
+    const distance = typed.endsWith(`-${candidate}`) ? Math.min(edits, qualifierDistance) : edits;
     const distanceMax = Math.max(1, Math.floor(Math.max(typed.length, candidate.length) / 3));
-    if (distance <= distanceMax && (best === null || distance < best.distance))
-      best = { candidate, distance };
+    if (edits <= distanceMax && (best === null || distance < best.distance)) best = { candidate, distance };
   }
   return best?.candidate ?? null;
 }
