@@ -43,8 +43,7 @@ const retentionMs = 24 * 3600 * 1000;
  * @returns {Promise<string>}
  */
 export async function cached({ what, folders, root = projectRoot }, make) {
-  // Inside node_modules, so that package imports resolve from there.
-  const cache = join(root, 'node_modules', '.cache', 'ordeal', 'compiled');
+  const cache = cacheIn(root);
   const folder = join(cache, fingerprint(what, folders, root));
   if (existsSync(folder)) return isReadable(folder) ? markUsed(folder) : makeTemporary(root, make);
   let staging;
@@ -70,6 +69,14 @@ export async function cached({ what, folders, root = projectRoot }, make) {
     rmSync(staging, { recursive: true, force: true });
   }
   return folder;
+}
+
+/**
+ * Inside node_modules, so that package imports resolve from there.
+ * @param {string} root
+ */
+export function cacheIn(root) {
+  return join(root, 'node_modules', '.cache', 'ordeal', 'compiled');
 }
 
 /**

@@ -23,6 +23,7 @@ export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
  * @property {readonly string[]} folders the folders that contain the entries and their imports
  * @property {'esm' | 'cjs'} [format] modules with shared chunks, or single-file programs that include their packages
  * @property {string} [root] defaults to this repository
+ * @property {() => void} [onStart] called if there is no current output, before the work begins
  */
 
 /**
@@ -30,9 +31,10 @@ export const sourceFolders = ['nodes', 'harness', 'workloads', 'reports'];
  * @param {Sources} sources
  * @returns {Promise<string>}
  */
-export function compiled({ entries, folders, format = 'esm', root = projectRoot }) {
+export function compiled({ entries, folders, format = 'esm', root = projectRoot, onStart }) {
   return cached({ what: [...entries, format], folders, root }, async (outdir) => {
     const { build } = await import('esbuild');
+    onStart?.();
     await build({
       ...settingsFor(format),
       absWorkingDir: root,

@@ -1,6 +1,7 @@
 /** Starts a compiled program: the prebuilt one in the package, or, in a checkout, one compiled from the sources. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import { delayOptimising, runProgram } from './program.js';
 
@@ -32,9 +33,25 @@ async function compiledProgram(name) {
   const isCheckout = existsSync(new URL('../cli/main.ts', import.meta.url));
   if (!isCheckout) return fileURLToPath(new URL(`../../dist/programs/${name}.cjs`, import.meta.url));
   const { compiled, sourceFolders } = await import('./compiled.js');
+  const { cacheIn, projectRoot } = await import('./cache.js');
+  const isCommand = name === 'main' || name === 'checkMain';
+  // Scripts may read stderr, so what they get must not change after every edit.
+  const isAnnounced = isatty(2) || (!existsSync(cacheIn(projectRoot)) && !process.argv.includes('--json'));
   const entries = Object.values(programs);
-  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs' }).catch(async (error) =>
-    (await import('./installed.js')).exitIfNotInstalled(error),
+  const notice = isCommand && isAnnounced ? { onStart: sayCompiling } : {};
+  const folder = await compiled({ entries, folders: sourceFolders, format: 'cjs', ...notice }).catch(
+    async (error) => (await import('./installed.js')).exitIfNotInstalled(error),
   );
   return join(folder, dirname(programs[name]), `${name}.cjs`);
+}
+
+/** The message catalogue and cli/language.ts are not compiled yet. */
+function sayCompiling() {
+  const flag = / --language[ =](\S+)/.exec(process.argv.join(' '))?.[1];
+  const isSpanish = (flag ?? process.env['ORDEAL_LANGUAGE']) === 'es';
+  const text = isSpanish
+    ? 'compilando Ordeal; los próximos arranques serán más rápidos'
+    : 'compiling Ordeal; later starts will be faster';
+  // If nobody reads stderr, the command goes on.
+  process.stderr.once('error', () => undefined).write(`${text}\n`);
 }
