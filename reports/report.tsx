@@ -116,11 +116,13 @@ export function renderPage(
         <Rounds view={view} />
         {story}
         <Violations view={view} leading={leading} anomalies={anomalies} faults={faults} />
+        {sections.overview && (
+          <Overview view={view} anomalies={anomalies} faults={faults} isOpen={!isViolated} />
+        )}
         {sections.nodes && <Nodes view={view} faults={faults} />}
         {isChecked && (
           <>
             <Explorer view={view} hasCycle={anomalies.some(({ anomaly }) => anomaly.dependencies?.length)} />
-            {hasTimeline && <Overview view={view} anomalies={anomalies} faults={faults} />}
             {slowest}
             <Checks view={view} anomalies={anomalies} />
           </>

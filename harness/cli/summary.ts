@@ -8,10 +8,12 @@ import type { Language } from '../contract/language.ts';
 import { localized } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
 import { challengeOutcome } from '../../reports/data/challenge.ts';
+import { testedLevels } from '../../reports/data/claim.ts';
 import { undoneText } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
+import { passHeadline } from '../../reports/story/pass.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { unreadNote } from '../../reports/data/unjudged.ts';
 import { failoverLines } from '../../reports/data/failover.ts';
@@ -34,14 +36,10 @@ export function summary(given: Results, explanation?: Explanation, language: Lan
   return `${marked(results.valid, legible(headline(results, explanation, language)))}\n${legible(lines.join('\n'))}`;
 }
 
-function headline(
-  { valid, operations, gaps = [] }: Results,
-  explanation: Explanation | undefined,
-  language: Language,
-): string {
+function headline(results: Results, explanation: Explanation | undefined, language: Language): string {
   const sentences = languages[language];
-  const { ok, fail, info } = operations;
-  if (valid === true) return sentences.headline.clean(ok + fail + info);
+  const { valid, gaps = [] } = results;
+  if (valid === true) return passHeadline(results, language);
   return valid === false
     ? (explanation?.headline ?? sentences.headline.violated())
     : sentences.headline.unknown(gaps[0]?.text);
@@ -77,7 +75,7 @@ function violationLines(
   language: Language,
 ): string[] {
   const words = summaryWords[language];
-  const { reasons, figures, guarantee } = results;
+  const { reasons, figures } = results;
   const { checkers = [], others = 0 } = explanation ?? {};
   const also = decidingChecks(results, false).filter((name) => !checkers.includes(name));
   const lost = figures?.lost ?? 0;
@@ -93,36 +91,43 @@ function violationLines(
     // The steps of a directed test already name its faults.
     ...('expectations' in results.checkers ? [] : faultLines(results, language)),
     ...failoverLines(results, language),
-    ...(guarantee.strongestHeld.length > 0
-      ? [`  ${sharedWords[language].strongestHeld}: ${guarantee.strongestHeld.join(', ')}`]
-      : []),
   ];
 }
 
 /** Without a violation, the summary shows how much was tested. */
 function measurementLines(results: Results, language: Language): string[] {
   const words = summaryWords[language];
-  const { valid, reasons, workload, operations, untriedFaults = [] } = results;
+  const { valid, reasons, workload, untriedFaults = [] } = results;
   const gaps = (results.gaps ?? []).map(({ text }) => text);
   // The first gap is in the headline.
   const unknown =
     valid === true
       ? []
       : [...gaps.slice(1).map((text) => `  ${text}`), ...unknownLines(results, language, gaps)];
-  const outcomes = (['ok', 'fail', 'info'] as const).map(
-    (name) => `${words.count(operations[name])} ${name}`,
-  );
   return [
     ...(unknown.length + gaps.length > 0 || valid === true
       ? unknown
       : reasons.map((reason) => `  ${reason}`)),
-    `  ${systemName(results)}, ${workload}: ${outcomes.join(', ')}`,
+    `  ${systemName(results)}, ${workload}: ${outcomesText(results, language)}`,
     ...heldLines(results, language),
     ...metricLines(results, language),
     ...faultLines(results, language),
     ...failoverLines(results, language),
     ...(untriedFaults.length > 0 ? [`  ${words.untried}: --faults ${untriedFaults.join(',')}`] : []),
   ];
+}
+
+function outcomesText(
+  { operations: { ok, fail, info }, mismatches = 0 }: Results,
+  language: Language,
+): string {
+  const { count, mismatch } = summaryWords[language];
+  return [
+    `${count(ok)} ok`,
+    ...(mismatches > 0 ? [`${count(mismatches)} ${mismatch}`] : []),
+    `${count(fail - mismatches)} fail`,
+    `${count(info)} info`,
+  ].join(', ');
 }
 
 /** The checks with this result, apart from measurements and guarantees that the run does not require. */
@@ -148,23 +153,23 @@ function systemName({ submission, model, system }: Results): string {
   return submission === undefined ? model : `${visible(submission)} (${model})`;
 }
 
-/** The checks that passed, the guarantees that they stand in for, and the strongest guarantee if it differs. */
+/** The checks that passed, unless the headline says it all, and the guarantees that they stand in for. */
 function heldLines(results: Results, language: Language): string[] {
   const words = summaryWords[language];
   const { valid, guarantee } = results;
-  const { judged, instead = {}, strongestHeld } = guarantee;
+  const { instead = {} } = guarantee;
+  const judged = testedLevels(guarantee.judged);
   const held = new Set<string>([...judged, ...Object.values(instead).flat()]);
   // A user's test may have checkers and no guarantee.
   if (held.size === 0) for (const name of decidingChecks(results, true)) if (name !== 'stats') held.add(name);
   const partial = Object.entries(instead).flatMap(([level, checks]) => (checks.length > 0 ? [level] : []));
-  const scope = partial.length === 0 ? '' : ` (${words.onlyInPart(partial.join(', '))})`;
-  const isStronger = strongestHeld.some((level) => !judged.includes(level));
+  const scope = partial.length === 0 ? '' : ` (${words.onlyInPart(testedLevels(partial).join(', '))})`;
+  const isInHeadline = judged.length === 1 && partial.length === 0;
   return [
-    ...(valid === true ? [`  ${words.held}: ${[...held].join(', ')}${scope}`] : []),
+    ...(valid === true && !isInHeadline ? [`  ${words.held}: ${[...held].join(', ')}${scope}`] : []),
     ...(valid === true && results.invariants
       ? [`  ${sharedWords[language].invariants}: ${results.invariants.join(', ')}`]
       : []),
-    ...(isStronger ? [`  ${sharedWords[language].strongestHeld}: ${strongestHeld.join(', ')}`] : []),
   ];
 }
 
@@ -217,17 +222,16 @@ function trafficLines({ traffic }: Results, language: Language): string[] {
 
 function faultLines({ faults, valid }: Results, language: Language): string[] {
   const words = summaryWords[language];
-  const counts = Object.entries(faults).map(([name, report]) => {
-    const { injected, leaderHit, leaderUnknown, undoneBytes, writes } = report;
-    const notes = [
-      ...(leaderHit > 0 ? [`${words.leaderHit} ${leaderHit}×`] : []),
-      ...(leaderUnknown === undefined ? [] : [`${words.leaderUnknown} ${leaderUnknown}×`]),
-      // A violation has a line of its own for this.
-      ...(undoneBytes === undefined || valid === false ? [] : [undoneText(undoneBytes, writes, language)]),
-    ];
-    return `${name} ${injected}×${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
+  const kinds = Object.entries(faults).map(([name, { injected, undoneBytes, writes }]) => {
+    // A violation has a line of its own for this.
+    const hasNote = undoneBytes !== undefined && valid !== false;
+    return `${name} ${injected}×${hasNote ? ` (${undoneText(undoneBytes, writes, language)})` : ''}`;
   });
-  return counts.length > 0 ? [`  ${words.faults}: ${counts.join(', ')}`] : [];
+  const aims = (['leaderHit', 'leaderUnknown'] as const).flatMap((aim) => {
+    const total = Object.values(faults).reduce((sum, report) => sum + (report[aim] ?? 0), 0);
+    return total > 0 ? [`${words[aim]} ${total}×`] : [];
+  });
+  return kinds.length > 0 ? [`  ${words.faults}: ${[kinds.join(', '), ...aims].join('; ')}`] : [];
 }
 
 /** The limits of the verdict: a claim that failed although the selected guarantee held, and what was not checked. */

@@ -10,6 +10,7 @@ import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { Client, routeName, type ClientPort, type ClientResult } from './client.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { foundAnotherValue } from '../contract/operationError.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { exhausted, stagger, type Generator } from '../generator/index.ts';
 import { Interpreter, type Completion, type Dispatch } from '../generator/interpreter.ts';
@@ -84,6 +85,7 @@ export class ClientPool {
   /** Names of the read-only operations. */
   private readonly observers: readonly string[];
   private readonly counts = { ok: 0, fail: 0, info: 0 };
+  private mismatches = 0;
   private readonly latencies = new LatencyWindow();
   readonly service: Service;
   /** Keys touched by multi-key operations. */
@@ -219,9 +221,10 @@ export class ClientPool {
     this.options.record({ ...op, index: op.index - this.diverted });
   }
 
-  view(nowNs: number): Pick<RunView, 'operations' | 'latencyMs'> {
+  view(nowNs: number): Pick<RunView, 'operations' | 'mismatches' | 'latencyMs'> {
     return {
       operations: { ...this.counts, open: this.busy },
+      mismatches: this.mismatches,
       latencyMs: this.latencies.quantiles(nowNs),
     };
   }
@@ -359,6 +362,7 @@ export class ClientPool {
       if (type === 'ok') this.latencies.add((nowNs - thread.sinceNs) / 1e6, nowNs);
     }
     const op = this.interpreter.complete(dispatch.thread, completion, nowNs);
+    if (isRecorded && foundAnotherValue(op)) this.mismatches++;
     this.spared?.observe(op);
     this.record(op);
     if (invocation.endsSession === true || mustEndSession || type === 'info') thread.client.endSession();

@@ -3,6 +3,7 @@
  * the response. The tags are part of the stored format and never change. What follows a code is free text. Grading
  * searches it for a program's complaints about the machine or the toolchain (harness/grading/blame).
  */
+import type { Op } from './event.ts';
 
 /** The errors that have no status. */
 export type ClientError =
@@ -83,4 +84,18 @@ export function isUnanswered(stored: string | undefined): boolean {
 export function isCrashSymptom(stored: string | undefined): boolean {
   const { code } = decodeError(stored);
   return code === 'broken' || code === 'thrown' || hasStatus(stored, 500);
+}
+
+/**
+ * Whether this event completes a cas that found another value. Jepsen records that without an error, and Maelstrom with
+ * the name of its code.
+ */
+export function foundAnotherValue({ type, f, error }: Op): boolean {
+  if (type !== 'fail' || f !== 'cas') return false;
+  return (
+    error === undefined ||
+    hasStatus(error, 409, 412) ||
+    error === returnedFalse('cas') ||
+    error.includes('precondition-failed')
+  );
 }

@@ -218,6 +218,8 @@ export interface Results extends Coded {
   /** The names of the checkers that decide `valid`. Absent in older results. */
   readonly deciding?: readonly string[];
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
+  /** How many of the `fail` operations are a cas that found another value. Absent if none is, and in older results. */
+  readonly mismatches?: number;
   readonly figures?: RunMetrics;
   readonly faults: Readonly<Record<string, FaultReport>>;
   /** For a database or a user's test that passed: the faults that it could have had, and did not. */

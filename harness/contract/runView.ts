@@ -29,6 +29,8 @@ export interface RunView extends Coded {
     readonly info: number;
     readonly open: number;
   };
+  /** How many of the `fail` operations are a cas that found another value. */
+  readonly mismatches?: number;
   /** Latency of `ok` operations in the last one to two seconds, or null if there were none. */
   readonly latencyMs: { readonly p50: number; readonly p99: number } | null;
   readonly activeFaults: readonly ActiveFault[];

@@ -8,6 +8,7 @@ import { outcomesOf } from '../checkers/stats.ts';
 import { discardWarnings } from '../client/discarded.ts';
 import type { Op } from '../contract/event.ts';
 import { distinct, message, phrase, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { foundAnotherValue } from '../contract/operationError.ts';
 import type { FaultReport, Ledger, Results } from '../contract/results.ts';
 import { describeTarget } from '../contract/target.ts';
 import type { Validity, Verdict } from '../contract/verdict.ts';
@@ -100,6 +101,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const faults = confirmedReports(input.faults, plan.ledger);
   const events = faultEventsIn(input.history);
   const failover = failoverReport(input, events);
+  const mismatches = input.history.filter(foundAnotherValue).length;
   const results: Results = withCoded({
     valid,
     reasons:
@@ -127,6 +129,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     checkers: Object.fromEntries(checkers),
     deciding,
     operations: outcomesOf(history),
+    ...(mismatches > 0 && { mismatches }),
     figures: metricsOf({ history, spec, held, checkers }),
     faults,
     ...(failover && { failover }),

@@ -11,3 +11,12 @@ export function applicableClaim(guarantee: Results['guarantee']): readonly Guara
   );
   return applicable.length > 0 ? applicable : claimed;
 }
+
+/**
+ * The levels that a run has tested, of those that it checked. Linearizability is checked only where each operation touches
+ * one object. Strict serializability then adds nothing, and says nothing about transactions.
+ */
+export function testedLevels<Level extends string>(checked: readonly Level[]): readonly Level[] {
+  const isSingleObject = checked.some((level) => level === 'linearizable');
+  return checked.filter((level) => !(isSingleObject && level === 'strict-serializable'));
+}

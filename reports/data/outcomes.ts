@@ -3,20 +3,12 @@ import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { phraseIn } from '../../harness/contract/messages/index.ts';
 import { storedPhrase } from '../../harness/contract/messages/stored.ts';
-import { hasStatus, returnedFalse } from '../../harness/contract/operationError.ts';
+import { foundAnotherValue } from '../../harness/contract/operationError.ts';
 
 export type ShownOutcome = 'ok' | 'mismatch' | 'fail' | 'info' | 'open';
 
-/** Jepsen records a mismatch without an error, and Maelstrom with the name of its code. */
-export function isMismatch({ invocation, completion }: Operation): boolean {
-  if (completion?.type !== 'fail' || invocation.f !== 'cas') return false;
-  const { error } = completion;
-  return (
-    error === undefined ||
-    hasStatus(error, 409, 412) ||
-    error === returnedFalse('cas') ||
-    error.includes('precondition-failed')
-  );
+export function isMismatch({ completion }: Operation): boolean {
+  return completion ? foundAnotherValue(completion) : false;
 }
 
 export function shownOutcomeOf({

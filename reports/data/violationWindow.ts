@@ -50,6 +50,14 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   return { shown, offending, culprit: isMutual(anomaly) ? undefined : culprit, ofKey };
 }
 
+/** The window without the operations that only give context. */
+export function decidingPart(window: ViolationWindow, found: FoundAnomaly): ViolationWindow {
+  const { witness } = found.diagnosis;
+  const deciding = new Set(witness.kind === 'other' ? found.offending : mentionedIn(found));
+  if (witness.kind === 'stale' && witness.overwritten) deciding.add(witness.overwritten.operation);
+  return { ...window, shown: window.shown.filter((one) => deciding.has(one)) };
+}
+
 /** Whether the operations contradict each other, so that none of them is marked as the incorrect one. */
 export function isMutual({ dependencies }: Anomaly): boolean {
   return dependencies !== undefined;

@@ -8,9 +8,9 @@ import { useWords } from './language.ts';
 const english = {
   story: 'Messages',
   violations: 'Violations',
+  overview: 'Timeline',
   nodes: 'Nodes',
   history: 'History',
-  overview: 'Timeline',
   checks: 'Checks',
   faults: 'Faults',
   logs: 'Logs',

@@ -20,10 +20,12 @@ export function Overview({
   view,
   anomalies,
   faults,
+  isOpen,
 }: {
   readonly view: HistoryView;
   readonly anomalies: readonly FoundAnomaly[];
   readonly faults: ReadonlyMap<string, FaultPlot>;
+  readonly isOpen: boolean;
 }): JSX.Element {
   const words = useWords(plotWords);
   const violationsNs = anomalies.flatMap(({ timeNs }) => (timeNs === null ? [] : [timeNs])).slice(0, 100);
@@ -31,10 +33,8 @@ export function Overview({
   const windows = windowsOf(view.operations, view.endNs);
   const kept = new Set(anomalies.slice(0, 50).flatMap(({ offending }) => offending));
   return (
-    <Panel id="overview" title={words.title} gist={words.gist}>
-      <p class="note zoom-note" id="zoom-note" hidden>
-        {words.zoom}
-      </p>
+    <Panel id="overview" title={words.title} gist={words.gist} isOpen={isOpen}>
+      <p class="note narrow">{words.scroll}</p>
       <div class="scroll" tabindex={0} role="group" aria-label={words.plots}>
         <div class="stack" id="stack">
           <FaultBands stage={stage} />
@@ -45,6 +45,9 @@ export function Overview({
           <TimeAxis stage={stage} />
         </div>
       </div>
+      <p class="note zoom-note" id="zoom-note" hidden>
+        {words.zoom}
+      </p>
     </Panel>
   );
 }

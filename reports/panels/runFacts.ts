@@ -2,7 +2,7 @@
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
-import { applicableClaim } from '../data/claim.ts';
+import { applicableClaim, testedLevels } from '../data/claim.ts';
 import { failoverFacts } from '../data/failover.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { count, listed } from '../data/format.ts';
@@ -64,30 +64,37 @@ export function runFacts(view: ReportView): FactProps[] {
 }
 
 /** The guarantees that were checked, plus the substitute checkers for guarantees that this workload cannot check. */
-function checksOf({ results }: HistoryView): readonly string[] {
-  const { judged, instead = {} } = results.guarantee;
+function checksOf({ judged, instead = {} }: Results['guarantee']): readonly string[] {
   return [...new Set([...judged, ...Object.values(instead).flat()])];
 }
 
-/** The checked guarantees, the guarantees that held, and the run's metrics. An unchecked claim comes last. */
+/** The checked guarantees, the claim and the run's metrics. An unchecked claim comes last. */
 export function verdictFacts(view: HistoryView, isRun: boolean): readonly FactProps[] {
   const { language = 'en' } = view;
   const words = texts[language];
-  const { guarantee } = view.results;
-  const { claimHeld, strongestHeld } = guarantee;
+  const guarantee = shownGuarantee(view.results);
+  const { claimHeld } = guarantee;
   const claim = claimFact(guarantee, language);
-  const checked = { name: words.against, value: listed(checksOf(view), language) || words.ownChecks };
-  const strongest = { name: words.strongest, value: listed(strongestHeld, language) };
+  const checked = { name: words.against, value: listed(checksOf(guarantee), language) || words.ownChecks };
   const isChecked = claimHeld !== null;
   return [
     ...(checked.value === claim.value ? [] : [checked]),
     ...(isRun && isChecked ? [claim] : []),
-    ...(strongestHeld.length === 0 || strongest.value === checked.value ? [] : [strongest]),
     ...metricsOf(view),
     ...failoverFacts(view.results, language),
     ...trafficFacts(view.results, language),
     ...(isChecked ? [] : [claim]),
   ];
+}
+
+/** A pass leaves out the levels that it checked without testing them. */
+function shownGuarantee({ valid, guarantee }: HistoryView['results']): Results['guarantee'] {
+  if (valid !== true) return guarantee;
+  const judged = testedLevels(guarantee.judged);
+  const claimed = guarantee.claimed.filter(
+    (level) => judged.includes(level) || !guarantee.judged.includes(level),
+  );
+  return { ...guarantee, judged, claimed };
 }
 
 function claimFact(guarantee: Results['guarantee'], language: Language): FactProps {

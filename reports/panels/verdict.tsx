@@ -4,12 +4,14 @@ import { renderToString } from 'preact-render-to-string';
 import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { stallKind } from '../../harness/contract/results.ts';
+import { testedLevels } from '../data/claim.ts';
 import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
 import { invariantName } from '../story/invariantNames.ts';
 import { languages } from '../story/languages.ts';
+import { passHeadline } from '../story/pass.ts';
 import { Advice } from './advice.tsx';
 import { Fact, type FactProps } from './fact.tsx';
 import { Challenge } from './traffic.tsx';
@@ -144,7 +146,6 @@ export function VerdictHeader({
 export function headline({ view: { results, language = 'en' }, explanation }: VerdictProps): string {
   const words = texts[language];
   const headlines = languages[language].headline;
-  const { ok, fail, info } = results.operations;
   if (explanation) return visible(explanation.headline);
   const failure = results.internalFailure;
   if (failure?.kind === stallKind) return words.stalled;
@@ -154,7 +155,7 @@ export function headline({ view: { results, language = 'en' }, explanation }: Ve
         ? `${failure.node} ${words.crashed}`
         : `${words.invariant}: ${invariantName(failure.kind, language)}`,
     );
-  if (results.valid === true) return capitalised(headlines.clean(ok + fail + info));
+  if (results.valid === true) return capitalised(visible(passHeadline(results, language)));
   if (results.valid === false) return capitalised(headlines.violated());
   if (results.problem) return capitalised(headlines.unchecked());
   const [gap] = results.gaps ?? [];
@@ -179,7 +180,9 @@ function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean
   if (results.valid !== true) return reasons.join(' ') || verdictWord(results.valid, language);
   const { judged, held } = results.guarantee;
   const levels = listed(
-    judged.filter((level) => held.includes(level)).map((level) => visible(level)),
+    testedLevels(judged)
+      .filter((level) => held.includes(level))
+      .map((level) => visible(level)),
     language,
   );
   const passed = levels === '' ? words.passedAll : `${words.passed} ${levels}`;

@@ -1,20 +1,27 @@
-/** Plots when each fault was active: one row per fault and one band per schedule entry, labelled with its target. */
+/** Plots when each fault was active: one band per schedule entry, in the rows of its kind, labelled with its target. */
 import type { JSX } from 'preact';
 import type { Band } from '../data/bands.ts';
 import { faultName } from '../data/faultNames.ts';
 import { atSeconds, duration } from '../data/format.ts';
 import { left, EventLines, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
 
-const rowHeight = 30;
+const rowHeight = 22;
 const headroom = 22;
+/** Bands that overlap by no more than this, in plot units, look consecutive. */
+const overlapMax = 2;
+/** Further bands that overlap share the last row. */
+const rowsPerKindMax = 4;
 
 export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | null {
-  const rows = [...stage.faults.values()].filter(({ name }) =>
+  const kinds = [...stage.faults.values()].filter(({ name }) =>
     stage.view.bands.some(({ fault }) => fault === name),
   );
-  if (rows.length === 0) return null;
+  if (kinds.length === 0) return null;
+  const rows = kinds.flatMap((kind) =>
+    rowsOf(stage, kind.name).map((bands, at) => ({ ...kind, bands, label: at === 0 ? kind.label : '' })),
+  );
   const height = rows.length * rowHeight;
-  const description = `${stage.words.faults(stage.view.bands.length)}: ${rows
+  const description = `${stage.words.faults(stage.view.bands.length)}: ${kinds
     .map(({ name, label }) => `${label} ${stage.view.bands.filter(({ fault }) => fault === name).length}×`)
     .join(', ')}.`;
   return (
@@ -35,20 +42,20 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
         <Zoomed height={height}>
           <EventLines stage={stage} height={height} />
           {rows.map((row, at) => (
-            <g key={row.name} fill={`url(#${row.patternId})`} stroke={row.color}>
-              {bandsOfRow(stage, row.name).map((band) => (
-                <BandShape key={band.index} stage={stage} band={band} y={at * rowHeight + 4} />
+            <g key={at} fill={`url(#${row.patternId})`} stroke={row.color}>
+              {row.bands.map((band) => (
+                <BandShape key={band.index} stage={stage} band={band} y={at * rowHeight + 2} />
               ))}
             </g>
           ))}
         </Zoomed>
         {rows.map((row, at) => (
-          <g key={row.name}>
-            <text class="tick" x={-8} y={at * rowHeight + 19} text-anchor="end">
+          <g key={at}>
+            <text class="tick" x={-8} y={at * rowHeight + 15} text-anchor="end">
               {row.label}
             </text>
-            {bandsOfRow(stage, row.name).map((band) => (
-              <BandLabel key={band.index} stage={stage} band={band} y={at * rowHeight + 19} />
+            {row.bands.map((band) => (
+              <BandLabel key={band.index} stage={stage} band={band} y={at * rowHeight + 15} />
             ))}
           </g>
         ))}
@@ -59,8 +66,16 @@ export function FaultBands({ stage }: { readonly stage: Stage }): JSX.Element | 
   );
 }
 
-function bandsOfRow(stage: Stage, fault: string): readonly Band[] {
-  return stage.view.bands.filter((band) => band.fault === fault);
+/** Puts each band of a kind in the first row where it hides no other. */
+function rowsOf({ view, x }: Stage, kind: string): readonly (readonly Band[])[] {
+  const rows: Band[][] = [];
+  for (const band of view.bands.filter(({ fault }) => fault === kind)) {
+    const free = rows.find((row) => x(row.at(-1)!.toNs) - x(band.fromNs) <= overlapMax);
+    const row = free ?? rows[rowsPerKindMax - 1];
+    if (row) row.push(band);
+    else rows.push([band]);
+  }
+  return rows;
 }
 
 interface BandProps {
@@ -78,7 +93,7 @@ function BandShape({ stage, band, y }: BandProps): JSX.Element {
       x={round(x)}
       y={y}
       width={round(Math.max(2, stage.x(band.toNs) - x))}
-      height={rowHeight - 8}
+      height={rowHeight - 4}
       vector-effect="non-scaling-stroke"
     >
       <title>{`${faultName(band.fault, language)} ${span} (${duration(band.toNs - band.fromNs, language)}): ${band.detail}`}</title>

@@ -12,6 +12,7 @@ const english = {
     `${shown} of ${all} operations, one lane per process; these are enough to prove the violation.`,
   surroundings: (shown: number, outlined: number) =>
     `${shown} operations, one lane per process; the ${outlined} outlined ones prove the violation.`,
+  onlyDeciding: 'Only the deciding operations are drawn. A wider window shows the others.',
   culprit: 'The incorrect one is',
   event: (index: number, operation: string, client: string) => `event ${index}: ${operation} by ${client}`,
   from: (timeNs: number) => `from ${atSeconds(timeNs)}`,
@@ -35,6 +36,7 @@ export const laneWords: ByLanguage<typeof english> = {
       `${shown} de ${all} operaciones, una fila por cliente. Bastan para demostrar la violación.`,
     surroundings: (shown, outlined) =>
       `${shown} operaciones, una fila por cliente; las ${outlined} con borde demuestran la violación.`,
+    onlyDeciding: 'Solo se dibujan las operaciones decisivas. Una ventana más ancha muestra las demás.',
     culprit: 'La operación incorrecta es',
     event: (index, operation, client) => `evento ${index}: ${operation}, del ${client}`,
     from: (timeNs) => `desde ${atSeconds(timeNs, 'es')}`,

@@ -40,6 +40,8 @@ const edge = 16;
 
 export interface LaneOptions {
   readonly widthMin: number;
+  /** Whether idle periods get no extra width. */
+  readonly isTight?: boolean;
   labelWidth(operation: TimedOperation): number;
   readonly barWidthMin: number;
   /** The operations whose lanes come first, in this order. */
@@ -64,7 +66,7 @@ export function layOut(operations: readonly TimedOperation[], options: LaneOptio
   let [x, timeNs] = [edge - gap, events[0]?.timeNs ?? 0];
   for (const { operation, kind, timeNs: eventNs } of events) {
     const lane = processOf(operation);
-    const wait = Math.min(gapMax, Math.max(gap, (eventNs - timeNs) / nsPerUnit));
+    const wait = options.isTight ? gap : Math.min(gapMax, Math.max(gap, (eventNs - timeNs) / nsPerUnit));
     const xMin = kind === 'start' ? free.get(lane) : (starts.get(operation) ?? 0) + options.barWidthMin;
     x = Math.max(x + wait, xMin ?? 0);
     timeNs = eventNs;

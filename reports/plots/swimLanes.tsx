@@ -13,7 +13,7 @@ import { atSeconds, duration } from '../data/format.ts';
 import { outcomeMeanings, shownOutcomeOf } from '../data/outcomes.ts';
 import { laneLabel, processWord, visible } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
-import { tagOf, type ViolationWindow } from '../data/violationWindow.ts';
+import { decidingPart, tagOf, type ViolationWindow } from '../data/violationWindow.ts';
 import { useLanguage } from '../page/language.ts';
 import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
 import { round } from './frame.tsx';
@@ -30,6 +30,9 @@ const barWidthMin = 18;
 const cycleBarWidthMin = 150;
 /** A diagram this wide is still legible when scaled down by a third. */
 const phoneWidthMax = 540;
+const phoneWidthMin = 380;
+
+type Screen = 'wide' | 'narrow';
 
 export interface SwimLanesProps {
   readonly view: HistoryView;
@@ -42,34 +45,34 @@ export interface SwimLanesProps {
   readonly noun?: string;
 }
 
-/**
- * A minimal counterexample gets a second layout for phones, but only if all of it fits, since a partial one proves
- * nothing.
- */
+/** A phone gets a second drawing: the whole minimal counterexample if that fits, or else its deciding operations. */
 export function SwimLanes(props: SwimLanesProps): JSX.Element {
-  const narrow = props.of === 'minimal' ? layoutOf(props, 0) : undefined;
-  const wide = layoutOf(props, drawingWidthMin);
-  if (narrow === undefined || leftMargin + narrow.width > phoneWidthMax)
-    return <Drawing {...props} layout={wide} />;
+  const { view, found, window, of } = props;
+  const wide = layoutOf(props, 'wide');
+  const narrow = [...(of === 'minimal' ? [window] : []), decidingPart(window, found)]
+    .map((part) => ({ window: part, layout: layoutOf({ ...props, window: part }, 'narrow') }))
+    .find(({ layout }) => layout.bars.length > 0 && leftMargin + layout.width <= phoneWidthMax);
+  if (narrow === undefined) return <Drawing {...props} layout={wide} />;
+  const isPartial = narrow.window.shown.length < window.shown.length;
+  const note = isPartial ? laneWords[view.language ?? 'en'].onlyDeciding : undefined;
   return (
     <>
       <Drawing {...props} layout={wide} screen="wide" />
-      <Drawing {...props} layout={narrow} screen="narrow" />
+      <Drawing {...props} {...narrow} screen="narrow" description={note} />
+      {isPartial && <p class="note narrow">{note}</p>}
     </>
   );
 }
 
-function layoutOf(
-  { view: { language = 'en' }, window, found }: SwimLanesProps,
-  widthMin: number,
-): LaneLayout {
+function layoutOf({ view: { language = 'en' }, window, found }: SwimLanesProps, screen: Screen): LaneLayout {
   const tagWidth = ({ index }: TimedOperation): number => (tagOf(found.anomaly, index) === '' ? 0 : 36);
   const first = (found.anomaly.dependencies ?? []).flatMap(({ from }) =>
     window.shown.filter(({ index }) => index === from),
   );
   return layOut(window.shown, {
     first,
-    widthMin,
+    widthMin: screen === 'wide' ? drawingWidthMin : phoneWidthMin - leftMargin,
+    isTight: screen === 'narrow',
     labelWidth: (one) => labelWidth(one, language) + tagWidth(one),
     barWidthMin: first.length > 0 ? cycleBarWidthMin : barWidthMin,
   });
@@ -78,7 +81,9 @@ function layoutOf(
 interface DrawingProps extends SwimLanesProps {
   readonly layout: LaneLayout;
   /** Restricts the drawing to wide or narrow screens. By default it is shown on both. */
-  readonly screen?: 'wide' | 'narrow';
+  readonly screen?: Screen;
+  /** For screen readers, if the drawing leaves operations out. */
+  readonly description?: string | undefined;
 }
 
 function Drawing(props: DrawingProps): JSX.Element {
@@ -108,7 +113,8 @@ function Drawing(props: DrawingProps): JSX.Element {
       >
         <title id={`${id}-t`}>{`${words.title[of]} ${found.number}`}</title>
         <desc id={`${id}-d`}>
-          {isMinimal ? words.minimal(window.shown.length, window.ofKey) : descriptionOf(window, language)}
+          {props.description ??
+            (isMinimal ? words.minimal(window.shown.length, window.ofKey) : descriptionOf(window, language))}
         </desc>
         <g transform={`translate(${leftMargin} 0)`}>
           {isTimed && <Times layout={layout} window={window} height={height} />}
@@ -123,7 +129,7 @@ function Drawing(props: DrawingProps): JSX.Element {
               />
             ))}
             <Dependencies layout={layout} found={found} />
-            {!isMinimal && <LegalOrder layout={layout} found={found} />}
+            {!isMinimal && screen !== 'narrow' && <LegalOrder layout={layout} found={found} />}
           </g>
         </g>
         <Names

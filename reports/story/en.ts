@@ -2,7 +2,7 @@
 import type { Json } from '../../harness/base/json.ts';
 import type { Band } from '../data/bands.ts';
 import { describeOperation, describeRequest, valueInWords } from '../data/describe.ts';
-import { listed, plural } from '../data/format.ts';
+import { capitalised, listed, plural } from '../data/format.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { causesEn } from './causesEn.ts';
@@ -182,7 +182,8 @@ export const en: Sentences = {
   anomalyName: (name) => name,
   other: (_, explanation) => explanation,
   headline: {
-    clean: (operations) => `no violation found in ${plural(operations, 'operation')}`,
+    clean: (operations, guarantees) =>
+      `${guarantees.length === 0 ? '' : `${capitalised(listed(guarantees))}: `}no violation found in ${plural(operations, 'operation')}`,
     unknown: (why) => (why === undefined ? 'verdict unknown' : `verdict unknown: ${why}`),
     unchecked: () => 'could not be tested',
     violated: () => 'violation found',

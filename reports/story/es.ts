@@ -226,7 +226,8 @@ export const es: Sentences = {
   anomalyName: (name) => anomalyNames[name],
   other: otherAnomaly,
   headline: {
-    clean: (operations) => `ninguna violación en ${operations} operaciones`,
+    clean: (operations, guarantees) =>
+      `${guarantees.length === 0 ? '' : `Cumple ${listed(guarantees)}: `}ninguna violación en ${operations} operaciones`,
     unknown: (why) => (why === undefined ? 'resultado desconocido' : `resultado desconocido: ${why}`),
     unchecked: () => 'no se pudo probar',
     violated: () => 'se encontró una violación',

@@ -80,7 +80,7 @@ export interface Sentences {
   readonly language: Language;
   readonly anomalyName: (name: WitnessName) => string;
   readonly headline: {
-    readonly clean: (operations: number) => string;
+    readonly clean: (operations: number, guarantees: readonly string[]) => string;
     readonly unknown: (why?: string) => string;
     /** For a program that did not start, or did not understand the requests. */
     readonly unchecked: () => string;

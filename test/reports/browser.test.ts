@@ -97,7 +97,7 @@ describe('a page in a browser', () => {
       assert.deepEqual(await page.evaluate(beyond), [0, 0, 0, 0]);
     });
 
-    it('keeps the lane labels in view when a diagram scrolls', async () => {
+    it('draws the deciding operations on a phone, and keeps the lane labels in view when a diagram scrolls', async () => {
       const anomalies = small.results.checkers['linearizable']?.anomalies.map((one) => ({
         ...one,
         minimal: [],
@@ -106,6 +106,14 @@ describe('a page in a browser', () => {
       const { page } = await open(renderReport({ ...small, results: { ...small.results, checkers } }), {
         width: 400,
       });
+      const drawn = '#counterexample .narrow .bar';
+      assert.ok(await page.isVisible(`${drawn}.culprit`));
+      assert.equal(await page.locator(drawn).count(), 3, 'the read and both writes');
+      for (const bar of await page.locator(drawn).all()) {
+        const box = await bar.boundingBox();
+        assert.ok(box && box.x >= 0 && box.x + box.width <= 400);
+      }
+      await page.setViewportSize({ width: 700, height: 1200 });
       const places = `[120, 0].flatMap((scrolled) => {
         const names = document.querySelector('.lane-names'), scroll = names.closest('.scroll');
         scroll.scrollLeft = scrolled;

@@ -29,7 +29,7 @@ describe('the report of a run', () => {
 
   it('never calls a run correct', () => {
     for (const run of [valid, invalid, empty]) assert.doesNotMatch(renderReport(run), /\bcorrect\b/i);
-    assert.match(renderReport(valid), /<h1>No violation found in \d+ operations<\/h1>/);
+    assert.match(renderReport(valid), /<h1>Linearizable: no violation found in \d+ operations<\/h1>/);
   });
 
   it('names the checked guarantee that is violated, and shows the repro command', () => {
@@ -178,6 +178,38 @@ describe('the report of a run', () => {
     assert.ok(withError('421 n1 does not lead').includes(`<b>${fail}</b> failed`));
   });
 
+  it('opens the timeline right under a pass, and leaves it folded under a violation', () => {
+    assert.match(renderReport(valid), /<\/header><section id="overview" class="panel"><details open>/);
+    assert.match(renderReport(invalid), /<section id="overview" class="panel"><details>/);
+  });
+
+  it('gives faults of one kind separate rows only where they overlap', () => {
+    const events = [
+      ['start', 1],
+      ['start', 2],
+      ['stop', 1],
+      ['start', 3],
+      ['stop', 2],
+      ['stop', 3],
+    ] as const;
+    const faults = events.map(([verb, entry], at) => ({
+      process: 'nemesis' as const,
+      type: 'info' as const,
+      f: `${verb}-pause`,
+      value: { entry, nodes: [`n${entry}`] },
+      timeNs: at * 5e8,
+    }));
+    const history = [...valid.history.filter(({ process }) => process !== 'nemesis'), ...faults]
+      .sort((a, b) => a.timeNs - b.timeNs)
+      .map((op, index) => ({ ...op, index }));
+    const labels = renderReport({ ...valid, history }).matchAll(
+      /class="band-label" x="[^"]+" y="(\d+)"[^>]*data-short="(n\d)"/g,
+    );
+    const rows = new Map([...labels].map(([, y, node]) => [node, y]));
+    assert.notEqual(rows.get('n1'), rows.get('n2'));
+    assert.equal(rows.get('n1'), rows.get('n3'));
+  });
+
   it('draws only the minimal counterexample, if there is one', () => {
     const html = renderReport(invalid);
     const [, minimal = ''] =
@@ -190,7 +222,7 @@ describe('the report of a run', () => {
     const without = { linearizable: { valid: false as const, anomalies, stats: {} } };
     const plain = renderReport({ ...invalid, results: { ...invalid.results, checkers: without } });
     assert.doesNotMatch(plain, /Minimal counterexample/);
-    assert.equal(plain.match(/class="bar ok offending culprit"/g)?.length, 1);
+    assert.equal(plain.match(/class="bar ok offending culprit"/g)?.length, 2, 'wide and narrow');
     assert.ok((plain.match(/class="bar ok offending"/g)?.length ?? 0) >= 1);
   });
 

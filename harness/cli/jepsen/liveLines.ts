@@ -64,7 +64,8 @@ export function renderLive(state: LiveState, columns: number, paint: Paint = pla
 export function progressText({ view, rates, language }: LiveState): string {
   const words = jepsenWords[language];
   const { count } = summaryWords[language];
-  const { operations, latencyMs, activeFaults } = view;
+  const { latencyMs, activeFaults } = view;
+  const operations = shownCounts(view);
   const latency = latencyMs ? `; p50 ${milliseconds(latencyMs.p50)}, p99 ${milliseconds(latencyMs.p99)}` : '';
   const faults = activeFaults.map(({ description }) => visible(description, 80));
   const active = faults.length === 0 ? '' : `; ${words.active(faults)}`;
@@ -72,6 +73,11 @@ export function progressText({ view, rates, language }: LiveState): string {
     `${words.phaseName(view.phase)}: ${count(operations.ok)} ok (${count(rates.ok)}/s), ${count(operations.fail)} fail, ` +
     `${count(operations.info)} info${latency}${active}`
   );
+}
+
+/** A cas that found another value is no failure. Only the summary has room to count it. */
+export function shownCounts({ operations, mismatches = 0 }: RunView): RunView['operations'] {
+  return { ...operations, fail: operations.fail - mismatches };
 }
 
 /** `leader n3 (term 7)`. */
@@ -112,7 +118,8 @@ function progressLine({ config, view, language }: LiveState, columns: number): L
 function outcomeLine({ view, rates, language }: LiveState): Line {
   const words = jepsenWords[language];
   const { count } = summaryWords[language];
-  const { operations, latencyMs } = view;
+  const { latencyMs } = view;
+  const operations = shownCounts(view);
   const outcomes = [
     { name: 'ok', style: 'green' },
     { name: 'fail', style: 'magenta' },

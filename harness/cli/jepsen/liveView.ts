@@ -21,6 +21,7 @@ import {
   leaderText,
   progressText,
   renderLive,
+  shownCounts,
   stamp,
   type LiveState,
   type Paint,
@@ -150,8 +151,9 @@ export class LiveView {
   }
 
   /** Keeps the samples of the last two seconds, plus the one before them. */
-  private sample({ elapsedMs, operations }: RunView): void {
-    this.samples.push({ elapsedMs, operations });
+  private sample(view: RunView): void {
+    const { elapsedMs } = view;
+    this.samples.push({ elapsedMs, operations: shownCounts(view) });
     while ((this.samples[1]?.elapsedMs ?? Infinity) < elapsedMs - rateWindowMs) this.samples.shift();
   }
 

@@ -8,6 +8,7 @@ import { validityClass, VerdictIcon } from '../../../reports/panels/validity.tsx
 import { en } from '../../../reports/story/en.ts';
 import { invariantName } from '../../../reports/story/invariantNames.ts';
 import { languages } from '../../../reports/story/languages.ts';
+import { passHeadline } from '../../../reports/story/pass.ts';
 import type { Sentences } from '../../../reports/story/sentences.ts';
 import type { Explanation } from '../../contract/explanation.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
@@ -84,9 +85,8 @@ function summaryOf(
   const why = capitalised(gaps[0]?.text ?? reasons[0] ?? '');
   if (valid === false) return { headline: headline.violated(), what: why };
   if (isFinal) {
-    const { ok, fail, info } = operations;
     return valid === true
-      ? { headline: headline.clean(ok + fail + info), what: '' }
+      ? { headline: passHeadline(results, language), what: '' }
       : { headline: headline.unknown(), what: why };
   }
   if (playground.run.director.isFinishing) return { headline: words.finishing, what: '' };

@@ -51,13 +51,45 @@ const linesOf = (results: Results, explained?: Explanation): string[] =>
 describe('the summary of a run', () => {
   it('starts with the verdict, then lists what was checked and measured', () => {
     assert.deepEqual(linesOf(held), [
-      '✓ no violation found in 5 operations',
+      '✓ The stock limit: no violation found in 5 operations',
       '  raft, inventory: 5 ok, 0 fail, 0 info',
       '  held: never-oversold (this workload can check linearizable only in part)',
       '  replicas converged 120 ms after the last fault was healed',
       '  acknowledged writes lost: none',
       'repeat  npm run jepsen -- --model raft',
     ]);
+  });
+
+  it('names the guarantee that was required, and none that the workload could not break', () => {
+    const levels = {
+      judged: ['linearizable', 'strict-serializable'],
+      instead: {},
+      strongestHeld: ['strict-serializable'],
+    } as const;
+    const results = { ...held, guarantee: { ...held.guarantee, ...levels } };
+    assert.equal(linesOf(results)[0], '✓ Linearizable: no violation found in 5 operations');
+    assert.doesNotMatch(summary(results), /serializable/);
+    assert.match(summary(results, undefined, 'es'), /Cumple la linealizabilidad: ninguna violación/);
+  });
+
+  it('names strict serializability if the workload had transactions', () => {
+    const levels = { judged: ['strict-serializable'], instead: { linearizable: [] } } as const;
+    assert.match(
+      summary({ ...held, guarantee: { ...held.guarantee, ...levels } }),
+      /✓ Strictly serializable: /,
+    );
+  });
+
+  it('shortens a long list of guarantees in the headline only', () => {
+    const judged = ['monotonic-reads', 'monotonic-writes', 'convergence', 'no-lost-writes'] as const;
+    const lines = linesOf({ ...held, guarantee: { ...held.guarantee, judged, instead: {} } });
+    assert.match(lines[0]!, /^✓ Monotonic reads, monotonic writes and 2 more: /);
+    assert.equal(lines[2], `  held: ${judged.join(', ')}`);
+  });
+
+  it('counts a cas that found another value apart from failures', () => {
+    const lines = linesOf({ ...held, operations: { ok: 5, fail: 9, info: 1 }, mismatches: 7 });
+    assert.equal(lines[1], '  raft, inventory: 5 ok, 7 cas found another value, 2 fail, 1 info');
   });
 
   it('explains one violation, once, and counts the others', () => {
@@ -85,7 +117,6 @@ describe('the summary of a run', () => {
       '  2 more violations in the report',
       '  also violated: leader-terms',
       '  no verdict on stats: too little',
-      '  strongest that held: cc',
       'repeat  npm run jepsen -- --model raft',
     ]);
   });

@@ -61,6 +61,18 @@ function input(
 }
 
 describe('checking a run', () => {
+  it('counts each cas that found another value, which remains a `fail`', () => {
+    const cas = { process: 0, f: 'cas', key: 'k', value: [1, 2] };
+    const history = ['409 no match', '503 no leader']
+      .flatMap((error) => [
+        { ...cas, type: 'invoke' as const },
+        { ...cas, type: 'fail' as const, error },
+      ])
+      .map((event, index) => ({ ...event, index, timeNs: index }));
+    const { operations, mismatches } = checkRun({ ...input({ linearizable: good }), history });
+    assert.deepEqual([operations.fail, mismatches], [2, 1]);
+  });
+
   it('calls a run valid when nothing is found, and counts outcomes', () => {
     const results = checkRun(input({ linearizable: good }));
     assert.equal(results.valid, true);
