@@ -1,4 +1,7 @@
-/** Lets a director be written as straight-line code: a generator that yields whenever it has to wait. */
+/**
+ * Lets whatever reacts to the system be written as a straight-line *script*: a generator that yields whenever it has to wait.
+ * Rounds, situations and the held fault are scripts.
+ */
 
 export type Waits<Result = void> = Generator<{ readonly untilNs: number | null }, Result>;
 
@@ -9,4 +12,13 @@ export function* waitUntil(
   untilNs: number | null = null,
 ): Waits {
   while (!condition() && clock.nowNs < (untilNs ?? Infinity)) yield { untilNs };
+}
+
+/** Abandons a script at `endNs`, wherever it is waiting. */
+export function* endingAt(clock: { readonly nowNs: number }, endNs: number, script: Waits): Waits {
+  while (clock.nowNs < endNs) {
+    const step = script.next();
+    if (step.done === true) return;
+    yield { untilNs: Math.min(step.value.untilNs ?? Infinity, endNs) };
+  }
 }

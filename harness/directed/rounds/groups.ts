@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { Absence, GroupKind } from '../../contract/round.ts';
 import type { DirectedRun } from '../../run/director.ts';
+import { FaultSteps, type StartedFault } from '../../run/faultSteps.ts';
 import { waitUntil, type Waits } from '../../run/waits.ts';
 
 export const faultOfAbsence: Readonly<Record<Absence, string>> = {
@@ -18,10 +19,14 @@ export class Groups {
   /** The nodes outside the current group. */
   absent: readonly NodeId[] = [];
   private absence: Absence = 'hold';
+  /** The fault that keeps them away. */
+  private started: StartedFault | undefined;
   private readonly run: DirectedRun;
+  private readonly steps: FaultSteps;
 
   constructor(run: DirectedRun) {
     this.run = run;
+    this.steps = new FaultSteps(run);
   }
 
   get current(): readonly NodeId[] {
@@ -38,7 +43,7 @@ export class Groups {
 
   /** Whether a member may still be starting. */
   get isStarting(): boolean {
-    return this.run.faults.restartsDueNs > 0;
+    return this.steps.isStarting;
   }
 
   /** Never empty. */
@@ -59,31 +64,31 @@ export class Groups {
 
   /** The new fault starts before the old one ends, so that no message slips through in between. */
   *leaveOut(absent: readonly NodeId[], absence: Absence): Waits {
-    const { faults, progress } = this.run;
+    const { progress } = this.run;
     if (absence === this.absence && absent.join() === this.absent.join()) return;
     const fault = faultOfAbsence[absence];
-    if (absent.length > 0)
-      faults.inject(fault, { nodes: absent, ...(fault === 'partition' && { mode: absence }) });
+    const params = { nodes: absent, ...(fault === 'partition' && { mode: absence }) };
+    const previous = this.started;
+    this.started = absent.length > 0 ? yield* this.steps.start({ fault, params }) : undefined;
     yield* this.takeEffect();
     if (absence === 'kill') for (const node of absent) progress.watch.onKilled(node);
-    if (this.absent.length > 0) faults.stop(faultOfAbsence[this.absence], true);
+    yield* this.steps.stop(previous);
     this.absent = absent;
     this.absence = absence;
     yield* this.takeEffect();
   }
 
   *restart(node: NodeId): Waits {
-    const { faults, progress } = this.run;
-    faults.inject('kill', { nodes: [node], as: 'restart' });
+    const { progress } = this.run;
+    const down = yield* this.steps.start({ fault: 'kill', params: { nodes: [node] } });
     yield* this.takeEffect();
     progress.watch.onKilled(node);
-    faults.stop('kill', false, 'restart');
+    yield* this.steps.stop(down);
     yield* this.takeEffect();
   }
 
   private *takeEffect(): Waits {
     const { port, faults } = this.run;
-    yield* waitUntil(port, () => !faults.isBusy);
     yield* waitUntil(port, () => !this.isStarting, faults.restartsDueNs);
     // In the history, the fault then starts before the next operation, and not with it.
     yield* waitUntil(port, () => false, port.nowNs + microsecondNs);
