@@ -137,6 +137,11 @@ export class Client {
     return this.choice.setNodes(nodes, home);
   }
 
+  /** Keeps further attempts to these nodes, or with null, lets them go anywhere. */
+  keepTo(side: readonly NodeId[] | null): void {
+    this.choice.side = side;
+  }
+
   /** Called when a new process takes over the thread. */
   endSession(): void {
     this.choice.endSession();
@@ -243,7 +248,9 @@ export class Client {
       this.choice.increaseBackoff();
       return this.retryOrEnd(current, error, node, nowNs);
     }
-    const hint = this.nodes.find((other) => other === leader && other !== node);
+    const hint = this.nodes.find(
+      (other) => other === leader && other !== node && this.choice.isOnSide(other),
+    );
     if (this.choice.isSticky(isObserver)) {
       this.choice.failed(isObserver, node);
       if (hint !== undefined) this.choice.redirected(isObserver, hint);

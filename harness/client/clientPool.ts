@@ -17,6 +17,7 @@ import { Interpreter, type Completion, type Dispatch } from '../generator/interp
 import { SparedKeys } from '../generator/sparedKeys.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
+import { SideChoice, type Sides } from './sides.ts';
 import type { RunView } from '../contract/runView.ts';
 import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
@@ -97,12 +98,15 @@ export class ClientPool {
   private record: (op: Op) => void;
   /** The number of events that took an index but were kept out of the history. */
   private diverted = 0;
+  private sides: SideChoice | null = null;
+  private readonly sidesPrng: Prng;
 
   constructor(options: ClientPoolOptions) {
     const { config, workload, prng } = options;
     this.options = options;
     this.nodes = options.nodes;
     this.record = options.record;
+    this.sidesPrng = prng.fork('sides');
     this.observers = specOfWorkload(workload)?.observers ?? [];
     this.service = serviceOf(options.profile);
     const generator = workload.generator(this.workloadOptions);
@@ -169,11 +173,38 @@ export class ClientPool {
   /** Applies a membership change. A process bound to a node that has left is retired. */
   setNodes(nodes: readonly NodeId[]): void {
     this.nodes = nodes;
+    this.divide(null);
     for (const [number, thread] of this.threads.entries()) {
       if (!thread.client.setNodes(nodes, homeOf(number, nodes))) continue;
       if (thread.dispatch === null) this.interpreter.renewProcess(number);
       else thread.endsSession = true;
     }
+  }
+
+  /**
+   * Divides the operations between two sides, or with null, ends that. Returns false if the clients cannot choose among those
+   * nodes, because a proxy does or their sessions stay at one node.
+   */
+  divide(sides: Sides | null): boolean {
+    const { config, sessions } = this.options;
+    const isPossible =
+      sides !== null &&
+      sessions !== 'one-node' &&
+      sides.far.length > 0 &&
+      [...sides.far, ...sides.near].every((node) => this.nodes.includes(node));
+    this.sides = isPossible ? new SideChoice(sides, config.concurrency, this.sidesPrng) : null;
+    for (const { dispatch } of this.threads) if (dispatch !== null) this.chooseSide(dispatch);
+    return isPossible;
+  }
+
+  /** When the oldest operation in flight was invoked; infinite if there is none. */
+  get oldestOpenNs(): number {
+    return Math.min(...this.threads.map(({ dispatch, sinceNs }) => (dispatch === null ? Infinity : sinceNs)));
+  }
+
+  /** Does nothing unless the run spares keys. */
+  spareKeysInUse(): void {
+    this.spared?.spareInUse();
   }
 
   /** Switches to another generator. */
@@ -274,9 +305,15 @@ export class ClientPool {
     });
   }
 
+  private chooseSide({ thread, invocation }: Dispatch): void {
+    const side = this.sides?.choose(thread, this.observers.includes(invocation.f)) ?? null;
+    this.threadOf(thread).client.keepTo(side);
+  }
+
   private invoke(dispatch: Dispatch, nowNs: number): void {
     const { invocation, op } = dispatch;
     const thread = this.threadOf(dispatch.thread);
+    this.chooseSide(dispatch);
     const node =
       invocation.node ?? invocation.entry ?? thread.client.entryNode(this.observers.includes(invocation.f));
     thread.dispatch = dispatch;
@@ -330,6 +367,7 @@ export class ClientPool {
       if (next !== null) return this.execute(thread, dispatch, next, result.node, nowNs);
     }
     thread.dispatch = null;
+    this.sides?.onCompleted(number);
     this.complete(thread, dispatch, result, nowNs);
   }
 

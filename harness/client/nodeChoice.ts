@@ -18,8 +18,12 @@ import type { Prng } from '../base/prng.ts';
 const homeRatio = 0.02;
 const pauseMinMs = 5;
 const pauseMaxMs = 200;
+/** A client that keeps to one side of a cut is there to meet a new leader in its first moments. */
+const sidePauseMaxMs = 40;
 
 export class NodeChoice {
+  /** The only nodes that the current operation may go to, unless it is bound to a node (sides.ts). */
+  side: readonly NodeId[] | null = null;
   private nodes: readonly NodeId[];
   private home: NodeId;
   private readonly prng: Prng;
@@ -67,14 +71,22 @@ export class NodeChoice {
   /** The node to try first for a new operation. */
   entry(isObserver: boolean): NodeId {
     if (this.isSticky(isObserver) || (!isObserver && this.writer !== undefined)) return this.next(isObserver);
-    return this.prng.chance(homeRatio) ? this.home : this.next(isObserver);
+    return this.prng.chance(homeRatio) ? this.onSide(this.home) : this.next(isObserver);
   }
 
   /** The remembered node. */
   next(isObserver: boolean): NodeId {
     if (this.boundNode !== null) return this.boundNode;
     if (this.isSticky(isObserver)) return this.home;
-    return isObserver ? this.readNode : (this.writer ?? this.writeNode);
+    return isObserver ? this.onSide(this.readNode) : (this.writer ?? this.onSide(this.writeNode));
+  }
+
+  isOnSide(node: NodeId): boolean {
+    return this.side?.includes(node) ?? true;
+  }
+
+  private onSide(node: NodeId): NodeId {
+    return this.side === null || this.side.includes(node) ? node : this.prng.pick(this.side);
   }
 
   /** Whether operations of this kind are bound to one node. */
@@ -89,7 +101,8 @@ export class NodeChoice {
 
   /** Exponential backoff, from 5 ms to 200 ms. */
   get pauseMs(): number {
-    return Math.min(pauseMaxMs, pauseMinMs * 2 ** Math.max(0, this.failures - 1));
+    const maxMs = this.side === null ? pauseMaxMs : sidePauseMaxMs;
+    return Math.min(maxMs, pauseMinMs * 2 ** Math.max(0, this.failures - 1));
   }
 
   onResponse(isObserver: boolean, node: NodeId): void {

@@ -67,6 +67,12 @@ export class SparedKeys {
     else this.onCompletion(op);
   }
 
+  /** Spares all keys that are being written, for a script that knows when a write is at risk. */
+  spareInUse(): void {
+    for (const key of this.recent) this.spared.add(key);
+    for (const { keys } of this.open.values()) for (const key of keys) this.spared.add(key);
+  }
+
   private onInvocation(invocation: Op): void {
     if (!this.isWrite(invocation)) return;
     if (!this.hasSeenArgument && invocation.value !== null) {
