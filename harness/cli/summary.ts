@@ -17,6 +17,7 @@ import { passHeadline } from '../../reports/story/pass.ts';
 import type { Validity } from '../contract/verdict.ts';
 import { unreadNote } from '../../reports/data/unjudged.ts';
 import { failoverLines } from '../../reports/data/failover.ts';
+import { situationLines } from '../../reports/data/situations.ts';
 import { summaryWords } from './summaryWords.ts';
 import { commandLine, sharedWords } from './words.ts';
 
@@ -112,6 +113,7 @@ function measurementLines(results: Results, language: Language): string[] {
     ...heldLines(results, language),
     ...metricLines(results, language),
     ...faultLines(results, language),
+    ...situationLines(results, language),
     ...failoverLines(results, language),
     ...(untriedFaults.length > 0 ? [`  ${words.untried}: --faults ${untriedFaults.join(',')}`] : []),
   ];

@@ -6,6 +6,7 @@ import { fieldsOf, type Json, type JsonObject } from '../base/json.ts';
 import { recoveryWriteEvent, replicasEvent, type Op } from './event.ts';
 import { decodeProcessFailure, type ProcessFailure } from './processFailure.ts';
 import type { DiskWrites } from './runtime.ts';
+import { situationEvents } from './situation.ts';
 
 /** The schedule entry that an event belongs to. */
 interface OfEntry {
@@ -68,6 +69,8 @@ type Details =
   | { readonly kind: 'each-node-tried' }
   | { readonly kind: 'no-situation'; readonly cause: SituationCause }
   | { readonly kind: 'failover'; readonly outcome: HoldOutcome | undefined }
+  /** A random run began to bring about a situation, or saw it arise. */
+  | { readonly kind: 'situation' | 'situation-arose'; readonly name: string }
   | { readonly kind: 'other' };
 
 export type FaultEvent = Details &
@@ -145,6 +148,9 @@ function namedDetails(kind: string, fields: JsonObject): Details {
       return { kind, cause: situationCauses.find((cause) => cause === fields['cause']) ?? 'unfinished' };
     case 'failover':
       return { kind, outcome: holdOutcomes.find((outcome) => outcome === fields['outcome']) };
+    case situationEvents.tried:
+    case situationEvents.arose:
+      return { kind, name: stringIn(fields['name']) ?? '' };
     case 'heal':
       return { kind, started: stringsIn(fields['started']) };
     case 'no-answer':

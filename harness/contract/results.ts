@@ -1,6 +1,7 @@
 /** The verdict of a run: results.json. */
 import type { Need } from './evidence.ts';
 import type { FailoverReport } from './failover.ts';
+import type { SituationReports } from './situation.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
 import type { Coded } from './messages/message.ts';
@@ -178,6 +179,8 @@ export interface Results extends Coded {
   readonly ledger?: Ledger;
   /** Absent for leaderless systems and directed tests, and in older results. */
   readonly failover?: FailoverReport;
+  /** Absent if the faults were timed. */
+  readonly situations?: SituationReports;
   /** Set only if the program under test could not be checked. */
   readonly problem?: Problem;
   readonly internalFailure?: InternalFailure;

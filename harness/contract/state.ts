@@ -4,6 +4,7 @@ import type { Json } from '../base/json.ts';
 import type { Phrase } from './messages/message.ts';
 import type { InternalFailure } from './results.ts';
 import type { NodeState, RaftState } from './trace.ts';
+import type { LogExtent } from './watcher.ts';
 import type { WireRequest } from './wire.ts';
 
 export interface StateSource {
@@ -14,6 +15,8 @@ export interface StateSource {
   readonly within?: string;
   /** Set if each state is from one moment and already durable, and counts log entries from 1. A reference node's is. */
   readonly isExact?: true;
+  /** Set if the nodes may compact a log. Returns undefined for a state that does not show that. */
+  readonly logExtent?: (state: Json, raft: RaftState | undefined) => LogExtent | undefined;
   /** Set if the system implements Raft. */
   readonly raft?: {
     read(state: Json): RaftReading;

@@ -1,11 +1,18 @@
 /** What a run can see of the inside of its cluster. Only the simulator shows it, and only while the run asks. */
 import type { NodeId } from '../base/ids.ts';
 
+/** The part of its log that a node holds: the entries after `compactedTo`, up to `lastIndex`. */
+export interface LogExtent {
+  readonly compactedTo: number;
+  readonly lastIndex: number;
+}
+
 /** A node's own view of itself. */
 export interface NodeView {
   /** False also if its state does not tell. */
   readonly isLeader: boolean;
   readonly term: number;
+  readonly log?: LogExtent | undefined;
   /** Its state on one line. */
   readonly describe: () => string;
 }

@@ -11,13 +11,14 @@ import type { ModelSettings, RunSettings } from '../contract/runOptions.ts';
 import type { BugNeeds, BugSpec } from '../contract/system.ts';
 import { neededOptions } from '../directed/applicable.ts';
 import { directedTestNamed, faultsIn } from '../directed/index.ts';
-import { faultsDefault, faultsOf } from '../faults/index.ts';
+import { faultsOf, usualFaults } from '../faults/index.ts';
+import { situationSecondsMin } from '../faults/situationEntries.ts';
 import { messageFault } from '../faults/triggered.ts';
 import { optionName, optionsForWorkload } from '../targets/modelOptions.ts';
 
 type Settings = Pick<
   RunSettings,
-  keyof ModelSettings | 'workload' | 'test' | 'nodes' | 'faults' | 'schedule'
+  keyof ModelSettings | 'workload' | 'test' | 'nodes' | 'faults' | 'schedule' | 'faultInterval' | 'timeLimit'
 >;
 
 interface Planted {
@@ -105,7 +106,9 @@ function neededFaults(
   if (chosen !== undefined && !chosen.faults.some(isEnough))
     throw cannotAct(bug, chosen.flag, `one of the faults ${wanted.join(', ')}`);
   const isOpen = !isCampaign && (settings.faults ?? settings.schedule ?? settings.test) === undefined;
-  return isOpen && !faultsDefault.some(isEnough) ? { faults: [...faultsDefault, wanted[0]].join(',') } : {};
+  const { faultInterval, timeLimit = Infinity } = settings;
+  const usual = usualFaults(faultInterval === undefined && timeLimit >= situationSecondsMin);
+  return isOpen && !usual.some(isEnough) ? { faults: [...usual, wanted[0]].join(',') } : {};
 }
 
 function namedFaults({ test: name = '', faults }: Settings): GivenFaults | undefined {

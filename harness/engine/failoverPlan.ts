@@ -25,16 +25,24 @@ export function withFailover(config: RunConfig, model: System, timing: FailoverT
   };
 }
 
+/** Whether the system has a leader that another node may replace. */
+export function mayFailOver(
+  model: System,
+  { nodes, options }: Pick<RunConfig, 'nodes' | 'options'>,
+): boolean {
+  const timeoutMs = model.failoverTimeoutMs?.(options);
+  // The models that state a timeout elect by majority, which one of two nodes is not.
+  const nodesMin = timeoutMs === undefined ? 2 : 3;
+  return model.leaderless !== true && timeoutMs !== null && nodes >= nodesMin;
+}
+
 function demandOf(
-  { nodes, options }: RunConfig,
+  config: RunConfig,
   model: System,
   canRemoveLeader: boolean,
   { isOwnTiming }: FailoverTiming,
 ): FailoverDemand {
-  const timeoutMs = model.failoverTimeoutMs?.(options);
-  // The models that state a timeout elect by majority, which one of two nodes is not.
-  const nodesMin = timeoutMs === undefined ? 2 : 3;
-  if (timeoutMs === null || nodes < nodesMin) return 'fixed-leader';
+  if (!mayFailOver(model, config)) return 'fixed-leader';
   if (!canRemoveLeader) return 'no-fault';
   return isOwnTiming ? 'own-timing' : 'required';
 }

@@ -52,10 +52,10 @@ export function chooseFaults(
   text: string | undefined,
   applicable: readonly string[],
   model: System,
+  usual: readonly string[] = faultsDefault,
 ): readonly string[] {
   const known = [...builtInFaults, ...(model.customFaults ?? []).map(customFault)];
-  if (text === undefined)
-    return model.faultsDefault ?? faultsDefault.filter((fault) => applicable.includes(fault));
+  if (text === undefined) return model.faultsDefault ?? usual.filter((fault) => applicable.includes(fault));
   if (text === 'none') return [];
   if (text === 'all') return known.map(({ name }) => name).filter((name) => applicable.includes(name));
   return [...new Set(text.split(',').map((name) => choose('fault', known, name.trim()).name))];

@@ -10,5 +10,6 @@ import { planRun, type Plan } from './plan.ts';
 export async function planTest(settings: RunSettings): Promise<Plan> {
   requirePosix(message('machine.real-test'));
   const target = await openTarget(settings);
-  return settings.test === undefined ? planRun(target) : planDirected(target, settings.test);
+  if (settings.test !== undefined) return planDirected(target, settings.test);
+  return planRun(target, { ...target.settings, prefersSituations: true });
 }

@@ -17,16 +17,18 @@ import { describeTarget } from '../contract/target.ts';
 import type { RoundsScript } from '../directed/rounds/roundsDirector.ts';
 import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
 import { losesPower } from '../faults/disk.ts';
-import { possibleAmong } from '../faults/index.ts';
+import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
+import { suitsSituations } from '../faults/situationEntries.ts';
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
 import type { StallSearch } from '../run/progress/progressCheck.ts';
+import { drawSituations } from '../run/situations/draw.ts';
 import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
-import { withFailover, type FailoverTiming } from './failoverPlan.ts';
+import { mayFailOver, withFailover, type FailoverTiming } from './failoverPlan.ts';
 import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
@@ -53,6 +55,8 @@ export interface PlanSettings extends RunSettings {
   /** The random stream of the schedule. Default: one that is derived from the seed. */
   readonly scheduleStream?: Prng;
   readonly directed?: Directed;
+  /** Situations replace timed faults, if they suit the run and the user has not set its timing. */
+  readonly prefersSituations?: true;
   /** `timeLimit` is a campaign's default, not the user's choice. */
   readonly hasDefaultTimeLimit?: true;
   /** The model is not told the regions of `latency`, as in what was stored before models were. */
@@ -115,6 +119,7 @@ export function planSeeded<Model extends System>(
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
     name: describeTarget({ model: model.name, ...identity }).name,
     hasLeader: profile.leader !== undefined || model.leaderless !== true,
+    hasSituations: allowsSituations(settings) && suitsSituations({ ...identity, nodes, timeLimitSeconds }),
   });
   target.validateFaults?.(faults);
   const isScripted = (settings.entries ?? settings.schedule) !== undefined;
@@ -153,6 +158,10 @@ export function planSeeded<Model extends System>(
   };
 }
 
+function allowsSituations({ prefersSituations, faultInterval }: PlanSettings): boolean {
+  return prefersSituations === true && faultInterval === undefined;
+}
+
 function timingOf(
   { timeLimit, hasDefaultTimeLimit, mix }: PlanSettings,
   isScripted: boolean,
@@ -184,15 +193,17 @@ interface Decided extends Pick<
   /** How the user knows the target. */
   readonly name: string;
   readonly hasLeader: boolean;
+  readonly hasSituations: boolean;
 }
 
 function planFaults(
   target: SystemUnderTest,
   settings: SeededSettings,
   runtime: RuntimeAbilities,
-  { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, hasLeader }: Decided,
+  decided: Decided,
 ): Pick<RunConfig, 'faults' | 'schedule'> & Pick<Plan, 'defaultFaults'> {
   const { model } = target;
+  const { options, nodes, seed, faultIntervalSeconds, timeLimitSeconds, name, hasLeader } = decided;
   const roster = rosterOf(model, options, nodes);
   const { all: members } = roster;
   const adapted = (entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] =>
@@ -210,9 +221,10 @@ function planFaults(
 
   const applicable = applicableFaults(target, options, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
+  const usual = usualFaults(decided.hasSituations && target.isSimulatable === true);
   const wanted =
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
-    chooseFaults(settings.faults, applicable, model);
+    chooseFaults(settings.faults, applicable, model, usual);
   const defaultFaults = (settings.faults ?? model.faultsDefault) === undefined ? wanted : undefined;
   // A profile keeps its run for each seed, and its campaign names what it did not inject.
   const faults = defaultFaults && !mix ? possibleAmong(members.length, wanted) : wanted;
@@ -231,7 +243,9 @@ function planFaults(
   const requested = [...plain.map((fault) => ({ fault, params: {} })), ...aimed];
   requireMembership(requested, model, { options, nodes }, runtime);
   const plainOptions = { ...scheduleOptions, faults: plain };
-  const generated = generateSchedule(stream, plainOptions);
+  const generated = decided.hasSituations
+    ? situationSchedule(target, decided, stream, plainOptions)
+    : generateSchedule(stream, plainOptions);
   // A fault that a test aims must not strike anywhere else.
   const unaimed = splitFaults(faults, model.declaredFaults).plain;
   const entries =
@@ -246,6 +260,25 @@ function planFaults(
     defaultFaults,
     schedule: adapted([...(hasLeader ? entries : withoutLeader(entries)), ...brief]),
   };
+}
+
+/** The kinds of fault that no situation uses, such as changes of members, strike at random times beside the situations. */
+function situationSchedule(
+  { model, state }: SystemUnderTest,
+  decided: Decided,
+  stream: Prng,
+  options: ScheduleOptions,
+): readonly ScheduleEntry[] {
+  const traits = {
+    nodes: decided.nodes,
+    hasLeader: model.leaderless !== true,
+    mayFailOver: mayFailOver(model, decided),
+    showsLogs: state?.logExtent !== undefined,
+  };
+  const drawn = drawSituations(stream.fork('situations'), traits, options);
+  const faults = options.faults.filter((name) => !drawn.some(({ fault }) => fault === name));
+  const timed = generateSchedule(stream, { ...options, faults });
+  return [...drawn, ...timed.map((entry) => ({ ...entry, id: drawn.length + entry.id }))];
 }
 
 /** Few programs claim to survive torn writes, so they get them only on request. Throws UsageError. */

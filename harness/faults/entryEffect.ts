@@ -6,6 +6,7 @@ import type { ScheduleEntry } from '../contract/schedule.ts';
 import { MalformedEntry, type ClusterView, type Fault, type FaultEffect, type Unavailable } from './fault.ts';
 import { MembershipTracker } from './membershipTracker.ts';
 import { namesLinks, withinRole } from './roles.ts';
+import { isOfSituation, placeOf } from './situationEntries.ts';
 
 type Params = ScheduleEntry['params'];
 
@@ -52,7 +53,17 @@ export function parametersOf(fault: Fault, nodes: readonly NodeId[]): readonly s
 }
 
 /** The parameters that only Ordeal writes, but that a saved schedule may contain. */
-const internal = ['among', 'after', 'hits', 'outlastsWriteMs', 'outlastsLeaderMs', 'erases', 'as'];
+const internal = [
+  'among',
+  'after',
+  'hits',
+  'outlastsWriteMs',
+  'outlastsLeaderMs',
+  'erases',
+  'as',
+  'situation',
+  'turn',
+];
 
 /** Why the fault could not start in this cluster, whichever node leads it. Null if it could. */
 export function entryProblem(
@@ -66,6 +77,7 @@ export function entryProblem(
   const [unknown] = unknownParameters(fault, params, nodes).filter((name) => !internal.includes(name));
   if (usesDefault && unknown !== undefined) return unknownParameterProblem(fault, unknown, nodes);
   try {
+    if (isOfSituation({ params })) placeOf(params);
     // Assume the initial membership: later changes are known only at run time.
     const { view: membership } = new MembershipTracker(nodes, false);
     const leader = withinRole(params, { nodes, roles, leader: null }).nodes[0] ?? null;

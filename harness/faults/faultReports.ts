@@ -243,7 +243,7 @@ export function describeFault(fault: string, resolved: { readonly [name: string]
   return [fault, ...aimInWords(resolved), ...(typeof mode === 'string' ? [`(${mode})`] : [])].join(' ');
 }
 
-/** What a fault hit: `minority n1 n4`, or `n1 → n3` for the links between two roles. */
+/** What a fault hit: `minority n1 n4`, or `n1 → n3` for the links between two roles or lists of nodes. */
 export function aimInWords({
   shape,
   target,
@@ -256,7 +256,7 @@ export function aimInWords({
   const listed = (names: Json | undefined): readonly Json[] =>
     Array.isArray(names) ? (names as readonly Json[]) : [];
   const words =
-    direction === undefined
+    direction === undefined && (target !== 'named' || to === undefined)
       ? [typeof shape === 'string' ? shape : target, ...listed(nodes)]
       : [...listed(nodes), direction === 'both' ? '↔' : '→', ...listed(to)];
   return words.filter((word) => typeof word === 'string');

@@ -30,11 +30,15 @@ export const faults: readonly Fault[] = [
 ];
 
 /**
- * The faults injected by default, if the model tolerates them. A default run has time for about six faults. These
- * three apply to every model and each occurs more than once; adding others would only displace them. `--faults all`
- * injects every fault that the model tolerates.
+ * The faults injected by default, if the model tolerates them. These three apply to every system.
+ * `--faults all` injects every fault that the model tolerates.
  */
 export const faultsDefault: readonly string[] = ['partition', 'kill', 'pause'];
+
+/** The situations of a reference model have more. Among a few timed faults, those would only displace the others. */
+export function usualFaults(isModelInSituations: boolean): readonly string[] {
+  return isModelInSituations ? [...faultsDefault, 'disk', 'slow', 'flaky'] : faultsDefault;
+}
 
 /** The names of the faults of these kinds, grouped by kind. */
 export function faultsOf(...kinds: readonly FaultKind[]): readonly string[] {

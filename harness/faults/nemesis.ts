@@ -46,6 +46,8 @@ export interface NemesisOptions {
   readonly nodes: readonly NodeId[];
   readonly roles?: Roles | undefined;
   readonly schedule: readonly ScheduleEntry[];
+  /** The id of the first unscheduled entry. Default: 0. */
+  readonly firstFreeId?: number;
   /** Whether the cluster supports membership changes. */
   readonly changesMembers?: boolean;
   /** The nodes that have `join` and `leave` hooks, if hooks make those changes. */
@@ -104,7 +106,7 @@ export class Nemesis {
   /** The nodes whose start has failed, until an event records that. */
   private readonly notStarted = new Set<NodeId>();
   private actionCount = 0;
-  private unscheduledCount = 0;
+  private nextId: number;
   private sawProblems = false;
   private repaired = false;
   private lastAdvanceMs = -1;
@@ -115,6 +117,7 @@ export class Nemesis {
     this.nodes = options.nodes;
     this.existingNodes = options.nodes;
     this.roles = options.roles;
+    this.nextId = options.firstFreeId ?? 0;
     this.knowledge = options.knowledge;
     this.tracker = new MembershipTracker(options.nodes, options.changesMembers !== true, options.hooked);
     this.waiting = options.schedule.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id).reverse();
@@ -148,6 +151,13 @@ export class Nemesis {
   /** All existing nodes, up or down. Returns the same array until the set changes. */
   get known(): readonly NodeId[] {
     return this.existingNodes;
+  }
+
+  /** The nodes that a fault may hit. One that a hook has removed is still one of its role. */
+  get members(): readonly NodeId[] {
+    return this.tracker.hooked
+      ? this.nodes
+      : this.tracker.members.filter((node) => this.nodes.includes(node));
   }
 
   /** The membership changes to request. A new node is added only once it has been created. */
@@ -192,7 +202,7 @@ export class Nemesis {
   /** Starts an unscheduled entry, which lasts until `stop`. No batch may be in flight. */
   start(fault: string, params: ScheduleEntry['params'], nowMs: number, leader: NodeId | null): NemesisStep {
     assert(!this.performing, 'faults must start in order');
-    const id = this.unscheduledCount++;
+    const id = this.nextId++;
     this.waiting.push({ id, fault, params, atMs: nowMs, durationMs: Infinity, seed: `${id}` });
     return this.advance(nowMs, leader);
   }
@@ -352,10 +362,7 @@ export class Nemesis {
 
   private startEntry(entry: ScheduleEntry, nowMs: number, leader: NodeId | null): 'done' | 'wait' {
     const { view: membership } = this.tracker;
-    // A node that a hook has removed is still one of its role.
-    const nodes = this.tracker.hooked
-      ? this.nodes
-      : this.tracker.members.filter((node) => this.nodes.includes(node));
+    const nodes = this.members;
     const view = { nodes, leader, roles: this.roles, ...(membership && { membership }) };
     const effect = effectOf(faultOf(entry), entry.params, view, createPrng(entry.seed));
     if ('unavailable' in effect) {

@@ -26,6 +26,7 @@ import { claimScopeWarnings } from './claimScope.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
 import { diskAssumptions } from './evidence/disks.ts';
 import { failoverReport } from './evidence/failover.ts';
+import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
@@ -102,6 +103,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const events = faultEventsIn(input.history);
   const failover = failoverReport(input, events);
   const mismatches = input.history.filter(foundAnotherValue).length;
+  const situations = situationReports(config, events, plan.ledger);
   const results: Results = withCoded({
     valid,
     reasons:
@@ -133,6 +135,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     figures: metricsOf({ history, spec, held, checkers }),
     faults,
     ...(failover && { failover }),
+    ...(situations && { situations }),
     probes: input.probes ?? {},
     warnings: distinct([
       ...(input.warnings ?? []),

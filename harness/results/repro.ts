@@ -1,11 +1,13 @@
 /** Builds the command that reproduces a run. Flags with default values are omitted. */
 import type { System } from '../contract/system.ts';
 import { defaultOptions } from '../contract/options.ts';
-import type { RunConfig } from '../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
-import { faultsDefault, survivedBy } from '../faults/index.ts';
+import { survivedBy, usualFaults } from '../faults/index.ts';
+import { isOfSituation, suitsSituations } from '../faults/situationEntries.ts';
+import { makesSituations } from '../run/situations/index.ts';
 
 /** Run defaults that apply to every model. */
 export const runDefaults = {
@@ -82,16 +84,23 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
 
 /** Faults are either loaded from a file or generated. */
 function faultFlags(
-  { scheduleFile, faults, faultIntervalSeconds, tornWrites, options }: RunConfig,
+  config: RunConfig,
   model: ModelDefaults | undefined,
   flagOrDefault: typeof flag,
 ): string[] {
+  const { scheduleFile, schedule, faults, faultIntervalSeconds, tornWrites, options } = config;
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
-  const survived = model === undefined ? faultsDefault : survivedBy(model, options);
-  const defaultFaults = model?.faultsDefault ?? faultsDefault.filter((fault) => survived.includes(fault));
+  const hasSituations = schedule.some(isOfSituation);
+  const timeLimitSeconds = config.timeLimitSeconds / stretchOf(paceOf(config));
+  // Without the flag, this run would get situations.
+  const needsInterval =
+    !hasSituations && faults.some(makesSituations) && suitsSituations({ ...config, timeLimitSeconds });
+  const usual = usualFaults(hasSituations && testsReferenceModel(config));
+  const survived = model === undefined ? usual : survivedBy(model, options);
+  const defaultFaults = model?.faultsDefault ?? usual.filter((fault) => survived.includes(fault));
   return [
     flagOrDefault('faults', faults.join(',') || 'none', defaultFaults.join(',')),
-    flag('fault-interval', faultIntervalSeconds, runDefaults.faultIntervalSeconds),
+    flag('fault-interval', faultIntervalSeconds, needsInterval ? null : runDefaults.faultIntervalSeconds),
     tornWrites === true ? '--torn-writes' : '',
   ];
 }

@@ -60,7 +60,11 @@ export interface DirectedFaults {
   readonly restartsDueNs: number;
   /** The nodes that failed to start. */
   readonly down: readonly NodeId[];
+  /** The nodes that a fault may name now, including proxies. */
+  readonly members: readonly NodeId[];
   readonly leaderWatch: LeaderWatch;
+  /** Until this time, the nodes are asked more often who leads. */
+  awaitLeaderUntil(untilNs: number): void;
   /** Starts a fault now. It lasts until `stop`. */
   inject(fault: string, params: ScheduleEntry['params']): void;
   /** Stops all active instances of a fault, only the oldest, or only those whose parameter `as` is `name`. */

@@ -19,6 +19,7 @@ import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, problemWarning } from '../faults/faultReports.ts';
 import { isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
+import { isOfSituation } from '../faults/situationEntries.ts';
 import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
 import { Batches, type Performed } from './batches.ts';
@@ -60,7 +61,7 @@ export class FaultInjection implements DirectedFaults {
   readonly warnings: Phrase[] = [];
   private readonly options: FaultInjectionOptions;
   private readonly nemesis: Nemesis;
-  private readonly members: MemberChanges | null;
+  private readonly changes: MemberChanges | null;
   /** Null if the schedule has no traps, and once the cluster is being healed. */
   private triggered: TriggeredFaults | null;
   /** Null if the schedule has no held fault, and once the cluster is being healed. */
@@ -69,6 +70,7 @@ export class FaultInjection implements DirectedFaults {
   private readonly failedStarts = new FailedStarts();
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
+  private leaderAwaitedUntilNs = 0;
 
   constructor(options: FaultInjectionOptions) {
     const { port, requests, profile, timings, schedule, nodes, roles, fronts, memberHooks, leaders } =
@@ -76,7 +78,7 @@ export class FaultInjection implements DirectedFaults {
     const membership = memberHooks ? hookRequests : options.membership;
     this.options = options;
     this.knownNodes = nodes;
-    const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry));
+    const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry) && !isOfSituation(entry));
     this.triggered = schedule.some(isTriggered) ? new TriggeredFaults(schedule) : null;
     this.leaderWatch = new LeaderWatch({
       ...leaders,
@@ -84,7 +86,7 @@ export class FaultInjection implements DirectedFaults {
       profile,
       pollMs: timings.leaderPollMs,
       requests,
-      wantedNs: () => port.atMs(this.nemesis.nextStartMs),
+      wantedNs: () => (port.nowNs < this.leaderAwaitedUntilNs ? 0 : port.atMs(this.nemesis.nextStartMs)),
       // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
       onTakeover: () =>
@@ -99,6 +101,7 @@ export class FaultInjection implements DirectedFaults {
       knowledge: this.leaderWatch,
       roles,
       schedule: timed,
+      firstFreeId: schedule.reduce((free, { id }) => Math.max(free, id + 1), 0),
       changesMembers: membership !== null,
       hooked: memberHooks?.nodesAt(nodes.length),
     });
@@ -112,7 +115,7 @@ export class FaultInjection implements DirectedFaults {
       onRestart: (node, performed) => this.completeRestart(node, performed),
     });
     const follow = this.follow.bind(this);
-    this.members =
+    this.changes =
       membership &&
       new MemberChanges({ membership, nemesis, requests, follow, hookMs: memberHooks?.limitMs });
   }
@@ -155,6 +158,15 @@ export class FaultInjection implements DirectedFaults {
     return this.downNodes.concat(this.nemesis.abandoned);
   }
 
+  get members(): readonly NodeId[] {
+    return this.nemesis.members;
+  }
+
+  awaitLeaderUntil(untilNs: number): void {
+    this.leaderAwaitedUntilNs = untilNs;
+    this.options.port.timers.set('leader', this.leaderWatch.nextNs);
+  }
+
   private get leaderTarget(): NodeId | null {
     return this.leaderWatch[this.options.aim];
   }
@@ -178,8 +190,8 @@ export class FaultInjection implements DirectedFaults {
       case 'leader':
         return port.timers.set('leader', this.leaderWatch.poll(port.nowNs));
       case 'members':
-        this.members?.poll(this.nodes, this.leaderWatch.target, port.nowNs);
-        return port.timers.set('members', this.members?.nextNs ?? null);
+        this.changes?.poll(this.nodes, this.leaderWatch.target, port.nowNs);
+        return port.timers.set('members', this.changes?.nextNs ?? null);
     }
   }
 
@@ -274,7 +286,7 @@ export class FaultInjection implements DirectedFaults {
 
   /** Sets the deadline for restoring the cluster's membership. */
   awaitMembers(timeoutMs: number): void {
-    this.members?.finishBy(this.options.port.inMs(timeoutMs));
+    this.changes?.finishBy(this.options.port.inMs(timeoutMs));
   }
 
   private completeBatch({ problems, down }: Performed, starting: readonly NodeId[]): void {
@@ -301,8 +313,8 @@ export class FaultInjection implements DirectedFaults {
     this.leaderWatch.setCalm(!this.nemesis.hasActive && this.batches.isIdle);
     this.updateClientNodes();
     this.planNemesis();
-    this.members?.schedulePoll(port.nowNs);
-    port.timers.set('members', this.members?.nextNs ?? null);
+    this.changes?.schedulePoll(port.nowNs);
+    port.timers.set('members', this.changes?.nextNs ?? null);
     if (this.nemesis.healed) onHealed();
   }
 

@@ -28,11 +28,12 @@ import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
 import { faultyPhase } from '../faults/schedule.ts';
+import { isOfSituation } from '../faults/situationEntries.ts';
 import { list } from '../generator/leaves.ts';
 import { BackgroundRequests } from './backgroundRequests.ts';
 import { FaultInjection } from './faultInjection.ts';
 import { faultPolicyOf } from './faultPolicy.ts';
-import type { Director, Next } from './director.ts';
+import type { DirectedRun, Director, Next } from './director.ts';
 import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
 import { writeOrderOf } from './lossChecker.ts';
@@ -42,6 +43,7 @@ import { probeOf, Recovery } from './recovery.ts';
 import { RouteCheck } from './routeCheck.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { checksFinalState, sessionsFor, settlingFor } from './sessions.ts';
+import { SituationPlayer } from './situations/player.ts';
 import { StatePolls } from './state/statePolls.ts';
 import { StateWatch } from './state/stateWatch.ts';
 import { type TimerName, RuntimePort } from './runtimePort.ts';
@@ -71,6 +73,7 @@ export class Runner implements Run {
   };
   /** If set, drives the main phase instead of the generator and the schedule. */
   private readonly director: Director | undefined;
+  private readonly situations: SituationPlayer | undefined;
   /** Requests outside the history. */
   private readonly requests: BackgroundRequests;
   private readonly warnings: Phrase[] = [];
@@ -144,7 +147,9 @@ export class Runner implements Run {
     });
     this.routeCheck = new RouteCheck({ port, requests, clients: this.clients, timeoutMs: attemptTimeoutMs });
     this.recovery = this.createRecovery(fronts, entrances);
-    this.director = this.createDirector(fronts, entrances);
+    const parts = this.directedParts(fronts, entrances);
+    this.director = options.lead?.(parts);
+    this.situations = config.schedule.some(isOfSituation) ? new SituationPlayer(parts, options) : undefined;
     const { overtimeMs } = options;
     this.overtime =
       overtimeMs === undefined || this.director ? undefined : new Overtime(config, overtimeMs, this.history);
@@ -168,11 +173,10 @@ export class Runner implements Run {
     });
   }
 
-  private createDirector(fronts: readonly NodeId[], entrances: readonly NodeId[]): Director | undefined {
+  private directedParts(fronts: readonly NodeId[], entrances: readonly NodeId[]): DirectedRun {
     const { port, clients, faults, requests, settling, firstWrite, progress } = this;
     const members = faults.nodes.filter((node) => !fronts.includes(node));
-    const run = { port, clients, faults, requests, members, entrances, settling, firstWrite, progress };
-    return this.options.lead?.(run);
+    return { port, clients, faults, requests, members, entrances, settling, firstWrite, progress };
   }
 
   private onResponse(response: NodeResponse): void {
@@ -186,6 +190,7 @@ export class Runner implements Run {
     this.port.record(op);
     this.history.push(op);
     this.states?.onOperation(op, this.port.nowNs);
+    this.situations?.observe(op);
     if (this.director === undefined) this.faults.observe(op);
     else this.director.handle?.(op);
   }
@@ -327,6 +332,7 @@ export class Runner implements Run {
       case 'state':
         return timers.set('state', this.statePolls?.poll(nowNs) ?? null);
       case 'generator':
+      case 'situation':
         return;
       default:
         return this.faults.onTimer(name);
@@ -357,6 +363,7 @@ export class Runner implements Run {
     switch (this.phase) {
       case 'warm-up':
       case 'faults':
+        if (this.situations !== undefined) this.port.timers.set('situation', this.situations.advance());
         return this.scheduleNext((this.director ?? this.clients).dispatch(this.port.nowNs), () =>
           this.stall === undefined ? this.heal() : this.finish(),
         );
@@ -383,6 +390,7 @@ export class Runner implements Run {
     this.phase = 'heal';
     this.port.timers.set('phase', null);
     this.port.timers.set('generator', null);
+    this.clients.divide(null);
     this.port.clearBreakpoint();
     this.faults.heal(this.interrupted ? 0 : this.timings.membersTimeoutMs);
   }

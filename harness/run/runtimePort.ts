@@ -12,7 +12,7 @@ import type { Trap } from '../contract/trap.ts';
 import { Timers } from './timers.ts';
 
 /** Client timers are identified by thread number, and the others by name. */
-export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'recovery' | 'state';
+export type TimerName = number | FaultTimer | 'phase' | 'generator' | 'situation' | 'recovery' | 'state';
 export type FaultTimer = 'nemesis' | 'perform' | 'leader' | 'members';
 
 export class RuntimePort<Name = TimerName> {

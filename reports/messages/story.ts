@@ -1,6 +1,7 @@
 /** Puts the selected operations and messages in order with the faults and the nodes' states, as a list of steps. */
 import type { Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
+import { situationEvents } from '../../harness/contract/situation.ts';
 import { messageFault } from '../../harness/faults/triggered.ts';
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { orElse } from '../../harness/base/orElse.ts';
@@ -287,7 +288,7 @@ function eventSteps(
   const others = nemesisEventsOf(history)
     .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
     .filter(({ f }) => !/^(start-|stop-|heal$|unfinished$|node-(exited|stopped|released)$)/.test(f))
-    .filter(({ f }) => f !== roundEvents.leader)
+    .filter(({ f }) => f !== roundEvents.leader && f !== situationEvents.tried && f !== situationEvents.arose)
     .slice(-eventsMax)
     .map((event): Step => {
       const { timeNs, f } = event;

@@ -4,6 +4,7 @@ import type { Results } from '../../harness/contract/results.ts';
 import { describeTarget } from '../../harness/contract/target.ts';
 import { applicableClaim, testedLevels } from '../data/claim.ts';
 import { failoverFacts } from '../data/failover.ts';
+import { situationFacts } from '../data/situations.ts';
 import { fieldName } from '../data/fieldNames.ts';
 import { count, listed } from '../data/format.ts';
 import type { HistoryView, ReportView } from '../data/view.ts';
@@ -81,6 +82,7 @@ export function verdictFacts(view: HistoryView, isRun: boolean): readonly FactPr
     ...(checked.value === claim.value ? [] : [checked]),
     ...(isRun && isChecked ? [claim] : []),
     ...metricsOf(view),
+    ...situationFacts(view.results, language),
     ...failoverFacts(view.results, language),
     ...trafficFacts(view.results, language),
     ...(isChecked ? [] : [claim]),

@@ -61,6 +61,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'the guarantee to check': 'la garantía que se comprueba',
   'number of clients': 'número de clientes',
   'operations per second; 0 is unlimited': 'operaciones por segundo; 0 es sin límite',
+  'mean time between random faults, which then replace the situations':
+    'tiempo medio entre fallos aleatorios, que entonces sustituyen a las situaciones',
   'mean time between faults': 'tiempo medio entre fallos',
   'a disk fault keeps some unsynced sectors and loses others':
     'un fallo de disco conserva algunos sectores sin sincronizar y pierde otros',

@@ -31,7 +31,7 @@ const maelstromLogFlags = ['--log-stderr', '--log-net-send', '--log-net-recv'];
 const otherFlags = new Set(['json', 'reporter', 'language', 'availability', 'repeat']);
 
 export function addRunFlags(command: Command): Command {
-  const { concurrency, rate, timeLimitSeconds, faultIntervalSeconds } = runDefaults;
+  const { concurrency, rate, timeLimitSeconds } = runDefaults;
   addFlags(command, {
     [commonFlags]: [
       ...modelFlags(),
@@ -59,7 +59,7 @@ export function addRunFlags(command: Command): Command {
       flag('rate', { byDefault: rate }),
     ],
     'Faults and network:': [
-      flag('fault-interval', { byDefault: `${faultIntervalSeconds}s` }),
+      flag('fault-interval', { help: 'mean time between random faults, which then replace the situations' }),
       flag('torn-writes'),
       new Option('--host-faults', 'allow faults on the hosts that your test lists'),
       flag('schedule'),

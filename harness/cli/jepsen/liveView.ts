@@ -11,7 +11,9 @@ import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { RunView } from '../../contract/runView.ts';
+import { situationEvents } from '../../contract/situation.ts';
 import { describeFault } from '../../faults/faultReports.ts';
+import { situationTitle } from '../../../reports/data/situations.ts';
 import { visible } from '../../../reports/data/text.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
@@ -104,8 +106,8 @@ export class LiveView {
 
   /** Called for each history event as it is recorded. Only nemesis events are shown. */
   onRecord(op: Op): void {
-    // The summary gives the counts of writes.
-    if (op.process === 'nemesis' && op.f !== 'disk-writes')
+    // The summary gives the counts of writes, and the situations that arose.
+    if (op.process === 'nemesis' && op.f !== 'disk-writes' && op.f !== situationEvents.arose)
       this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
   }
 
@@ -206,6 +208,8 @@ function describeNemesisEvent({ f, value }: Op, language: Language): string {
   const fields = fieldsOf(value);
   if (f === breakpointEvent)
     return visible(languages[language].breakpoint(fields as unknown as BreakpointHit), 200);
+  const title = f === situationEvents.tried ? situationTitle(fields['name'], language) : undefined;
+  if (title !== undefined) return `» ${title}`;
   const { node, error, why = error } = fields;
   const reason = typeof why === 'string' ? `: ${phraseIn(storedPhrase(why), language)}` : '';
   const name = typeof node === 'string' ? ` ${node}` : '';

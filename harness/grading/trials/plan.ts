@@ -2,6 +2,8 @@
 import type { OptionValues } from '../../contract/system.ts';
 import type { ProgramRules, Rubric, RubricItem, Runtime, RuntimeChoice } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
+import { situationSecondsMin } from '../../faults/situationEntries.ts';
+import { runDefaults } from '../../results/repro.ts';
 import type { TrialOptions } from './trialOptions.ts';
 import type { SeedRange } from '../../campaign/result.ts';
 
@@ -122,7 +124,10 @@ function randomTrials(
 ): PlannedTrial[] {
   const { random } = item;
   if (random === undefined) return [];
-  const { runs = 1, seconds = defaultSeconds, workload, faultIntervalSeconds } = random;
+  const { runs = 1, seconds = defaultSeconds, workload } = random;
+  // An interval keeps the faults timed. Situations would change the marks of a rubric's longer runs.
+  const timedSeconds = seconds >= situationSecondsMin ? runDefaults.faultIntervalSeconds : undefined;
+  const { faultIntervalSeconds = timedSeconds } = random;
   const { simulatedSeeds = defaultSimulatedSeeds } = random;
   const runtime = runtimeOf(rubric, item);
   const optionsOf = (seed: number, faults: readonly string[] | undefined): TrialOptions => ({

@@ -63,7 +63,10 @@ export class StateWatch implements SampledStates {
     this.lives.set(node, life);
     const reading = this.source.raft?.read(state);
     this.log.add(timeNs, node, life, state, reading?.raft);
-    this.onView?.(node, viewOf(state, reading?.raft));
+    this.onView?.(node, {
+      ...viewOf(state, reading?.raft),
+      log: this.source.logExtent?.(state, reading?.raft),
+    });
     if (reading === undefined) return;
     for (const problem of reading.problems ?? []) this.note(problem);
     this.check.add({ ...sample, ...reading, timeNs });

@@ -8,6 +8,8 @@ import { rosterOf } from '../../contract/roster.ts';
 import { processProgram } from '../../build/processes.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { StateSource } from '../../contract/state.ts';
+import type { LogExtent } from '../../contract/watcher.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
 import { startCluster } from '../../runtime/process/processCluster.ts';
 import { nodeLimits, sandboxFor } from '../../runtime/sandbox/bubblewrap.ts';
@@ -74,14 +76,22 @@ async function startRecording(
   }
 }
 
-function stateOf({ describe }: NodeModel): StateSource {
+function stateOf({ describe, leaderless }: NodeModel): StateSource {
   return {
     request: { method: 'GET', path: '/status' },
     name: 'GET /status',
     within: 'status',
     isExact: true,
+    ...(leaderless !== true && { logExtent: logExtentOf }),
     ...(describe?.raft && {
       raft: { read: (status) => ({ raft: describe.raft?.(status) ?? {} }), isDurable: true },
     }),
   };
+}
+
+/** The models with a leader share their log (nodes/log), and its form in their status. */
+function logExtentOf(status: Json): LogExtent | undefined {
+  const { baseIndex, length } = fieldsOf(fieldsOf(status)['log']);
+  if (typeof baseIndex !== 'number' || typeof length !== 'number') return undefined;
+  return { compactedTo: baseIndex, lastIndex: baseIndex + length };
 }

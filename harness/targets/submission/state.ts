@@ -3,6 +3,8 @@ import type { Adapter } from '../../contract/adapter.ts';
 import { message } from '../../contract/messages/index.ts';
 import { stateCall, type StateSource } from '../../contract/state.ts';
 import type { Manifest } from '../../contract/submission.ts';
+import type { RaftState } from '../../contract/trace.ts';
+import type { LogExtent } from '../../contract/watcher.ts';
 import { readRaft } from '../../run/state/raftFields.ts';
 
 /** The route takes precedence. Undefined if there is neither. */
@@ -17,6 +19,13 @@ export function stateSourceOf(
     name: path === undefined ? message('adapter-state') : `GET ${path}`,
     ...(model === 'raft' && {
       raft: { read: (json) => readRaft(json, names), isDurable: durable !== false },
+      logExtent: (_, raft) => logExtentOf(raft),
     }),
   };
+}
+
+/** Only a program that takes snapshots gives `logFrom`. */
+function logExtentOf({ log, logFrom }: RaftState = {}): LogExtent | undefined {
+  if (log === undefined || logFrom === undefined) return undefined;
+  return { compactedTo: logFrom - 1, lastIndex: logFrom - 1 + log.length };
 }

@@ -1,0 +1,203 @@
+/** The situations of systems that have a leader. Section numbers refer to Ongaro's thesis. */
+import type { NodeId } from '../../base/ids.ts';
+import type { Waits } from '../waits.ts';
+import {
+  absence,
+  crash,
+  cut,
+  delay,
+  pause,
+  powerLoss,
+  unreliability,
+  type Situation,
+  type Traits,
+} from './situation.ts';
+import type { Stage } from './stage.ts';
+
+function hasLeader(traits: Traits): boolean {
+  return traits.hasLeader;
+}
+
+function elects({ mayFailOver, nodes }: Traits): boolean {
+  return mayFailOver && nodes >= 3;
+}
+
+/** Waits until a group has a leader of its own that has served. Returns that leader. */
+function* takeover({ wait }: Stage, group: readonly NodeId[]): Waits<NodeId | undefined> {
+  const successor = yield* wait.successor(group);
+  yield* wait.attempts(group);
+  return successor;
+}
+
+/**
+ * The leader keeps as many followers as it can without a majority. The cut heals in steps: first its old messages reach the
+ * other followers, and then it hears its successor, who cannot yet repair its log.
+ */
+export const leaderInMinority: Situation = {
+  suits: hasLeader,
+  needs: [cut],
+  modes: ['hold'],
+  *play(stage) {
+    const { leader, wait } = stage;
+    const minority = stage.minorityWith(leader);
+    yield* stage.divideClients(minority);
+    const split = yield* stage.start(cut, { nodes: minority });
+    const successor = yield* takeover(stage, stage.except(...minority));
+    if (successor !== undefined) {
+      const unheard = yield* stage.start(cut, { from: [successor], to: minority, mode: 'drop' });
+      yield* stage.start(cut, { from: minority, to: [successor] });
+      stage.restKeys();
+      yield* stage.stop(split);
+      yield* wait.elapse(0.2);
+      yield* stage.stop(unheard);
+      yield* wait.elapse(0.6);
+    }
+    return stage.isLeaderKnown;
+  },
+};
+
+/** The leader dies as the lagging nodes return, and only one node of the new majority has the latest writes (§3.6.1). */
+function* returnAsLeaderDies(stage: Stage, lagging: readonly NodeId[]): Waits<boolean> {
+  const { leader, wait } = stage;
+  const gone = stage.minorityWith(leader, ...lagging);
+  const rest = stage.except(...gone);
+  // The followers then learn of a commit well after its client, and the new leader takes a while to catch them up.
+  yield* stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 20) });
+  yield* wait.attempts([leader]);
+  if (gone.length > 1) yield* stage.start(absence, { nodes: gone.slice(1) });
+  yield* stage.leaveOut([leader], [...crash, ...absence]);
+  stage.sendClientsTo(rest);
+  return (yield* takeover(stage, rest)) !== undefined && stage.isLeaderKnown;
+}
+
+export const laggingNodeReturns: Situation = {
+  suits: elects,
+  needs: [absence],
+  adds: [crash, delay],
+  modes: ['reset'],
+  *play(stage) {
+    const lagging = stage.except(stage.leader).slice(0, stage.minoritySize);
+    const current = stage.except(...lagging);
+    stage.sendClientsTo(current);
+    yield* stage.leaveOut(lagging, absence);
+    if (!(yield* stage.wait.service(current))) return false;
+    stage.restKeys();
+    return yield* returnAsLeaderDies(stage, lagging);
+  },
+};
+
+/**
+ * Each leader is cut off as soon as it is elected, and gets writes that it cannot commit. Its predecessor returns, and is
+ * needed for the next majority. The logs diverge as in Figure 3.7.
+ */
+export const leadersInSuccession: Situation = {
+  suits: elects,
+  needs: [cut],
+  modes: ['reset'],
+  *play(stage) {
+    let { leader } = stage;
+    // These stay away throughout, so that each majority is a bare one.
+    const bystanders = stage.minorityWith(leader).slice(1);
+    if (bystanders.length > 0) yield* stage.start(cut, { nodes: bystanders });
+    for (let count = 0; count < 3; count++) {
+      yield* stage.leaveOut([leader], cut);
+      if (stage.seesElections) stage.sendClientsTo([leader]);
+      else yield* stage.divideClients([leader]);
+      const successor = yield* stage.wait.successor(stage.except(leader, ...bystanders));
+      if (successor === undefined) return false;
+      // It replicates what it has, but nothing of its own term.
+      yield* stage.wait.elapse(0.25);
+      leader = successor;
+    }
+    return stage.isLeaderKnown;
+  },
+};
+
+/** The leader stays down until it is replaced. The nodes that elected its successor then restart in that term (§3.8). */
+export const leaderCrashes: Situation = {
+  suits: hasLeader,
+  needs: [crash],
+  *play(stage) {
+    const { leader } = stage;
+    const down = yield* stage.start(crash, { nodes: [leader] });
+    stage.restKeys();
+    const successor = yield* takeover(stage, stage.except(leader));
+    yield* stage.stop(down);
+    const voters = successor === undefined ? [] : stage.except(leader, successor);
+    if (voters.length > 0) yield* stage.restart(voters.slice(0, 1), powerLoss);
+    return stage.isLeaderKnown;
+  },
+};
+
+/** The leader wakes up to requests that arrived after it was replaced. */
+export const leaderPauses: Situation = {
+  suits: hasLeader,
+  needs: [pause],
+  *play(stage) {
+    const { leader } = stage;
+    yield* stage.divideClients([leader]);
+    yield* stage.start(pause, { nodes: [leader] });
+    yield* takeover(stage, stage.except(leader));
+    stage.sendClientsTo([leader]);
+    yield* stage.wait.elapse(0.1);
+    return stage.isLeaderKnown;
+  },
+};
+
+/** A follower stays away until the leader has discarded entries that it lacks, and returns over unreliable links (§5.1). */
+export const behindSnapshot: Situation = {
+  suits: (traits) => traits.showsLogs && traits.nodes >= 3,
+  needs: [absence],
+  adds: [unreliability],
+  modes: ['reset'],
+  *play(stage) {
+    const { leader, wait } = stage;
+    const follower = stage.except(leader)[0]!;
+    if (stage.logOf(leader) === undefined) return false;
+    stage.sendClientsTo(stage.except(follower));
+    const away = yield* stage.start(absence, { nodes: [follower] });
+    // A sample from before the fault would understate the follower's log, but the leader's next one cannot.
+    const earlier = stage.logOf(leader);
+    yield* wait.until(() => stage.logOf(leader) !== earlier);
+    const endMax = stage.logOf(leader)?.lastIndex ?? Infinity;
+    const isBehind = yield* wait.until(() => (stage.logOf(leader)?.compactedTo ?? 0) > endMax, 8);
+    stage.releaseClients();
+    yield* stage.start(unreliability, { nodes: [follower] });
+    yield* stage.stop(away);
+    yield* wait.until(() => (stage.logOf(follower)?.lastIndex ?? 0) > endMax, 2);
+    return isBehind;
+  },
+};
+
+/** Messages take so long that several nodes campaign in the same term (§3.4). */
+export const slowElection: Situation = {
+  suits: elects,
+  needs: [delay, absence],
+  *play(stage) {
+    const { leader, wait } = stage;
+    const others = stage.except(leader);
+    yield* stage.divideClients([leader]);
+    yield* stage.leaveOut([leader], absence);
+    yield* stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 8) });
+    return (yield* takeover(stage, others)) !== undefined && stage.isLeaderKnown;
+  },
+};
+
+/** The leader is replaced while old acknowledgements still arrive, which must confirm neither a read nor a lease (§6.4). */
+export const lateReplies: Situation = {
+  suits: elects,
+  needs: [delay, cut],
+  modes: ['hold', 'drop'],
+  *play(stage) {
+    const { leader, wait } = stage;
+    const others = stage.except(leader);
+    yield* stage.divideClients([leader]);
+    // Delays add up. Each is shorter than an election timeout, so that the leader never hears a long silence.
+    for (let count = 0; count < 3; count++) {
+      yield* stage.start(delay, { from: others, to: [leader], delayMs: Math.round(0.27 * wait.paceMs) });
+      yield* wait.elapse(0.2);
+    }
+    yield* stage.start(cut, { from: [leader], to: others });
+    return (yield* takeover(stage, others)) !== undefined && stage.isLeaderKnown;
+  },
+};

@@ -1,0 +1,88 @@
+/** The situations of a run, as summaries and reports state them. */
+import type { Language } from '../../harness/contract/language.ts';
+import {
+  situationNames,
+  type SituationName,
+  type SituationReports,
+} from '../../harness/contract/situation.ts';
+
+const situationWords: Readonly<Record<Language, Record<SituationName | 'arose' | 'missed', string>>> = {
+  en: {
+    arose: 'situations',
+    missed: 'did not arise',
+    'leader-in-minority': 'leader in a minority',
+    'lagging-node-returns': 'lagging node returns',
+    'leaders-in-succession': 'leaders cut off in succession',
+    'leader-crashes': 'leader crash',
+    'leader-pauses': 'paused leader',
+    'behind-snapshot': 'follower behind a snapshot',
+    'slow-election': 'slow election',
+    'late-replies': 'late replies',
+    'lost-replies': 'lost replies',
+    'late-messages': 'late messages',
+    'partial-partition': 'partial partition',
+    'full-restart': 'full restart',
+    'long-split': 'long split',
+    'shifting-majority': 'shifting majority',
+    'crash-while-cut-off': 'crash while cut off',
+    'node-crashes': 'overlapping crashes',
+    'node-pauses': 'paused node',
+  },
+  es: {
+    arose: 'situaciones',
+    missed: 'no se dieron',
+    'leader-in-minority': 'líder en minoría',
+    'lagging-node-returns': 'regreso de un nodo atrasado',
+    'leaders-in-succession': 'líderes aislados uno tras otro',
+    'leader-crashes': 'caída del líder',
+    'leader-pauses': 'líder en pausa',
+    'behind-snapshot': 'seguidor por detrás de una instantánea',
+    'slow-election': 'elección lenta',
+    'late-replies': 'respuestas tardías',
+    'lost-replies': 'respuestas perdidas',
+    'late-messages': 'mensajes tardíos',
+    'partial-partition': 'partición parcial',
+    'full-restart': 'reinicio completo',
+    'long-split': 'partición prolongada',
+    'shifting-majority': 'mayoría cambiante',
+    'crash-while-cut-off': 'caída de un nodo aislado',
+    'node-crashes': 'caídas solapadas',
+    'node-pauses': 'nodo en pausa',
+  },
+};
+
+interface Judged {
+  readonly situations?: SituationReports | undefined;
+}
+
+interface SituationFact {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** Undefined for a name that this release does not have. */
+export function situationTitle(name: unknown, language: Language): string | undefined {
+  const known = situationNames.find((one) => one === name);
+  return known && situationWords[language][known];
+}
+
+/** One fact for the situations that arose, and one for those that did not. An empty one is left out. */
+export function situationFacts({ situations = {} }: Judged, language: Language): readonly SituationFact[] {
+  const words = situationWords[language];
+  const arisen: string[] = [];
+  const missed: string[] = [];
+  for (const name of situationNames) {
+    const count = situations[name]?.arose;
+    if (count === undefined) continue;
+    if (count === 0) missed.push(words[name]);
+    else arisen.push(count === 1 ? words[name] : `${words[name]} ${count}×`);
+  }
+  return [
+    { name: words.arose, value: arisen.join(', ') },
+    { name: words.missed, value: missed.join(', ') },
+  ].filter(({ value }) => value !== '');
+}
+
+export function situationLines(judged: Judged, language: Language): readonly string[] {
+  return situationFacts(judged, language).map(({ name, value }) => `  ${name}: ${value}`);
+}

@@ -1,0 +1,106 @@
+/** Plays the plan of a default run on the reference models, in virtual time. */
+import assert from 'node:assert/strict';
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
+import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
+import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
+import { planRun } from '../../../../harness/engine/plan.ts';
+import { situationReports } from '../../../../harness/results/situations.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
+import { situationLines } from '../../../../reports/data/situations.ts';
+
+/** With `only`, that situation is repeated for five seconds. */
+function play(settings: RunSettings, only?: string) {
+  const target = simulatedReference({ model: 'raft', seed: 1, rate: only ? 300 : 60, ...settings });
+  const drawn = planRun(target, { ...target.settings, prefersSituations: true });
+  const entries = drawn.config.schedule.filter(({ params }) => params.situation === only);
+  const planned = only ? planRun(target, { ...target.settings, entries, timeLimit: 7 }) : drawn;
+  const plan = { ...planned, personality: quietPersonality, prng: createPrng(1) };
+  const simulated = simulatePlan(plan);
+  const { history } = simulated;
+  return {
+    config: plan.config,
+    history,
+    events: faultEventsIn(history),
+    results: judgeTrial(plan, simulated),
+  };
+}
+
+describe('situations', () => {
+  for (const settings of [
+    { model: 'raft' },
+    { model: 'raft', nodes: 3, set: ['proxy=on'] },
+    { model: 'leader-follower', nodes: 2 },
+    { model: 'quorum' },
+    { model: 'causal' },
+  ])
+    it(`all arise, end in time and accuse nobody: ${JSON.stringify(settings)}`, () => {
+      const { results, events } = play(settings);
+      assert.equal(results.valid, true, results.reasons.join());
+      assert.deepEqual(
+        Object.entries(results.situations!).filter(([, { arose }]) => arose === 0),
+        [],
+      );
+      const starts = events.filter((event) => event.kind === 'start');
+      const stops = events.filter(({ kind }) => kind === 'stop');
+      assert.equal(new Set(starts.map(({ entry }) => entry)).size, stops.length);
+      assert.ok(starts[0].timeNs >= 2e9 && stops.at(-1).timeNs < 30e9);
+    });
+
+  for (const [situation, bug, ...set] of [
+    ['leader-in-minority', 'majority-off-by-one'],
+    ['leader-in-minority', 'stale-leader-read', 'checkQuorum=off'],
+    ['lagging-node-returns', 'no-election-restriction'],
+    ['leaders-in-succession', 'old-term-committed-by-count'],
+    ['leaders-in-succession', 'election-restriction-by-length'],
+    ['late-replies', 'lease-from-receive-time', 'reads=lease'],
+    ['lost-replies', 'definite-error-after-append'],
+    ['slow-election', 'votes-twice'],
+  ])
+    it(`${situation} reveals ${bug}`, () => {
+      assert.equal(play({ bug, set }, situation).results.valid, false);
+    });
+
+  it('hold a fault for as long as the system takes to react', () => {
+    const firstCutMs = (timeoutMs) => {
+      const { events } = play({ rate: 60, set: [`electionTimeoutMs=${timeoutMs}`] }, 'leader-pauses');
+      const [start, stop] = events.filter(({ kind }) => kind === 'start' || kind === 'stop');
+      return (stop.timeNs - start.timeNs) / 1e6;
+    };
+    assert.ok(firstCutMs(200) < 1000);
+    assert.ok(firstCutMs(1200) > 1200);
+  });
+
+  it('keep clients working on both sides of a cut', () => {
+    const { history } = play(
+      { set: ['checkQuorum=off', 'reads=leader'], guarantee: 'linearizable' },
+      'leader-in-minority',
+    );
+    const start = history.find(({ f }) => f === 'start-partition');
+    const stop = history.find(({ f }) => f === 'stop-partition');
+    const served = history.slice(start.index, stop.index).filter(({ type }) => type === 'ok');
+    const { nodes, leader } = start.value as { nodes: string[]; leader: string };
+    const write = served.find(({ f, node }) => f !== 'read' && !nodes.includes(node));
+    assert.ok(served.some(({ index, node }) => index > write.index && node === leader));
+  });
+
+  it('go on while timed faults change the members', () => {
+    const { results } = play({ faults: 'all', rate: 30 });
+    assert.equal(results.valid, true, results.reasons.join());
+    assert.ok(results.faults.membership.injected > 0 && results.faults.partition.injected > 5);
+  });
+
+  it('leave no gap if they do not arise, and say so', () => {
+    const { results } = play({ rate: 60, set: ['electionQuorum=5'] }, 'leaders-in-succession');
+    assert.deepEqual([results.valid, results.gaps], [true, []]);
+    assert.deepEqual(situationLines(results, 'en'), ['  did not arise: leaders cut off in succession']);
+  });
+
+  it('did not arise if the nodes bypassed the links that were cut', () => {
+    const { config, events } = play({ model: 'eventual', rate: 20 }, 'long-split');
+    const arose = (seen: number) =>
+      situationReports(config, events, { 'links-used': [{ seen, due: 0 }] })['long-split'].arose;
+    assert.deepEqual([arose(1), arose(0)], [1, 0]);
+  });
+});
