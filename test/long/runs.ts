@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Results } from '../../harness/contract/results.ts';
+import { runDefaults } from '../../harness/results/repro.ts';
 import { npmRun } from '../command.ts';
 import { twoAtATime } from './twoAtATime.ts';
 
@@ -34,19 +35,23 @@ export interface RealRun extends Results {
  */
 export async function realRun(
   args: readonly string[],
-  timeLimitSeconds: number,
+  timeLimitSeconds?: number,
   programArgs: readonly string[] = [],
 ): Promise<RealRun> {
   const out = mkdtempSync(join(tmpdir(), 'ordeal-long-'));
   try {
-    const all = [...args, '--time-limit', String(timeLimitSeconds), '--out', out, '--json'];
+    const limit = timeLimitSeconds === undefined ? [] : ['--time-limit', String(timeLimitSeconds)];
+    const mainSeconds = timeLimitSeconds ?? runDefaults.timeLimitSeconds;
+    // Without a limit, a held fault may prolong the run.
+    const endingSeconds = timeLimitSeconds === undefined ? 180 : 60;
+    const all = [...args, ...limit, '--out', out, '--json'];
     const { code, stdout, stderr, seconds } = await npmRun(
       'jepsen',
       [...all, '--', ...programArgs],
-      timeLimitSeconds + 60,
+      mainSeconds + endingSeconds,
     );
     if (stdout === '') throw new Error(`jepsen ended with ${code}: ${stderr.slice(-400)}`);
-    return { ...(JSON.parse(stdout) as Results), code, overSeconds: seconds - timeLimitSeconds };
+    return { ...(JSON.parse(stdout) as Results), code, overSeconds: seconds - mainSeconds };
   } finally {
     rmSync(out, { recursive: true, force: true });
   }

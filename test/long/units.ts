@@ -2,6 +2,7 @@
 import { deeperUnits } from './tests.ts';
 import { npmRun } from '../command.ts';
 import { databaseUnits, mongodbUnit } from './databases.ts';
+import { defaultRunUnits } from './defaultRuns.ts';
 import { foundUnits } from './found.ts';
 import { fuzzUnits } from './fuzz.ts';
 import { maelstromUnits } from './maelstrom.ts';
@@ -128,6 +129,7 @@ export const longUnits: readonly Unit[] = [
     simulatedServerUnits,
     tableUnits,
   ]),
+  ...defaultRunUnits,
   harnessBenchmark,
   ...stalenessUnits,
   ...styleUnits,
