@@ -1,15 +1,13 @@
 /** A worker process for tests, seen from the runner. It is replaced if a test crashes it. */
 import { fork, type ChildProcess } from 'node:child_process';
+import { lateOptimisingFlags } from '../../harness/build/program.js';
 import { wholeFailure, type Outcome, type Task } from './task.ts';
 
 /**
  * Most tests finish before optimised code would pay off, and a larger young generation never has to copy their
- * garbage. This saves a fifth of the CPU time. From Node 22, V8 delays optimisation by default.
+ * garbage. This saves a fifth of the CPU time.
  */
-const v8Flags = [
-  '--max-semi-space-size=64',
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : []),
-];
+const v8Flags = ['--max-semi-space-size=64', ...lateOptimisingFlags];
 
 export class Lane {
   private readonly program: string;
