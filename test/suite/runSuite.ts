@@ -25,8 +25,8 @@ export interface Suite {
 const laneFile = 'test/suite/laneMain.ts';
 /** More would mostly load the same modules into more lanes. */
 const coresMax = 8;
-/** Shares are averages, and seldom add up to a whole core. Without this margin, the cores would often be idle. */
-const sharesPerCore = 1.3;
+/** Even a busy file waits for a tenth of its time, so it takes three of them to keep two cores working. */
+const sharesPerCore = 1.5;
 
 /** Resolves to the measured costs of the tasks that passed whole. */
 export async function runSuite({ checks, files, costs, isMeasured }: Suite, report: Report): Promise<Costs> {
