@@ -70,6 +70,7 @@ export interface BugNeeds {
   /** Replace defaults under which a run would hardly show the bug, unless the user or a seed chooses one of them. */
   readonly defaults?: OptionValues;
   readonly nodesDefault?: number;
+  readonly workloadDefault?: string;
 }
 
 /** Membership requests to the leader. They are idempotent, and return 200 once the change is complete. */

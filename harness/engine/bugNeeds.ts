@@ -122,7 +122,8 @@ function namedFaults({ test: name = '', faults }: Settings): GivenFaults | undef
 function tuning(planted: Planted, settings: Settings, { isCampaign }: Circumstances): Settings {
   const isPlainRun = !isCampaign && settings.test === undefined;
   const added = isPlainRun ? openOptions(planted, settings) : openDefaults(planted, settings, isCampaign);
-  const tuned = { set: [...(settings.set ?? []), ...added] };
+  const workload = isPlainRun ? (settings.workload ?? planted.needs.workloadDefault) : undefined;
+  const tuned = { set: [...(settings.set ?? []), ...added], ...(workload !== undefined && { workload }) };
   const nodes = settings.nodes ?? planted.needs.nodesDefault;
   return isCampaign || nodes === undefined ? tuned : { ...tuned, nodes };
 }

@@ -48,13 +48,14 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
     (name) => `${name}=${config.options[name]}`,
   );
   const options = new Set([...changedOptions(config, defaults), ...tuned]);
+  const workloadDefault = needs?.workloadDefault === undefined ? defaults?.workloads[0] : null;
   // The planner will stretch the run again.
   const stretch = config.scheduleFile === undefined ? stretchOf(paceOf(config)) : 1;
   const unstretched = (value: number): number => (stretch === 1 ? value : Number(value.toPrecision(12)));
   const flags = [
     ...target.flags.map(([name, value]) => flag(name, value)),
     flag('test', config.test ?? null),
-    ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, defaults?.workloads[0])),
+    ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, workloadDefault)),
     flagOrDefault('nodes', config.nodes, needs?.nodesDefault === undefined ? defaults?.nodesDefault : null),
     ...unlessDirected(
       flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),

@@ -167,7 +167,8 @@ const bugs: readonly Bug<Rules>[] = [
     revealedBy:
       'the never-below-zero, merges-invent-nothing and never-oversold checks fail (type=bounded-counter)',
     options: { type: 'bounded-counter' },
-    needs: { options: { type: ['bounded-counter'] } },
+    // A share is given away only when another runs out.
+    needs: { options: { type: ['bounded-counter'] }, workloadDefault: 'inventory' },
     rules: { recordsTransfers: false },
   },
   {

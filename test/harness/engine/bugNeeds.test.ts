@@ -28,6 +28,7 @@ describe("a planted bug's needs", () => {
     [{ model: 'quorum', bug: 'no-write-back', set: ['w=2'] }, {}],
     [{ model: 'quorum', bug: 'no-write-back', set: ['n=2'] }, {}],
     [{ model: 'quorum', bug: 'no-write-back', nodes: 5 }, {}],
+    [{ model: 'crdt', bug: 'escrow-without-transfer-record' }, { workload: 'inventory' }],
     [raft('statements-split'), { set: ['machine=sql'], workload: 'bank' }],
     [raft('statements-split', { test: 'all' }), { set: ['machine=sql'] }],
     [raft('two-changes-at-once'), { faults: 'partition,kill,pause,membership' }],
@@ -98,6 +99,7 @@ describe("a planted bug's needs", () => {
       { model: 'quorum', bug: 'no-write-back', set: ['w=2'] },
       { model: 'quorum', bug: 'no-write-back', nodes: 5 },
       { model: 'quorum', bug: 'hint-lost-on-crash' },
+      { model: 'crdt', bug: 'escrow-without-transfer-record', workload: 'counter' },
       raft('stale-leader-read', { set: ['checkQuorum=on'] }),
     ]) {
       const { config, model } = planRun(referenceTarget(effectiveSettings({ ...given, seed: 1 })));
