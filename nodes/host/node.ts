@@ -80,17 +80,20 @@ export async function startNode<P extends Protocol>(settings: NodeSettings<P>): 
     (path) => peerPaths.includes(path),
   );
   const port = await listen(endpoint.listener, settings.port);
+  let statuses: StatusLog<P['status']> | undefined;
   try {
     const journal = await Journal.open<P['record']>(settings.disk, {
       model: settings.model.name,
       node: settings.self,
       options: persistedOptions(settings),
     });
-    const node = assemble(settings, journal, endpoint, port);
+    statuses = statusLogOf(settings, journal.incarnation);
+    const node = assemble(settings, journal, statuses, endpoint, port);
     handle = node.handle;
     for (const request of early) handle(...request);
     return node.running;
   } catch (error) {
+    statuses?.addError(error);
     endpoint.destroy();
     throw error;
   }
@@ -117,6 +120,7 @@ async function createEndpoint<P extends Protocol>(
 function assemble<P extends Protocol>(
   settings: NodeSettings<P>,
   journal: Journal<P['record']>,
+  statuses: StatusLog<P['status']> | undefined,
   endpoint: Endpoint,
   port: number,
 ): { handle: Handle; running: RunningNode<P> } {
@@ -146,8 +150,9 @@ function assemble<P extends Protocol>(
     journal,
     send: senderOf(model, peers, carrier, deliver),
     clock: () => clock.read(),
-    onStatus: statusRecorderOf(settings, incarnation),
+    onStatus: (status) => statuses?.add(status),
     onFatal: (error) => {
+      statuses?.addError(error);
       disconnect();
       endpoint.destroy();
       settings.onFatal(error);
@@ -183,13 +188,12 @@ function assemble<P extends Protocol>(
   return { handle: handlerOf(model, host, exchange, viewOf(settings, running, messageCheck)), running };
 }
 
-function statusRecorderOf<P extends Protocol>(
+function statusLogOf<P extends Protocol>(
   { model, self, statusFolder }: NodeSettings<P>,
   incarnation: number,
-): (status: P['status']) => void {
-  if (statusFolder === undefined) return () => undefined;
-  const log = new StatusLog({ folder: statusFolder, node: self, incarnation, codec: model.statusCodec });
-  return (status) => log.add(status);
+): StatusLog<P['status']> | undefined {
+  if (statusFolder === undefined) return undefined;
+  return new StatusLog({ folder: statusFolder, node: self, incarnation, codec: model.statusCodec });
 }
 
 /** Delivers the messages piggybacked on a peer's response. An invalid batch is dropped without an error response. */

@@ -7,12 +7,14 @@
  */
 import { appendFileSync, fstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { AssertionFailed } from '../../harness/base/assert.ts';
 import type { NodeId } from '../../harness/base/ids.ts';
 import type { StatusCodec } from '../kernel/model.ts';
 
 export type StatusLine = { readonly atNs: number } & (
   | { readonly kind: 'start'; readonly incarnation: number }
   | { readonly kind: 'status'; readonly status: unknown }
+  | { readonly kind: 'assertion'; readonly why: string }
   /** The file has reached its limit, and lacks all later statuses. */
   | { readonly kind: 'full' }
 );
@@ -65,6 +67,12 @@ export class StatusLog<Status> {
     if (json !== this.previousJson) this.write(`"kind":"status","status":${json}`);
     this.previous = status;
     this.previousJson = json;
+  }
+
+  /** Only a failed assertion is surely the node's own fault. Another error may be the machine's. */
+  addError(error: unknown): void {
+    if (error instanceof AssertionFailed)
+      this.write(`"kind":"assertion","why":${JSON.stringify(String(error))}`);
   }
 
   private write(fields: string): void {

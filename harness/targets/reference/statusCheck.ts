@@ -5,9 +5,9 @@ import { intactMark, type StatusLine } from '../../../nodes/host/statusLog.ts';
 import type { NodeModel, Released } from '../../../nodes/kernel/model.ts';
 import type { NodeId } from '../../base/ids.ts';
 import { orElse } from '../../base/orElse.ts';
-import { withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
 import type { InvariantFindings } from '../../contract/state.ts';
-import { watchInvariants } from '../../simulator/invariants.ts';
+import { watchInvariants, type InvariantWatch } from '../../simulator/invariants.ts';
 
 export interface RecordedStatuses {
   readonly folder: string;
@@ -20,20 +20,33 @@ interface NodeLine {
   readonly line: StatusLine;
 }
 
+/** A released status, or the failed assertion that ended a node. */
+type NodeEvent = { readonly atNs: number } & (
+  | Released<unknown>
+  | { readonly node: NodeId; readonly why: string }
+);
+
 /** `startedNs` is the start of the history on the machine's monotonic clock. The nodes may still be running. */
 export function checkStatuses(recorded: RecordedStatuses, startedNs: number): InvariantFindings {
   const { model, fronts } = recorded;
   const watch = watchInvariants(model, fronts);
   const tested = new Set<string>();
   const latest = new Map<NodeId, Released<unknown>>();
-  let failure: InvariantFindings['failure'] = null;
-  for (const released of releasedIn(recorded)) {
-    const { node, incarnation, status, atNs } = released;
+  const observe = (released: Released<unknown>): ReturnType<InvariantWatch> => {
+    const { node, incarnation, status } = released;
+    const previous = latest.get(node) ?? released;
     for (const invariant of modelOf(recorded, node).invariants)
-      if (invariant.isTestedBy?.(released, latest.get(node) ?? released) !== false)
-        tested.add(invariant.name);
+      if (invariant.isTestedBy?.(released, previous) !== false) tested.add(invariant.name);
     latest.set(node, released);
-    const violation = watch(node, incarnation, status);
+    return watch(node, incarnation, status);
+  };
+  let failure: InvariantFindings['failure'] = null;
+  for (const event of eventsIn(recorded)) {
+    const { node, atNs } = event;
+    const violation =
+      'why' in event
+        ? { name: 'crash', explanation: message('core-threw', { node, why: event.why }) }
+        : observe(event);
     if (violation === null) continue;
     const { name: kind, explanation } = violation;
     failure = withCoded({ kind, node, timeNs: Math.max(0, atNs - startedNs), explanation });
@@ -49,7 +62,7 @@ function modelOf({ model, fronts }: RecordedStatuses, node: NodeId): NodeModel {
 }
 
 /** Ends where some node's record does, or where a disk was erased: the invariants assume that disks last. */
-function* releasedIn(recorded: RecordedStatuses): Generator<Released<unknown> & { readonly atNs: number }> {
+function* eventsIn(recorded: RecordedStatuses): Generator<NodeEvent> {
   const lives = new Map<
     NodeId,
     { incarnation: number; decode: ((encoded: unknown) => unknown) | undefined }
@@ -60,6 +73,8 @@ function* releasedIn(recorded: RecordedStatuses): Generator<Released<unknown> & 
       const { incarnation } = line;
       if (incarnation <= (lives.get(node)?.incarnation ?? 0)) return;
       lives.set(node, { incarnation, decode: modelOf(recorded, node).statusCodec?.decoder() });
+    } else if (line.kind === 'assertion') {
+      yield { node, why: line.why, atNs: line.atNs };
     } else {
       const { incarnation, decode } = lives.get(node)!;
       yield { node, incarnation, status: decode?.(line.status) ?? line.status, atNs: line.atNs };

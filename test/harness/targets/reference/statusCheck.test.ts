@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { AssertionFailed } from '../../../../harness/base/assert.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
@@ -86,6 +87,14 @@ describe('the statuses that reference nodes record', () => {
       appendFileSync(join(folder, 'n1'), '\n{"atNs":12');
       live(1, 2, []);
       assert.equal(broken(), 'replica-forward');
+    });
+
+    it('show a failed assertion as a crash, but no other error', () => {
+      const log = new StatusLog({ folder, node: nodeId(1), incarnation: 2, codec: undefined });
+      log.addError(new Error('no space left on device'));
+      assert.equal(broken(), undefined);
+      log.addError(new AssertionFailed('a log has no gaps'));
+      assert.equal(broken(), 'crash');
     });
 
     it('prove nothing if its disk was erased', () => {
