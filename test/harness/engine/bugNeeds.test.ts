@@ -31,7 +31,7 @@ describe("a planted bug's needs", () => {
     [{ model: 'crdt', bug: 'escrow-without-transfer-record' }, { workload: 'inventory' }],
     [raft('statements-split'), { set: ['machine=sql'], workload: 'bank' }],
     [raft('statements-split', { test: 'all' }), { set: ['machine=sql'] }],
-    [raft('two-changes-at-once'), { faults: 'partition,kill,pause,membership' }],
+    [raft('two-changes-at-once'), { faults: 'partition,kill,pause,disk,slow,flaky,membership' }],
     [raft('log-not-persisted', { faults: 'all' }), {}],
     [raft('log-not-persisted', { faults: 'slow, disk' }), {}],
     [raft('log-not-persisted', { test: 'forgets-after-kill' }), {}],
