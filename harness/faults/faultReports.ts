@@ -11,7 +11,7 @@ import { storedPhrase } from '../contract/messages/stored.ts';
 import type { FaultReport } from '../contract/results.ts';
 import type { System } from '../contract/system.ts';
 import { faultNamed } from './index.ts';
-import type { Json } from '../base/json.ts';
+import type { Json, JsonObject } from '../base/json.ts';
 
 interface Tally {
   injected: number;
@@ -244,20 +244,17 @@ export function describeFault(fault: string, resolved: { readonly [name: string]
 }
 
 /** What a fault hit: `minority n1 n4`, or `n1 → n3` for the links between two roles or lists of nodes. */
-export function aimInWords({
-  shape,
-  target,
-  nodes,
-  to,
-  direction,
-}: {
-  readonly [name: string]: Json;
-}): readonly string[] {
+export function aimInWords(resolved: JsonObject): readonly string[] {
+  const { shape, target, nodes, to, direction } = resolved;
   const listed = (names: Json | undefined): readonly Json[] =>
     Array.isArray(names) ? (names as readonly Json[]) : [];
-  const words =
-    direction === undefined && (target !== 'named' || to === undefined)
-      ? [typeof shape === 'string' ? shape : target, ...listed(nodes)]
-      : [...listed(nodes), direction === 'both' ? '↔' : '→', ...listed(to)];
+  const words = isBetweenEnds(resolved)
+    ? [...listed(nodes), direction === 'both' ? '↔' : '→', ...listed(to)]
+    : [typeof shape === 'string' ? shape : target, ...listed(nodes)];
   return words.filter((word) => typeof word === 'string');
+}
+
+/** Whether a fault hit only the links from its `nodes` to those in `to`, and perhaps back. */
+export function isBetweenEnds({ target, to, direction }: JsonObject): boolean {
+  return direction !== undefined || (target === 'named' && to !== undefined);
 }

@@ -7,7 +7,7 @@
 import type { Op } from '../../harness/contract/event.ts';
 import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { aimInWords, losesMemory } from '../../harness/faults/faultReports.ts';
+import { aimInWords, isBetweenEnds, losesMemory } from '../../harness/faults/faultReports.ts';
 import { aimIn } from './faultNames.ts';
 import { visible, visibleJson } from './text.ts';
 import { brokenFileIn, type BrokenFile } from '../../harness/contract/brokenFile.ts';
@@ -22,7 +22,7 @@ export interface Band {
   readonly shortLabel: string;
   /** The affected nodes. */
   readonly nodes: readonly string[];
-  /** Set for a fault on the links between two roles: the nodes at their other end. */
+  /** Set for a fault on the links between two roles or lists of nodes: the nodes at their other end. */
   readonly peers?: readonly string[];
   /** The nodes that were cut off from the majority. */
   readonly cutOff: readonly string[];
@@ -124,7 +124,7 @@ function labelsOf(
   fields: JsonObject,
   language: Language,
 ): Pick<Band, 'label' | 'shortLabel' | 'nodes' | 'peers' | 'cutOff' | 'leader'> {
-  const { nodes, node, mode, leader, to = null, direction } = fields;
+  const { nodes, node, mode, leader, to = null } = fields;
   const affected = namesIn(Array.isArray(nodes) ? nodes : [node ?? null]);
   const text = (words: readonly (Json | undefined)[]): string =>
     visible(words.filter((word) => typeof word === 'string').join(' '), 60);
@@ -136,7 +136,7 @@ function labelsOf(
     ]),
     shortLabel: text(affected),
     nodes: affected.map((name) => visible(name, 30)),
-    ...(direction !== undefined && { peers: namesIn(to).map((name) => visible(name, 30)) }),
+    ...(isBetweenEnds(fields) && { peers: namesIn(to).map((name) => visible(name, 30)) }),
     cutOff: minorityOf(fields).map((name) => visible(name, 30)),
     leader: typeof leader === 'string' ? visible(leader, 30) : undefined,
   };
