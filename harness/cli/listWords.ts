@@ -19,7 +19,8 @@ const english = {
   workloads: 'workloads',
   judged: 'what each workload checks, for each model with its default options',
   faults: 'faults',
-  unlessUnclaimed: 'except any that the system does not claim to survive',
+  unlessUnclaimed:
+    'except any that the system does not claim to survive; in situations, a model also gets disk, slow, flaky',
   tests: 'directed tests (--test), and the mistake in a program that each one catches',
   specs: 'sequential specs (check --spec)',
   guarantees: 'guarantees (--guarantee)',
@@ -52,7 +53,8 @@ export const listWords: ByLanguage<ListWords> = {
     workloads: 'cargas de trabajo',
     judged: 'qué comprueba cada carga de trabajo, en cada modelo con sus opciones por defecto',
     faults: 'fallos',
-    unlessUnclaimed: 'salvo los que el sistema no promete tolerar',
+    unlessUnclaimed:
+      'salvo los que el sistema no promete tolerar; en las situaciones, un modelo también recibe disk, slow, flaky',
     tests: 'pruebas dirigidas (--test), y el error que cada una detecta en un programa',
     specs: 'especificaciones secuenciales (check --spec)',
     guarantees: 'garantías (--guarantee)',

@@ -12,8 +12,9 @@ import type { BugNeeds, BugSpec } from '../contract/system.ts';
 import { neededOptions } from '../directed/applicable.ts';
 import { directedTestNamed, faultsIn } from '../directed/index.ts';
 import { faultsOf, usualFaults } from '../faults/index.ts';
-import { situationSecondsMin } from '../faults/situationEntries.ts';
+import { suitsSituations } from '../faults/situationEntries.ts';
 import { messageFault } from '../faults/triggered.ts';
+import { runDefaults } from '../results/repro.ts';
 import { optionName, optionsForWorkload } from '../targets/modelOptions.ts';
 
 type Settings = Pick<
@@ -93,7 +94,7 @@ function neededWorkload({ bug, needs: { workload } }: Planted, settings: Setting
 }
 
 function neededFaults(
-  { bug, needs }: Planted,
+  { model, bug, needs }: Planted,
   settings: Settings,
   { isCampaign, given }: Circumstances,
 ): Settings {
@@ -106,8 +107,12 @@ function neededFaults(
   if (chosen !== undefined && !chosen.faults.some(isEnough))
     throw cannotAct(bug, chosen.flag, `one of the faults ${wanted.join(', ')}`);
   const isOpen = !isCampaign && (settings.faults ?? settings.schedule ?? settings.test) === undefined;
-  const { faultInterval, timeLimit = Infinity } = settings;
-  const usual = usualFaults(faultInterval === undefined && timeLimit >= situationSecondsMin);
+  const {
+    faultInterval,
+    timeLimit: timeLimitSeconds = runDefaults.timeLimitSeconds,
+    nodes = model.nodesDefault,
+  } = settings;
+  const usual = usualFaults(faultInterval === undefined && suitsSituations({ nodes, timeLimitSeconds }));
   return isOpen && !usual.some(isEnough) ? { faults: [...usual, wanted[0]].join(',') } : {};
 }
 

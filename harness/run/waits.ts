@@ -21,4 +21,5 @@ export function* endingAt(clock: { readonly nowNs: number }, endNs: number, scri
     if (step.done === true) return;
     yield { untilNs: Math.min(step.value.untilNs ?? Infinity, endNs) };
   }
+  script.return();
 }

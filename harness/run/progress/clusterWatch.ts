@@ -52,8 +52,11 @@ export class ClusterWatch implements Watcher {
 
   *until(condition: () => boolean, limitMs: number): Waits {
     this.awaited = condition;
-    yield* waitUntil(this.port, condition, this.port.inMs(Math.ceil(limitMs)));
-    this.awaited = undefined;
+    try {
+      yield* waitUntil(this.port, condition, this.port.inMs(Math.ceil(limitMs)));
+    } finally {
+      this.awaited = undefined;
+    }
   }
 
   /** Waits until this many more messages have arrived. */

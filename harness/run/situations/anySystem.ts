@@ -1,6 +1,7 @@
 /** The situations that suit systems with and without a leader. */
 import { shapesFor } from '../../faults/shapes.ts';
-import { cut, delay, powerLoss, unreliability, type Situation } from './situation.ts';
+import { cut, delay, powerLoss, unreliability } from './means.ts';
+import type { Situation } from './situation.ts';
 
 /** No node keeps its memory, and requests are under way. */
 export const fullRestart: Situation = {
@@ -32,7 +33,7 @@ export const lostReplies: Situation = {
   },
 };
 
-/** Messages arrive late, out of order or twice, and a node gets a whole backlog at once. */
+/** Messages arrive late or twice, and a node gets a whole backlog at once. */
 export const lateMessages: Situation = {
   suits: () => true,
   needs: [[...cut, ...delay]],
@@ -40,15 +41,19 @@ export const lateMessages: Situation = {
   modes: ['hold'],
   *play(stage) {
     const { leader, wait } = stage;
-    yield* stage.start(delay, { target: 'all', delayMs: 1, jitterMs: Math.round(wait.paceMs / 6) });
+    const delayed = yield* stage.start(delay, {
+      target: 'all',
+      delayMs: 1,
+      jitterMs: Math.round(wait.paceMs / 6),
+    });
     yield* stage.start(unreliability, { target: 'all' });
     for (const node of stage.except(leader).slice(0, 2)) {
       const held = yield* stage.start(cut, { from: [leader], to: [node] });
-      yield* wait.elapse(0.7);
+      yield* wait.briefly(0.7);
       yield* stage.stop(held);
     }
     yield* wait.attempts(stage.nodes);
-    return true;
+    return delayed !== undefined || stage.holdsMessages;
   },
 };
 

@@ -58,7 +58,7 @@ function cardsFor(traits: Traits, allowed: readonly string[]): readonly Card[] {
   return cards;
 }
 
-/** A slow system gets through only a few situations, which should still have every kind of fault. */
+/** A slow system gets through only a few situations, so those that bring a new kind of fault come first. */
 function newKindsFirst(cards: readonly Card[]): Card[] {
   const seen = new Set<string>();
   const first: Card[] = [];

@@ -3,7 +3,8 @@
  *
  *   |--warm-up--|= turn =|serves|= turn ====|serves|= turn ==|serves|= tu|calm|
  *
- * Each turn starts from a whole cluster that has served again. If the turns run out, they repeat with other nodes.
+ * Before each turn, the whole cluster gets time to serve again. A turn counts only if it did, and if clients tried to write
+ * during the turn. If the turns run out, they repeat with other nodes.
  */
 import { createPrng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
@@ -19,6 +20,7 @@ import type { RunnerOptions } from '../runnerOptions.ts';
 import { endingAt, waitUntil, type Waits } from '../waits.ts';
 import { situations } from './index.ts';
 import { Reactions } from './reactions.ts';
+import { delay } from './means.ts';
 import { Stage } from './stage.ts';
 
 /** Any program may have a leader that it does not show, or timeouts of about a second. */
@@ -41,6 +43,7 @@ export class SituationPlayer {
       run,
       isWrite: writesIn([], workload),
       mayFailOver: config.failover !== undefined && config.failover !== 'fixed-leader',
+      isDelayed: () => [...this.steps.active].some(({ fault }) => delay.includes(fault)),
       paceMinMs: testsReferenceModel(config) ? 0 : programPaceMinMs,
     });
     this.script = this.playAll();
@@ -72,7 +75,6 @@ export class SituationPlayer {
   private *repeat(turns: readonly Turn[]): Waits {
     for (let pass = 0; ; pass++) {
       for (const turn of turns) {
-        yield* this.recover();
         yield* this.play(turn, pass);
         yield* this.clear();
         yield* this.reactions.exchange();
@@ -83,6 +85,8 @@ export class SituationPlayer {
   private *play({ situation: name, entries }: Turn, pass: number): Waits {
     const { run, steps, reactions } = this;
     const { clients, port, faults } = run;
+    const hasServed = yield* this.recover();
+    const { invokedWrites } = reactions;
     const prng = createPrng(entries[0]!.seed).fork(`pass-${pass}`);
     const stage = new Stage({ run, steps, reactions, entries, prng });
     const { needs } = situations[name];
@@ -92,7 +96,7 @@ export class SituationPlayer {
     if (!stage.isLeaderKnown) faults.leaderWatch.onGuess();
     clients.recordNemesis({ f: situationEvents.tried, value: { name } }, port.nowNs);
     const hasArisen = yield* situations[name].play(stage);
-    if (hasArisen && !stage.isSpoiled)
+    if (hasArisen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites)
       clients.recordNemesis({ f: situationEvents.arose, value: { name } }, port.nowNs);
   }
 
@@ -104,12 +108,13 @@ export class SituationPlayer {
     for (const started of steps.active) yield* steps.stop(started);
   }
 
-  /** Meanwhile the nodes are asked who leads, so that the next turn does not aim at an earlier leader. */
-  private *recover(): Waits {
+  /** Returns whether the cluster serves. The nodes are then asked who leads, so that the next turn does not aim at an earlier leader. */
+  private *recover(): Waits<boolean> {
     const { port, faults } = this.run;
     yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
-    yield* this.reactions.service(faults.members);
-    faults.awaitLeaderUntil(port.inMs(this.reactions.paceMs / 4));
-    yield* this.reactions.elapse(1 / 4);
+    const hasServed = yield* this.reactions.service(faults.members);
+    faults.awaitLeaderUntil(port.inMs(this.reactions.paceMs / 5));
+    yield* this.reactions.briefly(1 / 5);
+    return hasServed;
   }
 }

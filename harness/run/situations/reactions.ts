@@ -12,6 +12,8 @@ export interface ReactionsOptions {
   readonly run: DirectedRun;
   readonly isWrite: IsWrite;
   readonly mayFailOver: boolean;
+  /** Whether a fault delays messages now. */
+  readonly isDelayed: () => boolean;
   /** The least pace to assume. */
   readonly paceMinMs: number;
 }
@@ -29,6 +31,8 @@ const paces = { reaction: 5, unlikelyReaction: 1, furtherWrites: 0.5 } as const;
 const someWrites = 8;
 
 export class Reactions {
+  /** How many writes the clients have invoked. */
+  invokedWrites = 0;
   private readonly options: ReactionsOptions;
   private writes: WriteCount | undefined;
   /** Undefined until a wait for another leader has ended. One success makes it true for good. */
@@ -48,10 +52,11 @@ export class Reactions {
   /** Receives each event of the clients. */
   observe(op: Op): void {
     const { writes } = this;
-    if (writes === undefined) return;
     if (op.type === 'invoke') {
-      if (this.options.isWrite(op)) writes.open.add(op.process);
-    } else if (writes.open.delete(op.process) && hasWritten(op)) {
+      if (!this.options.isWrite(op)) return;
+      this.invokedWrites++;
+      writes?.open.add(op.process);
+    } else if (writes?.open.delete(op.process) === true && hasWritten(op)) {
       if (writes.nodes.some((node) => node === op.node)) writes.count++;
     }
   }
@@ -65,6 +70,11 @@ export class Reactions {
   /** Lets this many paces go by, for the system's timers. */
   *elapse(count: number): Waits {
     yield* this.until(() => false, count);
+  }
+
+  /** Lets a few messages pass. Slow timers do not make them slower, so a pace counts as at most a second. */
+  briefly(count: number): Waits {
+    return this.elapse(count * Math.min(1, 1000 / this.paceMs));
   }
 
   /** Gives replicas that sync in the background the time for one exchange. */
@@ -102,8 +112,8 @@ export class Reactions {
     faults.awaitLeaderUntil(port.inMs(limit * this.paceMs));
     const isReplaced = yield* this.until(hasReacted, limit);
     faults.awaitLeaderUntil(port.nowNs);
-    // Later elections are made slow on purpose.
-    if (isReplaced && this.failsOver !== true) progress.onServed(port.elapsedMs() - sinceMs, true);
+    // Delays are a share of the pace, so learning from a delayed election would raise both without end.
+    if (isReplaced && !this.options.isDelayed()) progress.onServed(port.elapsedMs() - sinceMs, true);
     this.failsOver ||= isReplaced;
     return leader();
   }

@@ -1,5 +1,6 @@
 /** What a situation consists of: the systems that it suits, the faults that it needs, and its script. */
 import type { Waits } from '../waits.ts';
+import type { Means } from './means.ts';
 import type { Stage } from './stage.ts';
 
 /** What is known about a system before it starts. */
@@ -11,18 +12,6 @@ export interface Traits {
   /** Whether samples of the nodes' state may show how far their logs are compacted. */
   readonly showsLogs: boolean;
 }
-
-/** The kinds of fault that can do one job, best first. */
-export type Means = readonly string[];
-
-export const cut: Means = ['partition'];
-export const crash: Means = ['kill', 'disk'];
-export const powerLoss: Means = ['disk', 'kill'];
-export const pause: Means = ['pause'];
-/** Any way to keep a node from hearing of writes. */
-export const absence: Means = ['partition', 'kill', 'disk', 'pause'];
-export const delay: Means = ['slow'];
-export const unreliability: Means = ['flaky'];
 
 export interface Situation {
   suits(traits: Traits): boolean;

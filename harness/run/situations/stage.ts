@@ -7,7 +7,7 @@ import type { DirectedRun } from '../director.ts';
 import type { FaultSteps, StartedFault } from '../faultSteps.ts';
 import type { Waits } from '../waits.ts';
 import type { Reactions } from './reactions.ts';
-import type { Means } from './situation.ts';
+import type { Means } from './means.ts';
 
 export interface StageOptions {
   readonly run: DirectedRun;
@@ -59,6 +59,11 @@ export class Stage {
     return this.options.run.faults.leaderWatch.source === 'state';
   }
 
+  /** Whether the turn's cuts deliver their messages afterwards. Maelstrom's network never does. */
+  get holdsMessages(): boolean {
+    return this.options.entries.some(({ params }) => params['mode'] === 'hold');
+  }
+
   except(...nodes: readonly NodeId[]): readonly NodeId[] {
     return this.nodes.filter((node) => !nodes.includes(node));
   }
@@ -105,7 +110,9 @@ export class Stage {
     const down = yield* this.start(means, { nodes });
     this.restKeys();
     yield* this.stop(down);
-    return yield* this.wait.until(() => !this.options.steps.isStarting);
+    const { steps, run } = this.options;
+    const haveStarted = yield* this.wait.until(() => !steps.isStarting);
+    return haveStarted && !nodes.some((node) => run.faults.down.includes(node));
   }
 
   /** Sends a few operations to these nodes, and the others to the rest. Waits for those that were already under way. */

@@ -1,17 +1,8 @@
 /** The situations of systems that have a leader. Section numbers refer to Ongaro's thesis. */
 import type { NodeId } from '../../base/ids.ts';
 import type { Waits } from '../waits.ts';
-import {
-  absence,
-  crash,
-  cut,
-  delay,
-  pause,
-  powerLoss,
-  unreliability,
-  type Situation,
-  type Traits,
-} from './situation.ts';
+import { absence, crash, cut, delay, pause, powerLoss, unreliability } from './means.ts';
+import type { Situation, Traits } from './situation.ts';
 import type { Stage } from './stage.ts';
 
 function hasLeader(traits: Traits): boolean {
@@ -48,9 +39,9 @@ export const leaderInMinority: Situation = {
       yield* stage.start(cut, { from: minority, to: [successor] });
       stage.restKeys();
       yield* stage.stop(split);
-      yield* wait.elapse(0.2);
+      yield* wait.briefly(0.2);
       yield* stage.stop(unheard);
-      yield* wait.elapse(0.6);
+      yield* wait.briefly(0.4);
     }
     return stage.isLeaderKnown;
   },
@@ -106,7 +97,7 @@ export const leadersInSuccession: Situation = {
       const successor = yield* stage.wait.successor(stage.except(leader, ...bystanders));
       if (successor === undefined) return false;
       // It replicates what it has, but nothing of its own term.
-      yield* stage.wait.elapse(0.25);
+      yield* stage.wait.briefly(0.25);
       leader = successor;
     }
     return stage.isLeaderKnown;
@@ -139,7 +130,7 @@ export const leaderPauses: Situation = {
     yield* stage.start(pause, { nodes: [leader] });
     yield* takeover(stage, stage.except(leader));
     stage.sendClientsTo([leader]);
-    yield* stage.wait.elapse(0.1);
+    yield* stage.wait.briefly(0.1);
     return stage.isLeaderKnown;
   },
 };
@@ -158,7 +149,7 @@ export const behindSnapshot: Situation = {
     const away = yield* stage.start(absence, { nodes: [follower] });
     // A sample from before the fault would understate the follower's log, but the leader's next one cannot.
     const earlier = stage.logOf(leader);
-    yield* wait.until(() => stage.logOf(leader) !== earlier);
+    if (!(yield* wait.until(() => stage.logOf(leader) !== earlier))) return false;
     const endMax = stage.logOf(leader)?.lastIndex ?? Infinity;
     const isBehind = yield* wait.until(() => (stage.logOf(leader)?.compactedTo ?? 0) > endMax, 8);
     stage.releaseClients();

@@ -1,5 +1,7 @@
 /** The situations of systems that have no leader, or a fixed one. */
-import { crash, cut, pause, type Situation, type Traits } from './situation.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { crash, cut, pause } from './means.ts';
+import type { Situation, Traits } from './situation.ts';
 
 /** Longer than most senders go on retrying. */
 const longMs = 2500;
@@ -18,7 +20,8 @@ export const longSplit: Situation = {
     yield* stage.divideClients(minority);
     yield* stage.leaveOut(minority, cut);
     yield* wait.elapse(Math.max(2, longMs / wait.paceMs));
-    yield* wait.attempts(stage.nodes);
+    // The system may have a leader that it does not show, and need an election.
+    yield* wait.service(stage.except(...minority));
     stage.restKeys();
     return true;
   },
@@ -29,12 +32,14 @@ export const shiftingMajority: Situation = {
   suits: (traits) => hasNoElections(traits) && traits.nodes >= 3,
   needs: [cut],
   *play(stage) {
-    let minority = stage.minorityWith(stage.leader);
+    // No majority can do without a fixed leader.
+    const needed = stage.isLeaderKnown ? [stage.leader] : [];
+    let minority: readonly NodeId[] = [];
     for (let count = 0; count < 3; count++) {
-      minority = stage.prng.shuffle(stage.except(...minority)).slice(0, stage.minoritySize);
+      minority = stage.prng.shuffle(stage.except(...minority, ...needed)).slice(0, stage.minoritySize);
       yield* stage.divideClients(minority);
       yield* stage.leaveOut(minority, cut);
-      yield* stage.wait.service(stage.except(...minority), 3);
+      if (!(yield* stage.wait.service(stage.except(...minority)))) return false;
     }
     return true;
   },
@@ -81,7 +86,7 @@ export const nodePauses: Situation = {
     yield* stage.divideClients(paused);
     yield* stage.leaveOut(paused, pause);
     yield* stage.wait.elapse(2);
-    yield* stage.wait.attempts(stage.except(...paused));
+    yield* stage.wait.service(stage.except(...paused));
     return true;
   },
 };

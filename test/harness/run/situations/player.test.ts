@@ -97,6 +97,11 @@ describe('situations', () => {
     assert.deepEqual(situationLines(results, 'en'), ['  did not arise: leaders cut off in succession']);
   });
 
+  it('did not arise if no majority could serve', () => {
+    const { results } = play({ model: 'quorum', nodes: 3, rate: 60, set: ['w=3'] }, 'shifting-majority');
+    assert.deepEqual(situationLines(results, 'en'), ['  did not arise: shifting majority']);
+  });
+
   it('did not arise if the nodes bypassed the links that were cut', () => {
     const { config, events } = play({ model: 'eventual', rate: 20 }, 'long-split');
     const arose = (seen: number) =>
