@@ -11,6 +11,7 @@ import { challengeOutcome } from '../../reports/data/challenge.ts';
 import { testedLevels } from '../../reports/data/claim.ts';
 import { undoneText } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
+import { failureHeadline } from '../../reports/story/failure.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import { passHeadline } from '../../reports/story/pass.ts';
@@ -39,11 +40,11 @@ export function summary(given: Results, explanation?: Explanation, language: Lan
 
 function headline(results: Results, explanation: Explanation | undefined, language: Language): string {
   const sentences = languages[language];
-  const { valid, gaps = [] } = results;
+  const { valid, internalFailure, gaps = [] } = results;
   if (valid === true) return passHeadline(results, language);
-  return valid === false
-    ? (explanation?.headline ?? sentences.headline.violated())
-    : sentences.headline.unknown(gaps[0]?.text);
+  if (valid === 'unknown') return sentences.headline.unknown(gaps[0]?.text);
+  if (explanation) return explanation.headline;
+  return internalFailure ? failureHeadline(internalFailure, language) : sentences.headline.violated();
 }
 
 /** Prefixes the symbol of a verdict, and colours the line. */

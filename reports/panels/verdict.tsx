@@ -9,7 +9,7 @@ import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import type { HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
-import { invariantName } from '../story/invariantNames.ts';
+import { failureHeadline } from '../story/failure.ts';
 import { languages } from '../story/languages.ts';
 import { passHeadline } from '../story/pass.ts';
 import { Advice } from './advice.tsx';
@@ -26,9 +26,6 @@ const english = {
   reproduce: 'Reproduce',
   copy: 'Copy',
   copied: 'Copied',
-  stalled: 'The system stalled',
-  crashed: 'crashed',
-  invariant: 'Invariant violated',
   noPass: 'No violation was found, but that alone is not a pass.',
   passedAll: 'The history passed every check',
   passed: 'The history passed the checks for',
@@ -43,9 +40,6 @@ const texts: ByLanguage<typeof english> = {
     reproduce: 'Para reproducirlo',
     copy: 'Copiar',
     copied: 'Copiado',
-    stalled: 'El sistema se estancó',
-    crashed: 'terminó con un error',
-    invariant: 'Invariante violado',
     noPass: 'No se encontró ninguna violación, pero eso no basta para superar la prueba.',
     passedAll: 'El historial superó todas las comprobaciones',
     passed: 'El historial superó las comprobaciones de',
@@ -144,17 +138,9 @@ export function VerdictHeader({
 
 /** A pass is never called "correct": a history can reveal a violation, but cannot prove that there is none. */
 export function headline({ view: { results, language = 'en' }, explanation }: VerdictProps): string {
-  const words = texts[language];
   const headlines = languages[language].headline;
   if (explanation) return visible(explanation.headline);
-  const failure = results.internalFailure;
-  if (failure?.kind === stallKind) return words.stalled;
-  if (failure)
-    return visible(
-      failure.kind === 'crash'
-        ? `${failure.node} ${words.crashed}`
-        : `${words.invariant}: ${invariantName(failure.kind, language)}`,
-    );
+  if (results.internalFailure) return visible(failureHeadline(results.internalFailure, language));
   if (results.valid === true) return capitalised(visible(passHeadline(results, language)));
   if (results.valid === false) return capitalised(headlines.violated());
   if (results.problem) return capitalised(headlines.unchecked());

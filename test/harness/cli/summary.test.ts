@@ -128,6 +128,18 @@ describe('the summary of a run', () => {
     ]);
   });
 
+  it('names a failure inside the cluster, unless clients saw a violation', () => {
+    const failed = (kind: string): Results => ({
+      ...held,
+      valid: false,
+      internalFailure: { kind, node: 'n2', timeNs: 1, explanation: 'e' },
+    });
+    assert.equal(linesOf(failed('election-safety'))[0], '✗ Invariant violated: one leader per term');
+    assert.match(summary(failed('election-safety'), undefined, 'es'), /✗ Invariante violado: un solo líder/);
+    assert.equal(linesOf(failed('crash'))[0], '✗ n2 crashed');
+    assert.equal(linesOf(failed('crash'), explanation)[0], `✗ ${explanation.headline}`);
+  });
+
   it('gives the reason for an unknown verdict first', () => {
     const reasons = ['no guarantee is claimed, so none was checked'];
     const lines = linesOf({ ...held, valid: 'unknown', reasons });

@@ -1,0 +1,21 @@
+/** Names a failure inside the cluster, for the terminal and the page. */
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { stallKind, type InternalFailure } from '../../harness/contract/results.ts';
+import { invariantName } from './invariantNames.ts';
+
+const english = { stalled: 'The system stalled', crashed: 'crashed', invariant: 'Invariant violated' };
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: { stalled: 'El sistema se estancó', crashed: 'terminó con un error', invariant: 'Invariante violado' },
+};
+
+export function failureHeadline(
+  { kind, node }: Pick<InternalFailure, 'kind' | 'node'>,
+  language: Language,
+): string {
+  const words = texts[language];
+  if (kind === stallKind) return words.stalled;
+  if (kind === 'crash') return `${node} ${words.crashed}`;
+  return `${words.invariant}: ${invariantName(kind, language)}`;
+}
