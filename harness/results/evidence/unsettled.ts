@@ -9,7 +9,7 @@ import type { CheckPlan } from '../../verdict/checkPlan.ts';
 
 const needingFinalReads: ReadonlySet<string> = new Set(['lost', 'lost-write', 'resurrected', 'diverged']);
 
-/** A checker that finds only such anomalies returns unknown, with `reason`. */
+/** A checker that finds only such anomalies returns unknown, with `reason`. One that also finds others counts no losses. */
 export function withoutFinalReads(plan: CheckPlan, reason: Phrase): CheckPlan {
   return {
     ...plan,
@@ -28,7 +28,9 @@ function unsettled(checker: Checker, reason: Phrase): Checker {
       const verdict = checker.check(history, budget);
       const anomalies = verdict.anomalies.filter(({ kind }) => !needingFinalReads.has(kind));
       if (anomalies.length === verdict.anomalies.length) return verdict;
-      return anomalies.length > 0 ? { ...verdict, anomalies } : unknownVerdict(reason);
+      const unknown = unknownVerdict(reason);
+      const { lost: _, ...stats } = verdict.stats;
+      return anomalies.length > 0 ? { ...verdict, ...unknown, valid: false, anomalies, stats } : unknown;
     },
   };
 }

@@ -115,6 +115,18 @@ describe('the judge', () => {
     assert.equal(judged(run, seedPlan({ model: 'eventual', guarantee: 'no-lost-writes' })).valid, false);
   });
 
+  it('counts no lost writes in an abandoned run that has another violation', () => {
+    const plan = seedPlan({ model: 'eventual', guarantee: 'no-lost-writes' });
+    const round = ['n1', 'n2', 'n3'].flatMap((node) => [
+      ...read(1, { node }),
+      ...read(7, { node, key: 'other' }),
+    ]);
+    const steps = [...working, partition, write(2), heal, times(30, round)];
+    assert.equal(judged(recorded(steps), plan).figures?.lost, 1);
+    const { valid, figures } = judged(recorded(steps, { abandoned: 'a message loop' }), plan);
+    assert.deepEqual([valid, figures?.lost, figures?.whyNot?.lost], [false, null, 'a message loop']);
+  });
+
   it("passes on the runtime's warnings, and adds its own", () => {
     const rows = [
       [runs.correct, []],
