@@ -95,7 +95,7 @@ export interface Problem extends Coded {
 /** The kind of failure of a connected group that makes no progress. */
 export const stallKind = 'stall';
 
-/** A broken invariant, or a crash or stall in a simulated run. The history need not show it. */
+/** A broken invariant, a reference node's failed assertion, or a crash or stall in a simulated run. The history need not show it. */
 export interface InternalFailure extends Coded {
   /** `crash`, `stall`, or the name of the invariant. */
   readonly kind: string;

@@ -50,7 +50,15 @@ export interface StateFindings {
 
 export type InvariantFindings = Pick<StateFindings, 'failure' | 'invariants'>;
 
-/** Set in the environment of a graded run. A reference model then stands for a student's program, and is only sampled. */
+/** Checks the nodes' own record of their state. Each call continues where the last one stopped. */
+export interface InvariantCheck {
+  /** Checks for about `limitMs` at most, and returns whether there has been a violation. */
+  advance(limitMs: number): boolean;
+  /** Checks the rest. `startedNs` is the start of the history on the machine's monotonic clock. */
+  findings(startedNs: number): InvariantFindings;
+}
+
+/** Set in the environment of a graded run. A reference model then stands for a student's program: it is only sampled, and never ends early. */
 export const onlySampledVariable = 'ORDEAL_ONLY_SAMPLED';
 
 export interface RaftReading {

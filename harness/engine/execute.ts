@@ -1,6 +1,7 @@
 /** Executes a plan on real processes: starts the cluster, records the history in the run folder, and stops everything. */
 import { nsPerMs, type Op } from '../contract/event.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import type { Recorded } from '../contract/recorded.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import { onlySampledVariable } from '../contract/state.ts';
@@ -59,14 +60,19 @@ export async function execute(
     }
   };
   const output = new NodeOutput(folder.paths.nodes);
-  const checksInvariants = process.env[onlySampledVariable] === undefined;
-  const system = await target.start(config, { ...context, checksInvariants, folder: folder.paths.folder });
+  const isGraded = process.env[onlySampledVariable] !== undefined;
+  const system = await target.start(config, {
+    ...context,
+    checksInvariants: !isGraded,
+    folder: folder.paths.folder,
+  });
   try {
-    const { cluster } = system;
+    const { cluster, invariantCheck } = system;
     const client = await system.connect();
     const run = runnerOf(plan, { sampling: 'polled', overtimeMs: overtimeMaxMs });
     const preflight = target.preflight?.(run, plan, folder.paths);
-    const earlyEnd = new EarlyEnd(plan, () => ({ history, failure: run.states?.findings().failure ?? null }));
+    const soFar = (): Recorded => ({ history, failure: run.states?.findings().failure ?? null });
+    const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, soFar, invariantCheck);
     let abandoned: Phrase | undefined;
     let nextViewNs = 0;
     const driven = await driveRun({
@@ -87,13 +93,13 @@ export async function execute(
         const view = run.view(nowNs);
         observer.onView(view);
         output.note(nowNs);
-        abandoned ??= earlyEnd.reasonAt(view);
+        abandoned ??= earlyEnd?.reasonAt(view);
         if (abandoned !== undefined) stop();
       },
     });
     const { durationMs, startedNs } = driven;
     const interrupted = driven.interrupted && abandoned === undefined;
-    const ofNodes = system.checkInvariants?.(startedNs);
+    const ofNodes = invariantCheck?.findings(startedNs);
     const ended = { run, system, history, interrupted, durationMs, ofNodes, printedBy: output.by };
     const recorded = await recordedOf(plan, ended);
     tryWrite(() => writer.close());

@@ -14,7 +14,7 @@ import type { Op } from '../contract/event.ts';
 import type { Problem, Results } from '../contract/results.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
-import type { InvariantFindings, StateSource } from '../contract/state.ts';
+import type { InvariantCheck, StateSource } from '../contract/state.ts';
 import type { Run } from '../contract/runtime.ts';
 import type { Workload } from '../generator/workload.ts';
 import type { RunPaths } from '../store/runFolder.ts';
@@ -119,7 +119,7 @@ export interface StartContext {
   readonly capture?: CaptureFile | undefined;
   /** Set if the caller decides when the nodes' data goes, with `removeData`. By default, `close` removes it. */
   readonly defersRemoval?: true;
-  /** Whether the caller wants `checkInvariants`. Recording for it slows the nodes a little. */
+  /** Whether the caller wants `invariantCheck`. Recording for it slows the nodes a little. */
   readonly checksInvariants?: boolean;
 }
 
@@ -137,11 +137,8 @@ export interface RunningSystem {
   connect(): Promise<NodeClient>;
   /** Problems noticed during the run. Call it before `close`. */
   warnings?(): Promise<readonly Phrase[]>;
-  /**
-   * Set if the nodes record every change of their state. `startedNs` is the start of the history on the machine's
-   * monotonic clock. Call it before `close`.
-   */
-  checkInvariants?(startedNs: number): InvariantFindings;
+  /** Set if the nodes record every change of their state. Use it before `close`. */
+  readonly invariantCheck?: InvariantCheck;
   close(): Promise<void>;
   /** After `close`: removes the nodes' data, unless it is of use even after a pass. */
   removeData?(): Promise<void>;

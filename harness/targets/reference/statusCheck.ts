@@ -1,13 +1,10 @@
 /** Checks the statuses that real nodes have recorded (nodes/host/statusLog.ts), with the simulator's invariants. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { intactMark, type StatusLine } from '../../../nodes/host/statusLog.ts';
 import type { NodeModel, Released } from '../../../nodes/kernel/model.ts';
 import type { NodeId } from '../../base/ids.ts';
-import { orElse } from '../../base/orElse.ts';
 import { message, withCoded } from '../../contract/messages/index.ts';
-import type { InvariantFindings } from '../../contract/state.ts';
+import type { InvariantCheck, InvariantFindings } from '../../contract/state.ts';
 import { watchInvariants, type InvariantWatch } from '../../simulator/invariants.ts';
+import { StatusReader, type NodeLine } from './statusReader.ts';
 
 export interface RecordedStatuses {
   readonly folder: string;
@@ -15,99 +12,84 @@ export interface RecordedStatuses {
   readonly fronts: readonly NodeId[];
 }
 
-interface NodeLine {
-  readonly node: NodeId;
-  readonly line: StatusLine;
+interface Life {
+  readonly incarnation: number;
+  readonly decode: ((encoded: unknown) => unknown) | undefined;
 }
 
-/** A released status, or the failed assertion that ended a node. */
-type NodeEvent = { readonly atNs: number } & (
-  | Released<unknown>
-  | { readonly node: NodeId; readonly why: string }
-);
+type Violation = NonNullable<ReturnType<InvariantWatch>>;
 
-/** `startedNs` is the start of the history on the machine's monotonic clock. The nodes may still be running. */
-export function checkStatuses(recorded: RecordedStatuses, startedNs: number): InvariantFindings {
-  const { model, fronts } = recorded;
-  const watch = watchInvariants(model, fronts);
-  const tested = new Set<string>();
-  const latest = new Map<NodeId, Released<unknown>>();
-  const observe = (released: Released<unknown>): ReturnType<InvariantWatch> => {
-    const { node, incarnation, status } = released;
-    const previous = latest.get(node) ?? released;
-    for (const invariant of modelOf(recorded, node).invariants)
-      if (invariant.isTestedBy?.(released, previous) !== false) tested.add(invariant.name);
-    latest.set(node, released);
-    return watch(node, incarnation, status);
-  };
-  let failure: InvariantFindings['failure'] = null;
-  for (const event of eventsIn(recorded)) {
-    const { node, atNs } = event;
-    const violation =
-      'why' in event
-        ? { name: 'crash', explanation: message('core-threw', { node, why: event.why }) }
-        : observe(event);
-    if (violation === null) continue;
-    const { name: kind, explanation } = violation;
-    failure = withCoded({ kind, node, timeNs: Math.max(0, atNs - startedNs), explanation });
-    tested.add(kind);
-    break;
+export class StatusCheck implements InvariantCheck {
+  private readonly recorded: RecordedStatuses;
+  private readonly reader: StatusReader;
+  private readonly watch: InvariantWatch;
+  private readonly lives = new Map<NodeId, Life>();
+  private readonly latest = new Map<NodeId, Released<unknown>>();
+  private readonly tested = new Set<string>();
+  private found: (Violation & { readonly node: NodeId; readonly atNs: number }) | undefined;
+  /** The check ends at a violation, where some node's record does, or where a disk was erased: invariants assume that disks last. */
+  private hasEnded = false;
+
+  constructor(recorded: RecordedStatuses) {
+    this.recorded = recorded;
+    this.reader = new StatusReader(recorded.folder);
+    this.watch = watchInvariants(recorded.model, recorded.fronts);
   }
-  const names = [...model.invariants, ...(model.front?.model.invariants ?? [])].map(({ name }) => name);
-  return { failure, invariants: names.filter((name) => tested.has(name)) };
-}
 
-function modelOf({ model, fronts }: RecordedStatuses, node: NodeId): NodeModel {
-  return fronts.includes(node) ? model.front!.model : model;
-}
+  advance(limitMs: number): boolean {
+    let deadlineMs: number | undefined;
+    for (const line of this.hasEnded ? [] : this.reader.newLines()) {
+      // Reading the files does not count, or a slow machine would make no progress.
+      deadlineMs ??= performance.now() + limitMs;
+      this.add(line);
+      if (this.hasEnded || performance.now() >= deadlineMs) break;
+    }
+    return this.found !== undefined;
+  }
 
-/** Ends where some node's record does, or where a disk was erased: the invariants assume that disks last. */
-function* eventsIn(recorded: RecordedStatuses): Generator<NodeEvent> {
-  const lives = new Map<
-    NodeId,
-    { incarnation: number; decode: ((encoded: unknown) => unknown) | undefined }
-  >();
-  for (const { node, line } of inOrderOfTime(recorded.folder)) {
-    if (line.kind === 'full') return;
-    if (line.kind === 'start') {
+  findings(startedNs: number): InvariantFindings {
+    this.advance(Infinity);
+    const { model } = this.recorded;
+    const names = [...model.invariants, ...(model.front?.model.invariants ?? [])].map(({ name }) => name);
+    const invariants = names.filter((name) => this.tested.has(name));
+    if (this.found === undefined) return { failure: null, invariants };
+    const { name: kind, node, atNs, explanation } = this.found;
+    const timeNs = Math.max(0, atNs - startedNs);
+    return { failure: withCoded({ kind, node, timeNs, explanation }), invariants };
+  }
+
+  private add({ node, line }: NodeLine): void {
+    if (line.kind === 'full') {
+      this.hasEnded = true;
+    } else if (line.kind === 'start') {
       const { incarnation } = line;
-      if (incarnation <= (lives.get(node)?.incarnation ?? 0)) return;
-      lives.set(node, { incarnation, decode: modelOf(recorded, node).statusCodec?.decoder() });
-    } else if (line.kind === 'assertion') {
-      yield { node, why: line.why, atNs: line.atNs };
+      const wasErased = incarnation <= (this.lives.get(node)?.incarnation ?? 0);
+      if (wasErased) this.hasEnded = true;
+      else this.lives.set(node, { incarnation, decode: this.modelOf(node).statusCodec?.decoder() });
     } else {
-      const { incarnation, decode } = lives.get(node)!;
-      yield { node, incarnation, status: decode?.(line.status) ?? line.status, atNs: line.atNs };
+      const violation =
+        line.kind === 'assertion'
+          ? { name: 'crash', explanation: message('core-threw', { node, why: line.why }) }
+          : this.observe(node, line.status);
+      if (violation === null) return;
+      this.found = { ...violation, node, atNs: line.atNs };
+      this.tested.add(violation.name);
+      this.hasEnded = true;
     }
   }
-}
 
-function* inOrderOfTime(folder: string): Generator<NodeLine> {
-  // The files are read one after another, so only their lines up to this moment are all there.
-  const endNs = Number(process.hrtime.bigint());
-  const cursors = orElse(() => filesIn(folder), []).map(({ node, text }) => {
-    const rest = linesIn(text);
-    return { node, rest, line: rest.next().value };
-  });
-  const timeOf = ({ line }: (typeof cursors)[number]): number => line?.atNs ?? Infinity;
-  while (cursors.some((cursor) => timeOf(cursor) <= endNs)) {
-    const first = cursors.reduce((one, other) => (timeOf(other) < timeOf(one) ? other : one));
-    yield { node: first.node, line: first.line! };
-    first.line = first.rest.next().value;
+  private observe(node: NodeId, encoded: unknown): Violation | null {
+    const { incarnation, decode } = this.lives.get(node)!;
+    const released: Released<unknown> = { node, incarnation, status: decode?.(encoded) ?? encoded };
+    const previous = this.latest.get(node) ?? released;
+    for (const invariant of this.modelOf(node).invariants)
+      if (invariant.isTestedBy?.(released, previous) !== false) this.tested.add(invariant.name);
+    this.latest.set(node, released);
+    return this.watch(node, incarnation, released.status);
   }
-}
 
-/** None if some node could not write a line. */
-function filesIn(folder: string): readonly { readonly node: NodeId; readonly text: string }[] {
-  if (!existsSync(join(folder, intactMark))) return [];
-  const nodes = readdirSync(folder).filter((name) => name !== intactMark) as NodeId[];
-  return nodes.map((node) => ({ node, text: readFileSync(join(folder, node), 'utf8') }));
-}
-
-/** Skips a line that a kill has cut short. The output of its step never left the node. */
-function* linesIn(text: string): Generator<StatusLine, undefined> {
-  for (const json of text.split('\n')) {
-    const line = orElse(() => JSON.parse(json) as StatusLine, undefined);
-    if (line !== undefined) yield line;
+  private modelOf(node: NodeId): NodeModel {
+    const { model, fronts } = this.recorded;
+    return fronts.includes(node) ? model.front!.model : model;
   }
 }

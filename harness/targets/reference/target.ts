@@ -17,7 +17,7 @@ import { linkedNetwork, linkOptions } from '../networks.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { referenceProgram } from './program.ts';
 import { simulatedReference } from './simulated.ts';
-import { checkStatuses } from './statusCheck.ts';
+import { StatusCheck } from './statusCheck.ts';
 
 export function referenceTarget(settings: RunSettings): SystemUnderTest<NodeModel> {
   const simulated = simulatedReference(settings);
@@ -67,7 +67,7 @@ async function startRecording(
     const system = await start(model, config, context, folder);
     return {
       ...system,
-      checkInvariants: (startedNs) => checkStatuses({ folder, model, fronts }, startedNs),
+      invariantCheck: new StatusCheck({ folder, model, fronts }),
       close: () => system.close().finally(remove),
     };
   } catch (error) {

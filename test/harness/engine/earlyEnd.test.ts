@@ -24,9 +24,16 @@ function historyReading(value: number | null): Op[] {
 }
 
 /** After how many seconds in this phase the run ends, if it does. */
-async function endOf(settings: RunSettings, phase: Phase, read: number | null): Promise<number | undefined> {
+async function endOf(
+  settings: RunSettings,
+  phase: Phase,
+  read: number | null,
+  breaksInvariant = false,
+): Promise<number | undefined> {
   const plan = await planTest({ ...settings, seed: 1 });
-  const end = new EarlyEnd(plan, () => ({ history: historyReading(read), failure: null }));
+  const end = new EarlyEnd(plan, () => ({ history: historyReading(read), failure: null }), {
+    advance: () => breaksInvariant,
+  });
   return [0, 1, 2, 4, 8].find((seconds) => end.reasonAt({ phase, elapsedMs: 30_000 + 1000 * seconds }));
 }
 
@@ -36,6 +43,14 @@ describe('the wait for a healed cluster', () => {
   it('is short if the run already has a violation', async () => {
     assert.equal(await endOf(raft, 'recovery', null), 2);
     assert.equal(await endOf(raft, 'final-reads', null), 2);
+  });
+
+  it("is short if only the nodes' record has a violation", async () => {
+    assert.equal(await endOf(raft, 'recovery', 1, true), 2);
+  });
+
+  it('goes on if the final reads decide the requested guarantee', async () => {
+    assert.equal(await endOf({ ...raft, guarantee: 'no-lost-writes' }, 'recovery', 1, true), undefined);
   });
 
   it('does not begin while faults are injected', async () => {

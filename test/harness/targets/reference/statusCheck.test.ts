@@ -1,6 +1,14 @@
 /** Statuses that went through the nodes' files get the verdict that the simulator gives them in memory. */
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  truncateSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AssertionFailed } from '../../../../harness/base/assert.ts';
@@ -10,7 +18,7 @@ import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { runSetupOf } from '../../../../harness/campaign/trials/trial.ts';
 import { rosterOf } from '../../../../harness/contract/roster.ts';
 import { simulate } from '../../../../harness/simulator/simulation.ts';
-import { checkStatuses } from '../../../../harness/targets/reference/statusCheck.ts';
+import { StatusCheck } from '../../../../harness/targets/reference/statusCheck.ts';
 import { createStatusFolder, StatusLog } from '../../../../nodes/host/statusLog.ts';
 import { models } from '../../../../nodes/index.ts';
 
@@ -39,7 +47,7 @@ describe('the statuses that reference nodes record', () => {
         logs.get(life)!.add(status);
       },
     });
-    return { expected, ...checkStatuses({ folder, model, fronts }, 0) };
+    return { expected, ...new StatusCheck({ folder, model, fronts }).findings(0) };
   }
 
   const forgetful = [
@@ -75,7 +83,8 @@ describe('the statuses that reference nodes record', () => {
   describe('of a node that restarts empty', () => {
     const model = models.find(({ name }) => name === 'quorum')!;
     const stored = { type: 'stored', key: 'x', timestamp: [1, 1] };
-    const broken = (): string | undefined => checkStatuses({ folder, model, fronts: [] }, 0).failure?.kind;
+    const broken = (): string | undefined =>
+      new StatusCheck({ folder, model, fronts: [] }).findings(0).failure?.kind;
     function live(number: number, incarnation: number, changes: readonly object[], bytesMax = 1000): void {
       new StatusLog({ folder, node: nodeId(number), incarnation, codec: undefined, bytesMax }).add({
         changes,
@@ -87,6 +96,18 @@ describe('the statuses that reference nodes record', () => {
       appendFileSync(join(folder, 'n1'), '\n{"atNs":12');
       live(1, 2, []);
       assert.equal(broken(), 'replica-forward');
+    });
+
+    it('can be checked in slices, while a line is being written', () => {
+      const check = new StatusCheck({ folder, model, fronts: [] });
+      const file = join(folder, 'n1');
+      live(1, 2, []);
+      const bytes = readFileSync(file);
+      truncateSync(file, bytes.length - 5);
+      assert.deepEqual([check.advance(0), check.advance(Infinity)], [false, false]);
+      appendFileSync(file, bytes.subarray(-5));
+      assert.equal(check.advance(0), true);
+      assert.equal(check.findings(0).failure?.kind, 'replica-forward');
     });
 
     it('show a failed assertion as a crash, but no other error', () => {
