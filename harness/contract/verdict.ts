@@ -46,7 +46,7 @@ export interface Verdict extends Coded {
    * check. Adding the next event makes it fail. -1 if it fails at the first event.
    */
   readonly heldUntil?: number;
-  /** Why the verdict is unknown, or may lack some anomalies, in one sentence. */
+  /** Why the verdict is unknown, in one sentence. */
   readonly reason?: string;
   readonly stats: Readonly<Record<string, number>>;
 }

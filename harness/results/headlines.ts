@@ -71,7 +71,7 @@ const reasons: Readonly<Record<MetricName, (inputs: MetricInputs) => Phrase>> = 
     if (isUnchanged(history, spec?.observers)) return message('no-write-succeeded');
     const unknown = lossCheckers
       .flatMap((name) => checkers.get(name) ?? [])
-      .find(({ valid, reason }) => valid === 'unknown' || reason !== undefined);
+      .find(({ valid }) => valid !== true);
     if (unknown) return reasonOf(unknown);
     const unread = unreadIn(history, spec);
     if (unread.keys.length > 0) return unreadReason(unread);

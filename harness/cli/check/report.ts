@@ -131,7 +131,7 @@ function reasonsOf(
       'held' in verdict.stats
     )
       lines.push(`  ${name} ${words.lockHolds}`);
-    else if (verdict.valid !== false && gaps.includes(verdict.reason ?? ''))
+    else if (gaps.includes(verdict.reason ?? ''))
       lines.push(`  ${name} ${words.verdicts[`${verdict.valid}`]}`);
     else lines.push(...describeVerdict(name, isExplained ? { ...verdict, anomalies: [] } : verdict, context));
   }

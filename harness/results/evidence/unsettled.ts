@@ -28,9 +28,8 @@ function unsettled(checker: Checker, reason: Phrase): Checker {
       const verdict = checker.check(history, budget);
       const anomalies = verdict.anomalies.filter(({ kind }) => !needingFinalReads.has(kind));
       if (anomalies.length === verdict.anomalies.length) return verdict;
-      const unknown = unknownVerdict(reason);
       const { lost: _, ...stats } = verdict.stats;
-      return anomalies.length > 0 ? { ...verdict, ...unknown, valid: false, anomalies, stats } : unknown;
+      return anomalies.length > 0 ? { ...verdict, anomalies, stats } : unknownVerdict(reason);
     },
   };
 }

@@ -124,7 +124,10 @@ describe('the judge', () => {
     const steps = [...working, partition, write(2), heal, times(30, round)];
     assert.equal(judged(recorded(steps), plan).figures?.lost, 1);
     const { valid, figures } = judged(recorded(steps, { abandoned: 'a message loop' }), plan);
-    assert.deepEqual([valid, figures?.lost, figures?.whyNot?.lost], [false, null, 'a message loop']);
+    assert.deepEqual(
+      [valid, figures?.lost, figures?.whyNot?.lost],
+      [false, null, 'the check gave no verdict'],
+    );
   });
 
   it("passes on the runtime's warnings, and adds its own", () => {
