@@ -15,6 +15,8 @@ export type OptionSpec = {
   readonly meaning: string;
   /** Alternative values that a simulation may try, for more coverage. None of them changes the claim. */
   readonly vary?: readonly (string | number)[];
+  /** The options that some of its values render ineffective. */
+  readonly overrides?: readonly string[];
   /** Persisted data depends on this option, so a node refuses to restart with a different value. */
   readonly isKept?: true;
   /**

@@ -143,8 +143,10 @@ function openOptions({ model, bug, needs }: Planted, settings: Settings): readon
     .filter(([name]) => needs.options?.[name] === undefined)
     .map((pair) => pair.join('='))
     .filter((pair) => !set.includes(pair));
-  const chosen = set.map(optionName);
-  return missing.some((pair) => chosen.includes(optionName(pair))) ? [] : missing;
+  const affected = model.options
+    .filter(({ name }) => missing.map(optionName).includes(name))
+    .flatMap(({ name, overrides = [] }) => [name, ...overrides]);
+  return set.some((pair) => affected.includes(optionName(pair))) ? [] : missing;
 }
 
 function openDefaults({ model, needs }: Planted, settings: Settings, isCampaign: boolean): readonly string[] {

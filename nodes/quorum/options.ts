@@ -39,6 +39,7 @@ const quorumSizes = [
     type: 'choice',
     choices: levels,
     default: 'QUORUM',
+    overrides: ['r', 'w'],
     meaning:
       'default consistency level: ONE replica, a QUORUM (r or w), or ALL n; one or a majority in the local region (LOCAL_), or a majority in EACH region',
   },

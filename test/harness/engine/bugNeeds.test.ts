@@ -91,6 +91,11 @@ describe("a planted bug's needs", () => {
       }
   });
 
+  it('do not override the quorum sizes that the user chose', () => {
+    const set = ['r=2', 'w=2'];
+    assert.deepEqual(effectiveSettings({ model: 'quorum', bug: 'hint-lost-on-crash', set }).set, set);
+  });
+
   it('do not change a run when its command is repeated', () => {
     for (const given of [
       { model: 'leader-follower', bug: 'counts-same-follower-twice', nodes: 3 },
