@@ -3,6 +3,7 @@
  * the response. The tags are part of the stored format and never change. What follows a code is free text. Grading
  * searches it for a program's complaints about the machine or the toolchain (harness/grading/blame).
  */
+import type { Json } from '../base/json.ts';
 import type { Op } from './event.ts';
 
 /** The errors that have no status. */
@@ -58,6 +59,11 @@ export function returnedFalse(kind: string): string {
   return `${kind} returned false`;
 }
 
+/** The error of a built-in database's cas that did not find the `expected` value. Stored histories have this form. */
+export function notHeld(key: string, expected: Json): string {
+  return `${key} does not hold ${JSON.stringify(expected)}`;
+}
+
 /** Whether the node responded with one of these statuses. */
 export function hasStatus(stored: string | undefined, ...statuses: readonly number[]): boolean {
   const error = decodeError(stored);
@@ -90,12 +96,13 @@ export function isCrashSymptom(stored: string | undefined): boolean {
  * Whether this event completes a cas that found another value. Jepsen records that without an error, and Maelstrom with
  * the name of its code.
  */
-export function foundAnotherValue({ type, f, error }: Op): boolean {
+export function foundAnotherValue({ type, f, key = '', value, error }: Op): boolean {
   if (type !== 'fail' || f !== 'cas') return false;
   return (
     error === undefined ||
     hasStatus(error, 409, 412) ||
     error === returnedFalse('cas') ||
+    (Array.isArray(value) && error === notHeld(key, value[0] as Json)) ||
     error.includes('precondition-failed')
   );
 }

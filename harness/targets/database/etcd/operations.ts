@@ -2,6 +2,7 @@
 import type { Json } from '../../../base/json.ts';
 import type { Operations } from '../database.ts';
 import { Rejected } from '../../../contract/definiteErrors.ts';
+import { notHeld } from '../../../contract/operationError.ts';
 import type { Connection } from './connection.ts';
 import { acquire, release } from './locks.ts';
 import { commit, hasValue, readKeys, put, remove, update } from './store.ts';
@@ -15,12 +16,7 @@ export const operations: Operations<Connection> = {
     await commit(connection, [put(key, value)]);
   },
   cas: async (connection, { key, from, to }) => {
-    await commit(
-      connection,
-      [put(key, to)],
-      [hasValue(key, from)],
-      `${key} does not hold ${JSON.stringify(from)}`,
-    );
+    await commit(connection, [put(key, to)], [hasValue(key, from)], notHeld(key, from));
   },
   delete: async (connection, { key }) => {
     await commit(connection, [remove(key)]);

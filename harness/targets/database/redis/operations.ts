@@ -3,6 +3,7 @@ import type { ChainableCommander } from 'ioredis';
 import type { Json } from '../../../base/json.ts';
 import type { DatabaseNode, Operations } from '../database.ts';
 import { NotApplied, Rejected } from '../../../contract/definiteErrors.ts';
+import { notHeld } from '../../../contract/operationError.ts';
 import type { Connection } from './connection.ts';
 
 /** How long a write waits for replicas. */
@@ -29,7 +30,7 @@ export const operations: Operations<Connection> = {
   cas: async (connection, { key, from, to }, node) => {
     await write(connection, node, async () => {
       const isDone = await connection.server.eval(compareAndSet, 1, key, text(from), text(to));
-      if (isDone !== 1) throw new Rejected(`${key} does not hold ${text(from)}`);
+      if (isDone !== 1) throw new Rejected(notHeld(key, from));
     });
   },
   delete: async (connection, { key }, node) => {
