@@ -48,7 +48,7 @@ export interface StateFindings {
   readonly warnings: readonly Phrase[];
 }
 
-export type InvariantFindings = Pick<StateFindings, 'failure' | 'invariants'>;
+export type InvariantFindings = Pick<StateFindings, 'failure' | 'invariants' | 'warnings'>;
 
 /** Checks the nodes' own record of their state. Each call continues where the last one stopped. */
 export interface InvariantCheck {

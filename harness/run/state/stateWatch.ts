@@ -114,8 +114,8 @@ export class StateWatch implements SampledStates {
       ...sampled,
       failure: ofNodes.failure ?? sampled.failure,
       invariants: [...new Set([...ofNodes.invariants, ...sampled.invariants])],
-      // They are about what the samples left unchecked.
-      warnings: [],
+      // Those of the samples say what they left unchecked, which the nodes' record covers.
+      warnings: ofNodes.warnings,
     };
   }
 

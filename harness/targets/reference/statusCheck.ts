@@ -29,6 +29,7 @@ export class StatusCheck implements InvariantCheck {
   private found: (Violation & { readonly node: NodeId; readonly atNs: number }) | undefined;
   /** The check ends at a violation, where some node's record does, or where a disk was erased: invariants assume that disks last. */
   private hasEnded = false;
+  private isIncomplete = false;
 
   constructor(recorded: RecordedStatuses) {
     this.recorded = recorded;
@@ -52,14 +53,16 @@ export class StatusCheck implements InvariantCheck {
     const { model } = this.recorded;
     const names = [...model.invariants, ...(model.front?.model.invariants ?? [])].map(({ name }) => name);
     const invariants = names.filter((name) => this.tested.has(name));
-    if (this.found === undefined) return { failure: null, invariants };
+    if (this.found === undefined)
+      return { failure: null, invariants, warnings: this.isIncomplete ? [message('record-incomplete')] : [] };
     const { name: kind, node, atNs, explanation } = this.found;
     const timeNs = Math.max(0, atNs - startedNs);
-    return { failure: withCoded({ kind, node, timeNs, explanation }), invariants };
+    return { failure: withCoded({ kind, node, timeNs, explanation }), invariants, warnings: [] };
   }
 
   private add({ node, line }: NodeLine): void {
     if (line.kind === 'full') {
+      this.isIncomplete = true;
       this.hasEnded = true;
     } else if (line.kind === 'start') {
       const { incarnation } = line;

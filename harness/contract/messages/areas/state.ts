@@ -114,6 +114,12 @@ export const stateMessages = {
     es: ({ name }) =>
       `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit. Tras una instantánea, indica el índice de su primera entrada en "logFrom"`,
   }),
+  'record-incomplete': entry({
+    en: () =>
+      "the invariants were checked on every change only until a node's record was full. Several shorter runs check more",
+    es: () =>
+      'los invariantes se comprobaron en cada cambio solo hasta que se llenó el registro de un nodo. Varias ejecuciones más cortas comprueban más',
+  }),
   'commit-decreased': entry<Texts<'name'>>({
     en: ({ name }) =>
       `a commit index from ${name} decreased without a restart. That is harmless unless an entry is then applied twice`,

@@ -128,6 +128,7 @@ describe('the statuses that reference nodes record', () => {
       live(2, 1, [], 0);
       live(1, 2, []);
       assert.equal(broken(), undefined);
+      assert.equal(new StatusCheck({ folder, model, fronts: [] }).findings(0).warnings.length, 1);
     });
 
     it('prove nothing if some line could not be written', () => {
