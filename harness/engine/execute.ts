@@ -6,6 +6,7 @@ import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import { onlySampledVariable } from '../contract/state.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
+import type { Runner } from '../run/runner.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
 import { driveRun } from '../runtime/process/processDriver.ts';
@@ -61,18 +62,14 @@ export async function execute(
   };
   const output = new NodeOutput(folder.paths.nodes);
   const isGraded = process.env[onlySampledVariable] !== undefined;
-  const system = await target.start(config, {
-    ...context,
-    checksInvariants: !isGraded,
-    folder: folder.paths.folder,
-  });
+  const start = { ...context, checksInvariants: !isGraded, folder: folder.paths.folder };
+  const system = await target.start(config, start);
   try {
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
     const run = runnerOf(plan, { sampling: 'polled', overtimeMs: overtimeMaxMs });
     const preflight = target.preflight?.(run, plan, folder.paths);
-    const soFar = (): Recorded => ({ history, failure: run.states?.findings().failure ?? null });
-    const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, soFar, invariantCheck);
+    const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     let abandoned: Phrase | undefined;
     let nextViewNs = 0;
     const driven = await driveRun({
@@ -111,4 +108,9 @@ export async function execute(
     tryWrite(() => writer.close());
     await system.close();
   }
+}
+
+/** What a run that is still going on has recorded. */
+function soFar(run: Runner, history: readonly Op[]): Recorded {
+  return { history, failure: run.states?.findings().failure ?? null };
 }
