@@ -248,8 +248,8 @@ const finalVetoes: Readonly<Partial<Record<Cause, readonly Sign<Case>[]>>> = {
   'minority-write': [settings.waitsForQuorums, settings.writesToMinority, settings.hasStandIns],
   'lagging-read': [settings.waitsForQuorums],
   'no-write-back': [settings.missesMajority],
-  'unsynced-write': [run.hasOwnCrashes],
-  'volatile-state': [run.hasOwnCrashes],
+  'unsynced-write': [run.hasOwnCrashes, missing.spansManyFaults],
+  'volatile-state': [run.hasOwnCrashes, missing.spansManyFaults],
 };
 
 export function suspicionOf(violation: Case): Suspicion | undefined {

@@ -48,7 +48,7 @@ export function diagnose(
     const suspect =
       context.hasRoles === true
         ? faultAcrossRoles(witness, suspects, loss, proof.ofKey)
-        : relevantFaultOf(witness, suspects, loss);
+        : relevantFaultOf(witness, suspects, loss?.spansManyFaults === true ? undefined : loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
     const suspicion = suspicionOf({ ...proof, ...finding, witness, loss, context, states });

@@ -7,6 +7,9 @@ import { isBefore, isRead, observationOf } from './observations.ts';
 import { crashesBetween } from './relevantFault.ts';
 import type { Loss, Observation, Witness } from './witness.ts';
 
+/** A key that rests until the final reads may sit through the faults of a whole run. */
+const partitionsMax = 3;
+
 /** Undefined unless the witness is a read that lacks a known write. O(operations on the key + faults). */
 export function lossOf(
   witness: Witness,
@@ -41,10 +44,15 @@ export function lossOf(
   const isBetween = ({ operation }: Observation): boolean =>
     isBefore(had.operation, operation) && operation.endNs < read.operation.endNs;
   const lacked = reads.find((each) => counts(each) && isBetween(each) && lacks(each)) ?? read;
+  const partitions = bands.filter(
+    ({ fault, fromNs }) =>
+      fault === 'partition' && fromNs > had.operation.startNs && fromNs < lacked.operation.endNs,
+  );
   return {
     had,
     lacked,
     crashes: crashesBetween(had, lacked, bands),
+    spansManyFaults: partitions.length > partitionsMax,
     holders,
     isGone,
     writes: ofKey

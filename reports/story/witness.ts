@@ -99,6 +99,8 @@ export interface Loss {
   readonly lacked: Observation;
   /** The crashes between the two. */
   readonly crashes: readonly Band[];
+  /** So many partitions lie between the two as well that their timing singles out no crash. */
+  readonly spansManyFaults: boolean;
   /** The nodes that are known to have had the value before the witness's read. */
   readonly holders: readonly string[];
   /** The operations that wrote or added a value under the key. */

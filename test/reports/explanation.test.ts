@@ -292,6 +292,12 @@ describe('the crash behind a missing value', () => {
     assert.equal(explain(missedWrite, { bands: [powerLoss('n2', 2.6)] }).cause, undefined);
   });
 
+  it('is not named if the value also went unread through many partitions', () => {
+    const cuts = [2.75, 2.8, 2.85, 2.9].map((fromS) => band('partition', 'n1', fromS, fromS + 0.02));
+    const { headline, cause } = explain(missedWrite, { bands: [powerLoss('n5', 2.6), ...cuts] });
+    assert.deepEqual([headline, cause], ['Not linearizable: stale read on x', undefined]);
+  });
+
   describe('of a database', () => {
     const blamed = (first: string, last: string, fromS: number): readonly unknown[] => {
       const drawing = `p0@n2  |- x: add 1 -|  |- x: add 2 -|  |- x: read -> ${first.padEnd(5)} -|${' '.repeat(20)}|- x: read -> ${last} -|`;

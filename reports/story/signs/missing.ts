@@ -50,6 +50,11 @@ export function readerIsCatchingUp({ witness, inbound, loss }: Missing): boolean
   return witness.kind === 'diverged' || inbound.spellsValue || loss?.isReadLater === true;
 }
 
+/** Whether the value went unobserved through too many faults to blame a crash. An application's roles always get many. */
+export function spansManyFaults({ loss, context }: Case): boolean {
+  return loss?.spansManyFaults === true && context.hasRoles !== true;
+}
+
 /** Whether a node that had the value lost unsynced data, and then showed that it no longer had the value. */
 export function wasLostWithPower(violation: Missing): boolean {
   const damaged = suspectCrashes(violation).filter(isDamaged);
