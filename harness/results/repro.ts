@@ -95,7 +95,9 @@ function faultFlags(
   const timeLimitSeconds = config.timeLimitSeconds / stretchOf(paceOf(config));
   // Without the flag, this run would get situations.
   const needsInterval =
-    !hasSituations && faults.some(makesSituations) && suitsSituations({ ...config, timeLimitSeconds });
+    !hasSituations &&
+    schedule.some(({ fault }) => makesSituations(fault)) &&
+    suitsSituations({ ...config, timeLimitSeconds });
   const usual = usualFaults(hasSituations && testsReferenceModel(config));
   const survived = model === undefined ? usual : survivedBy(model, options);
   const defaultFaults = model?.faultsDefault ?? usual.filter((fault) => survived.includes(fault));
