@@ -62,12 +62,12 @@ describe('the roles of the nodes', () => {
     assert.deepEqual(leaderless(states.filter(({ node }) => node === 'n1')), []);
   });
 
-  it('open the report of a pass', () => {
+  it('follow the timeline in the report of a pass', () => {
     const run = syntheticRun({ seed: 1, operations: 60, seconds: 10, faults: false, staleRead: false });
     const html = renderReport({ ...run, states });
     assert.match(
       html,
-      /<\/header><section id="nodes".*?<h2>Roles and terms<\/h2> <\/summary><p>A leader was seen in 2 terms\. There was no leader for about 1\.0 s/,
+      /<\/header><section id="timeline"(?:(?!<section)[^])*<section id="nodes".*?<h2>Roles and terms<\/h2> <\/summary><p>A leader was seen in 2 terms\. There was no leader for about 1\.0 s/,
     );
     assert.match(html, /States are sampled/);
     assert.doesNotMatch(renderReport(run), /id="nodes"/);
