@@ -67,7 +67,7 @@ describe('the roles of the nodes', () => {
     const html = renderReport({ ...run, states });
     assert.match(
       html,
-      /<\/header><section id="timeline"(?:(?!<section)[^])*<section id="nodes".*?<h2>Roles and terms<\/h2> <\/summary><p>A leader was seen in 2 terms\. There was no leader for about 1\.0 s/,
+      /<\/header><section id="overview"(?:(?!<section)[^])*<section id="nodes".*?<h2>Roles and terms<\/h2> <\/summary><p>A leader was seen in 2 terms\. There was no leader for about 1\.0 s/,
     );
     assert.match(html, /States are sampled/);
     assert.doesNotMatch(renderReport(run), /id="nodes"/);
