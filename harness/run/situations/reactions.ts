@@ -34,6 +34,8 @@ export class Reactions {
   /** How many writes the clients have invoked. */
   invokedWrites = 0;
   private readonly options: ReactionsOptions;
+  /** In a workload without writes, such as `echo`, every operation stands for one. */
+  private hasWrites = false;
   private writes: WriteCount | undefined;
   /** Undefined until a wait for another leader has ended. One success makes it true for good. */
   private failsOver: boolean | undefined;
@@ -53,7 +55,9 @@ export class Reactions {
   observe(op: Op): void {
     const { writes } = this;
     if (op.type === 'invoke') {
-      if (!this.options.isWrite(op)) return;
+      const isWrite = this.options.isWrite(op);
+      this.hasWrites ||= isWrite;
+      if (this.hasWrites && !isWrite) return;
       this.invokedWrites++;
       writes?.open.add(op.process);
     } else if (writes?.open.delete(op.process) === true && hasWritten(op)) {

@@ -85,6 +85,11 @@ describe('situations', () => {
     assert.ok(served.some(({ index, node }) => index > write.index && node === leader));
   });
 
+  it('arise in a workload without writes', () => {
+    const { results } = play({ workload: 'leader', rate: 60 }, 'leader-pauses');
+    assert.ok(results.situations['leader-pauses'].arose > 1);
+  });
+
   it('go on while timed faults change the members', () => {
     const { results } = play({ faults: 'all', rate: 30 });
     assert.equal(results.valid, true, results.reasons.join());
