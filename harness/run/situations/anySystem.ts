@@ -33,7 +33,7 @@ export const lostReplies: Situation = {
   },
 };
 
-/** Messages arrive late or twice, and a node gets a whole backlog at once. */
+/** Messages arrive late, twice or out of order, and a node gets a whole backlog at once. */
 export const lateMessages: Situation = {
   suits: () => true,
   needs: [[...cut, ...delay]],
@@ -47,7 +47,11 @@ export const lateMessages: Situation = {
       jitterMs: Math.round(wait.paceMs / 6),
     });
     yield* stage.start(unreliability, { target: 'all' });
-    for (const node of stage.except(leader).slice(0, 2)) {
+    const others = stage.except(leader);
+    // On one link, a retransmission can overtake its original.
+    const overtaking = { delayMs: 1, jitterMs: Math.round(wait.paceMs / 2) };
+    if (others.length > 2) yield* stage.start(delay, { from: [leader], to: [others[2]!], ...overtaking });
+    for (const node of others.slice(0, 2)) {
       const held = yield* stage.start(cut, { from: [leader], to: [node] });
       yield* wait.briefly(0.7);
       yield* stage.stop(held);

@@ -21,8 +21,9 @@ function* takeover({ wait }: Stage, group: readonly NodeId[]): Waits<NodeId | un
 }
 
 /**
- * The leader keeps as many followers as it can without a majority. The cut heals in steps: first its old messages reach the
- * other followers, and then it hears its successor, who cannot yet repair its log.
+ * The leader keeps as many followers as it can without a majority. The cut holds back their last replies, which must confirm no
+ * later read (§6.4). It heals in steps: first the old messages reach the leader and the other followers, and then the leader hears
+ * its successor, who cannot yet repair its log.
  */
 export const leaderInMinority: Situation = {
   suits: hasLeader,
@@ -31,12 +32,18 @@ export const leaderInMinority: Situation = {
   *play(stage) {
     const { leader, wait } = stage;
     const minority = stage.minorityWith(leader);
+    const majority = stage.except(...minority);
     yield* stage.divideClients(minority);
+    const unanswered = yield* stage.start(cut, { from: majority, to: minority });
+    yield* wait.briefly(0.15);
     const split = yield* stage.start(cut, { nodes: minority });
-    const successor = yield* takeover(stage, stage.except(...minority));
+    yield* stage.stop(unanswered);
+    const successor = yield* takeover(stage, majority);
     if (successor !== undefined) {
       const unheard = yield* stage.start(cut, { from: [successor], to: minority, mode: 'drop' });
       yield* stage.start(cut, { from: minority, to: [successor] });
+      stage.sendClientsTo([leader]);
+      yield* wait.briefly(0.1);
       stage.restKeys();
       yield* stage.stop(split);
       yield* wait.briefly(0.2);
@@ -160,16 +167,22 @@ export const behindSnapshot: Situation = {
   },
 };
 
-/** Messages take so long that several nodes campaign in the same term (§3.4). */
+/** The followers' timers expire together, and messages take so long that several nodes campaign in the same term (§3.4). */
 export const slowElection: Situation = {
   suits: elects,
   needs: [delay, absence],
+  adds: [pause],
   *play(stage) {
     const { leader, wait } = stage;
     const others = stage.except(leader);
     yield* stage.divideClients([leader]);
     yield* stage.leaveOut([leader], absence);
     yield* stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 8) });
+    // A node that woke up to a heartbeat would set its timer again.
+    yield* wait.briefly(0.2);
+    const asleep = yield* stage.start(pause, { nodes: others });
+    if (asleep !== undefined) yield* wait.elapse(1);
+    yield* stage.stop(asleep);
     return (yield* takeover(stage, others)) !== undefined && stage.isLeaderKnown;
   },
 };

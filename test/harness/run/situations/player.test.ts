@@ -51,6 +51,7 @@ describe('situations', () => {
   for (const [situation, bug, ...set] of [
     ['leader-in-minority', 'majority-off-by-one'],
     ['leader-in-minority', 'stale-leader-read', 'checkQuorum=off'],
+    ['leader-in-minority', 'read-confirmed-by-old-acks', 'checkQuorum=off'],
     ['lagging-node-returns', 'no-election-restriction'],
     ['leaders-in-succession', 'old-term-committed-by-count'],
     ['leaders-in-succession', 'election-restriction-by-length'],
@@ -77,8 +78,8 @@ describe('situations', () => {
       { set: ['checkQuorum=off', 'reads=leader'], guarantee: 'linearizable' },
       'leader-in-minority',
     );
-    const start = history.find(({ f }) => f === 'start-partition');
-    const stop = history.find(({ f }) => f === 'stop-partition');
+    const start = history.find(({ f, value }) => f === 'start-partition' && value.from === undefined);
+    const stop = history.find(({ f, value }) => f === 'stop-partition' && value.entry === start.value.entry);
     const served = history.slice(start.index, stop.index).filter(({ type }) => type === 'ok');
     const { nodes, leader } = start.value as { nodes: string[]; leader: string };
     const write = served.find(({ f, node }) => f !== 'read' && !nodes.includes(node));
