@@ -5,7 +5,7 @@ import { usableMemoryBytes } from '../runtime/platform.ts';
 export interface Capacity {
   /** Submissions in progress. */
   readonly jobs: number;
-  /** Simulated runs, if no real one is in progress. */
+  /** The cores that may be used: one for each worker's simulated run, if no real one is in progress. */
   readonly cores: number;
   /** Real runs at the full rate. */
   readonly clusters: number;
@@ -19,17 +19,27 @@ export const workersMax = 8;
 const jobsPerCore = 1.5;
 /** A worker, the sandboxes of its nodes and a real run, with some room to spare. */
 const bytesPerJob = 1.5 * 2 ** 30;
+/** A worker and the sandboxes of its nodes. */
+const bytesPerWorker = 0.75 * 2 ** 30;
 
-/** `jobs` is the user's choice. That many submissions then run at once, in either runtime. */
+/**
+ * Memory caps every number, down to one. `jobs` is the user's choice: that many submissions then run at once, in either runtime,
+ * whatever the memory.
+ */
 export function capacityFor(
   jobs: number | undefined,
   cores: number = availableParallelism(),
   memoryBytes: number = usableMemoryBytes(),
 ): Capacity {
-  if (jobs !== undefined) return { jobs, cores: Math.max(cores, jobs), clusters: jobs };
-  const clusters = Math.max(1, Math.floor(cores / coresPerCluster));
-  const fitting = Math.floor(Math.min(cores * jobsPerCore, memoryBytes / bytesPerJob));
-  return { jobs: Math.max(clusters, fitting), cores, clusters };
+  const workers = wholeCount(Math.min(cores, memoryBytes / bytesPerWorker));
+  if (jobs !== undefined) return { jobs, cores: Math.max(workers, jobs), clusters: jobs };
+  const fitting = wholeCount(Math.min(cores * jobsPerCore, memoryBytes / bytesPerJob));
+  const clusters = wholeCount(Math.min(cores / coresPerCluster, fitting));
+  return { jobs: fitting, cores: workers, clusters };
+}
+
+function wholeCount(count: number): number {
+  return Math.max(1, Math.floor(count));
 }
 
 /** The workers of each of this many submissions, when they share out the cores. */

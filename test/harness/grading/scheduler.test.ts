@@ -15,6 +15,14 @@ describe('the capacity of a machine', () => {
     assert.deepEqual(capacityFor(undefined, 16, 16 * gibibyte), { jobs: 10, cores: 16, clusters: 8 });
   });
 
+  it('is capped by its memory, however many cores it has', () => {
+    const small = capacityFor(undefined, 16, 0.75 * gibibyte);
+    assert.deepEqual(small, { jobs: 1, cores: 1, clusters: 1 });
+    assert.equal(workersEach(small, 1), 1);
+    assert.deepEqual(capacityFor(undefined, 16, 4 * gibibyte), { jobs: 2, cores: 5, clusters: 2 });
+    assert.equal(workersEach(capacityFor(1, 16, 2 * gibibyte), 1), 2);
+  });
+
   it('is what --jobs says', () => {
     assert.deepEqual(capacityFor(4, 2, gibibyte), { jobs: 4, cores: 4, clusters: 4 });
   });
