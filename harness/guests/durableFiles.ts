@@ -53,8 +53,9 @@ export class DurableFiles {
   /** Null stands for all files. O(data of those synced), plus O(files) unless this one was synced before. */
   sync(wanted: string | null): void {
     if (wanted !== null && this.isPinned(wanted)) return this.remember(wanted, join(this.pins, wanted));
-    for (const [inode, path] of filesUnder(this.root))
-      if (wanted === null || inode === wanted) this.remember(inode, path);
+    const files = new Map(filesUnder(this.root));
+    for (const [inode, path] of files) if (wanted === null || inode === wanted) this.remember(inode, path);
+    for (const inode of this.synced.keys()) if (!files.has(inode)) this.releaseIfDeleted(inode);
   }
 
   /** For a sync that the program asks for. */
@@ -114,6 +115,19 @@ export class DurableFiles {
     if (!this.isPinned(inode)) linkSync(path, join(this.pins, inode));
     this.synced.set(inode, this.contentOf(path));
     this.smallestSizes.delete(inode);
+  }
+
+  /**
+   * No power loss brings back a deleted or replaced file. Without this, a program that saves by renaming would fill the memory and
+   * the disk with its earlier saves. A file that was only moved out of the folder may return.
+   */
+  private releaseIfDeleted(inode: string): void {
+    const pin = join(this.pins, inode);
+    if (lstatSync(pin).nlink > 1) return;
+    rmSync(pin);
+    this.synced.delete(inode);
+    this.smallestSizes.delete(inode);
+    this.syncedByProgram.delete(inode);
   }
 
   private contentOf(path: string): Content {
