@@ -2,7 +2,8 @@
 import type { Submitter } from '../../contract/grading.ts';
 import { platformName, prefixName, type PlatformName } from '../submissions/platformNames.ts';
 import { assignmentPrefix, ownerReadings } from './classroom.ts';
-import { githubColumn, type ClassRoster, type Row } from './roster.ts';
+import type { Row } from './cells.ts';
+import { githubColumn, type ClassRoster } from './roster.ts';
 import { RowIndex } from './rowIndex.ts';
 
 export interface NamedSubmission {

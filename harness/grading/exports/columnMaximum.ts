@@ -1,5 +1,5 @@
 /** Finds the maximum of one grade column in a list that may have several, each with its own. */
-import { numberIn, type Row } from './roster.ts';
+import { numberIn, type Row } from './cells.ts';
 import { wordsOf } from './rowIndex.ts';
 
 /** The words of a maximum's heading, in English and Spanish, as `wordsOf` writes them. */

@@ -9,7 +9,8 @@ import { plainText } from '../../text/spreadsheet.ts';
 import { feedbackOf } from './feedback.ts';
 import type { GradeColumns } from './gradeColumns.ts';
 import type { RosterMatch } from './matchRoster.ts';
-import { numberIn, type ClassRoster, type Row } from './roster.ts';
+import { numberIn, type Row } from './cells.ts';
+import type { ClassRoster } from './roster.ts';
 
 export interface MatchedRoster {
   readonly roster: ClassRoster;

@@ -9,14 +9,13 @@ import {
   mayStateScale,
   possibleGradeColumns,
 } from './columnMaximum.ts';
+import { numberIn, type Row } from './cells.ts';
 import {
   assignmentId,
   commonCell,
   isPointsPossibleRow,
   moodleScaleColumn,
-  numberIn,
   type ClassRoster,
-  type Row,
 } from './roster.ts';
 
 /** Column indexes; -1 if the roster has no such column. */
@@ -64,18 +63,22 @@ export function gradeColumns(roster: ClassRoster, { column, outOf }: ColumnChoic
   return { ...found, maximum, scale: { column: names[found.grade] ?? addedColumn, source, maxima } };
 }
 
-function canvasColumns({ below }: ClassRoster, names: Row, chosen: string | undefined): Found {
+function canvasColumns({ below, headings }: ClassRoster, names: Row, chosen: string | undefined): Found {
   const assignments = names.filter((name) => assignmentId.test(name));
-  const grade = chooseColumn(names, assignments, chosen);
+  const grade = chooseColumn(headings, names, assignments, chosen);
   return { grade, feedback: -1, maximum: () => positive(below.find(isPointsPossibleRow)?.[grade]) };
 }
 
-function listColumns({ rows, platform }: ClassRoster, names: Row, chosen: string | undefined): Found {
+function listColumns(
+  { headings, rows, platform }: ClassRoster,
+  names: Row,
+  chosen: string | undefined,
+): Found {
   const isMoodle = platform === 'moodle';
   const scale = isMoodle ? moodleScaleColumn(names, rows) : -1;
   const byName = usualColumn(names);
   const usual = byName < 0 && scale >= 0 ? scale - 1 : byName;
-  const grade = chosen === undefined ? usual : chooseColumn(names, names, chosen);
+  const grade = chosen === undefined ? usual : chooseColumn(headings, names, names, chosen);
   const next = grade < 0 ? undefined : numberIn(commonCell(rows, grade + 1) ?? '');
   const named = maximumColumn(names, rows, grade);
   const max = named < 0 && isMoodle && next !== undefined ? grade + 1 : named;
@@ -118,7 +121,9 @@ function positive(cell = ''): number | undefined {
   return numberIn(cell) || undefined;
 }
 
+/** Under a header of two rows, either of a column's headings also names it. */
 function chooseColumn(
+  headings: readonly Row[],
   names: readonly string[],
   candidates: readonly string[],
   chosen: string | undefined,
@@ -126,7 +131,10 @@ function chooseColumn(
   const wanted = chosen?.trim().toLowerCase();
   const matches = (name: string): boolean =>
     [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
-  const [only, other] = chosen === undefined ? candidates : candidates.filter(matches);
+  const hasHeading = (name: string): boolean =>
+    headings.some((row) => matches(row[names.indexOf(name)]?.trim() ?? ''));
+  const named = candidates.filter(candidates.some(matches) ? matches : hasHeading);
+  const [only, other] = chosen === undefined ? candidates : named;
   if (only !== undefined && other === undefined) return names.indexOf(only);
   if (candidates.length === 0) throw new UsageError(message('no-assignment'));
   const problem =

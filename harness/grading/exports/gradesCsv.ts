@@ -9,7 +9,8 @@ import { gradeWords } from '../../../reports/grade/words.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
 import { feedbackOf } from './feedback.ts';
 import { addedColumn } from './gradeColumns.ts';
-import type { ClassRoster, Row } from './roster.ts';
+import type { Row } from './cells.ts';
+import type { ClassRoster } from './roster.ts';
 
 /** Spreadsheets need this to detect UTF-8. */
 const byteOrderMark = '\ufeff';
@@ -52,7 +53,7 @@ function rosterLines(
   matchedRoster: MatchedRoster,
 ): readonly string[] {
   const { roster, matched } = matchedRoster;
-  const { above, columns, below, rows, separator, platform } = roster;
+  const { above, headings, columns, below, rows, totals, separator, platform } = roster;
   const { grade, feedback } = matchedRoster.columns;
   const ids = itemIds(submissions);
   const decimal = decimalSeparator(roster);
@@ -82,11 +83,14 @@ function rosterLines(
     const details = [typeof maximum === 'number' ? maximum : found.max, ...pointsIn(found, ids)].map(number);
     return [...cells, ...extraCells(number(score ?? ''), details, comment ?? '')];
   };
+  const header = headings.map((row) => columns.map((_, at) => row[at] ?? ''));
+  header[0]!.push(...extraCells(addedColumn, ['max', ...ids], 'feedback'));
   return [
     ...above.map(original),
-    [...columns, ...extraCells(addedColumn, ['max', ...ids], 'feedback')],
+    ...header,
     ...below.map(original),
     ...rows.map(cellsOf),
+    ...totals.map(original),
   ].map((cells) => csvLine(cells, separator));
 }
 

@@ -5,7 +5,8 @@
 import type { Ambiguity, Contradiction } from '../../contract/grading.ts';
 import type { PlatformName } from '../submissions/platformNames.ts';
 import { ClueReader, idOf, type Clues, type NamedSubmission } from './clues.ts';
-import { labelOf, participantOf, type ClassRoster, type Row } from './roster.ts';
+import type { Row } from './cells.ts';
+import { labelOf, participantOf, type ClassRoster } from './roster.ts';
 import { RowIndex, squashed, wordsOf } from './rowIndex.ts';
 
 export interface RosterMatch {

@@ -1,27 +1,31 @@
 /**
- * Parses a class roster as spreadsheets and learning platforms export it: any separator, optional title rows, and
+ * Parses a class roster as spreadsheets and learning platforms export it: any separator, optional rows of titles and totals, and
  * students identified by name, number or email address.
  */
 import Papa from 'papaparse';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
-
-export type Row = readonly string[];
+import { numberIn, type Row } from './cells.ts';
+import { headerIn, namesUnder, withoutTotals } from './rosterRows.ts';
 
 export interface ClassRoster {
   /** Rows above the header. */
   readonly above: readonly (readonly string[])[];
+  /** The header as it was written: one row or two. */
+  readonly headings: readonly Row[];
+  /** The name of each column. */
   readonly columns: readonly string[];
   /** Canvas's rows between the header and the students. */
   readonly below: readonly (readonly string[])[];
   /** One row per student. */
   readonly rows: readonly (readonly string[])[];
+  /** Totals and averages after the students. */
+  readonly totals: readonly Row[];
   readonly separator: string;
   /** The platform that exported the file, and will import it. Its importer expects no extra columns. */
   readonly platform: 'canvas' | 'moodle' | undefined;
 }
 
-const titleRowsMax = 20;
 /** Canvas appends the assignment's id to its title. */
 export const assignmentId: RegExp = /\s*\(\d+\)$/;
 
@@ -38,24 +42,27 @@ export function readRoster(text: string, file: string): ClassRoster {
     throw new UsageError(
       message('roster-syntax', { file, line: (quoteError.row ?? 0) + 1, error: quoteError.message }),
     );
-  const widths = data.map((row) => row.filter((cell) => cell.trim() !== '').length);
-  const width = Math.max(0, ...widths.slice(0, titleRowsMax));
-  const header = widths.findIndex((filled) => filled >= Math.max(width > 1 ? 2 : 1, width / 2));
-  const columns = data[header];
-  const rest = data.slice(header + 1);
-  const rows = rest.filter((row) => !isMetadataRow(row));
-  if (columns === undefined || rows.length === 0) throw new UsageError(message('empty-roster', { file }));
-  const below = rest.filter(isMetadataRow);
+  const table = data.filter((row) => !isMetadataRow(row));
+  const { start = 0, end = table.length } = headerIn(table) ?? {};
+  const body = table.slice(end);
+  if (body.length === 0) throw new UsageError(message('empty-roster', { file }));
+  const headings = table.slice(start, end);
+  const headerAt = data.indexOf(headings[0]!);
+  const below = data.slice(headerAt).filter(isMetadataRow);
+  const rows = withoutTotals(body);
   // A teacher's notes may stand in a column without a heading.
   const length = rows.reduce(
     (most, row) => Math.max(most, row.findLastIndex((cell) => cell !== '') + 1),
-    columns.length,
+    Math.max(...headings.map((row) => row.length)),
   );
+  const columns = namesUnder(headings, length);
   return {
-    above: data.slice(0, header),
-    columns: Array.from({ length }, (_, at) => columns[at] ?? ''),
+    above: data.slice(0, headerAt),
+    headings,
+    columns,
     below,
     rows,
+    totals: body.slice(rows.length),
     separator: meta.delimiter || ',',
     platform: isCanvas(columns, below) ? 'canvas' : isMoodle(columns, rows) ? 'moodle' : undefined,
   };
@@ -111,12 +118,6 @@ export function moodleScaleColumn(columns: Row, rows: readonly Row[]): number {
 export function commonCell(rows: readonly Row[], column: number): string | undefined {
   const [only, other] = new Set(rows.map((row) => row[column]?.trim() ?? ''));
   return other === undefined ? only : undefined;
-}
-
-/** Reads a number in any locale. As in Canvas's importer, the last separator is the decimal one. */
-export function numberIn(cell: string): number | undefined {
-  const [, whole, fraction = '0'] = /^(\d+(?:[.,\s]\d{3})*?)(?:[.,](\d+))?$/.exec(cell.trim()) ?? [];
-  return whole === undefined ? undefined : Number(`${whole.replace(/\D/g, '')}.${fraction}`);
 }
 
 /** Whether Canvas's importer (lib/gradebook_importer.rb) treats the row as column metadata rather than a student. */
