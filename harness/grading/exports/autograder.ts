@@ -4,11 +4,21 @@
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';
+import { imageToolchain } from './imageToolchain.ts';
 
 /** Gradescope's default. A run that exceeds its timeout scores 0. */
 export const defaultTimeoutSeconds = 600;
 /** Time to start the container, stop the last trial and write the results. */
 const marginSeconds = 60;
+
+/** The end of setup.sh. A dry run checks the rubric and its toolchain, which would otherwise give every student a zero. */
+const rehearsal = `# If this fails, the image cannot grade by the rubric. Install what the error names above, or change the rubric.
+cd "$(runuser -u grader -- mktemp -d)"
+mkdir submission
+touch submission/README
+runuser -u grader -- env PATH="$PATH" \\
+  ordeal grade submission --rubric /autograder/source/rubric.yaml --unsafe-no-sandbox --dry-run >/dev/null
+`;
 
 export function deadlineFor(timeoutSeconds: number): number {
   return Math.max(timeoutSeconds - marginSeconds, timeoutSeconds / 2);
@@ -28,6 +38,7 @@ export function autograder({
     `--language ${language} --deadline ${deadlineFor(timeout)}s --unsafe-no-sandbox`,
     '--reporter gradescope=results.json',
   ];
+  const { node, installation, path } = imageToolchain(rubric?.toolchain ?? {});
   return {
     'setup.sh': `#!/usr/bin/env bash
 # Runs once, when the image is built. Add any packages that the submissions need.
@@ -39,22 +50,22 @@ if command -v apt-get >/dev/null; then
 else
   dnf install -y $packages glibc-devel tar xz util-linux shadow-utils
 fi
-npm install -g n
-n 20
-hash -r
+${installation}npm install -g n
+n ${node}
+${path}hash -r
 npm install -g /autograder/source/ordeal.tgz
 useradd --create-home grader
 chmod -R a+rX /autograder/source
-`,
+${rubric === undefined ? '' : rehearsal}`,
     run_autograder: `#!/usr/bin/env bash
 # Runs once per submission. An unprivileged user runs the programs, so that they cannot change Ordeal or the rubric.
-root=$(cd "$(dirname "$0")" && pwd)
+${path}root=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp -d)
 cp -R "$root/submission" "$work/submission"
 as_grader=()
 if [ "$(id -u)" = 0 ]; then
   chown -hR grader "$work"
-  as_grader=(runuser -u grader --)
+  as_grader=(runuser -u grader -- env PATH="$PATH")
 fi
 cd "$work"
 "\${as_grader[@]}" ordeal grade submission ${flags.join(' \\\n  ')}

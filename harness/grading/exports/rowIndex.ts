@@ -1,5 +1,5 @@
 /** Looks up the rows of a roster by a name, however a file system or a platform has spelled it. */
-import type { Row } from './roster.ts';
+import type { Row } from './cells.ts';
 
 /** Without case, accents and punctuation. */
 export function wordsOf(text: string): readonly string[] {

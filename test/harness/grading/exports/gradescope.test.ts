@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { loadRubric, rubricNames } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { itemGrade, submissionGrade } from './grades.ts';
 
@@ -66,6 +69,42 @@ describe('results for Gradescope', () => {
       });
       assert.match(printed, new RegExp(`^${manager} install -y nodejs .* libfaketime`, 'm'));
     }
+  });
+
+  describe('come from an image with the toolchain of the rubric', () => {
+    const folder = temporaryFolder();
+    const toolchain = { python: '3.12', node: '22', go: '1.22.5', java: '21' };
+    const files = autograder({ rubric: { ...loadRubric('quorum'), toolchain }, language: 'en' });
+
+    it('which is installed, and first on the PATH of the grading', function () {
+      needs(this, missingProgram('bash'));
+      const names = 'apt-get npm n useradd chmod cd mkdir touch runuser'.split(' ');
+      const stubs = names.map((name) => `${name}() { echo ${name} "$@" >&2; }`);
+      const script = ['PATH=', ...stubs, files['setup.sh']].join('\n');
+      const { status, stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8' });
+      assert.equal(status, 0, stderr);
+      for (const installed of ['python3.12 ', 'golang-1.22-go', 'openjdk-21-jdk-headless', '\nn 22\n'])
+        assert.ok(stderr.includes(installed), installed);
+      const [path] = /^export PATH=.*python.*go-1\.22.*$/m.exec(files['setup.sh'])!;
+      assert.ok(files['run_autograder'].includes(path));
+    });
+
+    it('or else fails to build', function () {
+      needs(this, missingProgram('bash'));
+      const last = files['setup.sh'].slice(files['setup.sh'].lastIndexOf('ordeal grade'));
+      const rehearse = (node: string) => {
+        const rubric = { ...loadRubric('quorum'), toolchain: { node } };
+        writeFileSync(join(folder(), 'rubric.yaml'), JSON.stringify(rubric));
+        const ordeal = `ordeal() { '${process.execPath}' '${resolve('harness/cli/start.js')}' "$@"; }`;
+        const script = [ordeal, 'mkdir -p submission; touch submission/README', last];
+        const command = script.join('\n').replace('/autograder/source/', '');
+        return spawnSync('bash', ['-c', command], { cwd: folder(), encoding: 'utf8' });
+      };
+      assert.equal(rehearse(process.versions.node).status, 0);
+      const { status, stderr } = rehearse('99');
+      assert.equal(status, 254);
+      assert.match(stderr, /the rubric's toolchain has Node\.js 99/);
+    });
   });
 
   it('are written even if the grader fails', () => {
