@@ -7,14 +7,14 @@ import type { OptionValues } from '../../contract/system.ts';
 import { defaultOptions } from '../../contract/options.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { NetworkKind } from '../../contract/config.ts';
-import type { Omission, Rubric } from '../../contract/grading.ts';
+import type { Omission, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { mismatches, testsFor, type ProgramTraits } from '../../directed/applicable.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adapterProfile } from '../../targets/submission/adapter.ts';
 import { accessOf, modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
 import { baseModelOf } from '../../targets/submission/target.ts';
-import { basicTitles } from './builtin/leaders.ts';
+import { definitions } from './builtin/definitions.ts';
 import { filterTests } from './omissions.ts';
 import { faultsOf } from '../../faults/index.ts';
 import { processRuntime } from '../../runtime/process/abilities.ts';
@@ -25,16 +25,33 @@ export interface AdaptedRubric {
 }
 
 /**
- * Keeps the tests that apply to the program's claims. An item with no trials left is dropped, along with its points.
+ * Keeps the tests of a built-in rubric that apply to the program's claims. An item whose defining test does not apply is dropped,
+ * along with its points.
  */
 export function adaptRubric(rubric: Rubric, program: ProgramTraits): AdaptedRubric {
-  const filtered = rubric.items.map((item) => filterTests(item, (test) => mismatches(test, program)[0]));
-  return {
-    rubric: { ...rubric, items: filtered.filter(({ isEmpty }) => !isEmpty).map(({ item }) => item) },
-    omitted: filtered
-      .filter(({ omission }) => omission.tests.length > 0)
-      .map(({ item, isEmpty, omission }) => (isEmpty ? { ...omission, points: item.points } : omission)),
-  };
+  const items: RubricItem[] = [];
+  const omitted: Omission[] = [];
+  for (const whole of rubric.items) {
+    const { item, omission } = filterTests(whole, (test) => mismatches(test, program)[0]);
+    const isDefining = (test: string): boolean => definitions[item.id]?.tests.includes(test) === true;
+    if (item.random !== undefined || item.tests?.some(isDefining) === true) {
+      const title = testedTitle(item);
+      items.push({ ...item, title });
+      if (omission.tests.length > 0) omitted.push({ ...omission, title });
+    } else {
+      // The first test is shown as the reason.
+      const defining = omission.tests.filter(({ name }) => isDefining(name));
+      const others = omission.tests.filter(({ name }) => !isDefining(name));
+      omitted.push({ ...omission, tests: [...defining, ...others], points: item.points });
+    }
+  }
+  return { rubric: { ...rubric, items }, omitted };
+}
+
+/** The title of a built-in item, without a promise that its remaining tests do not try. */
+function testedTitle({ id, title, tests = [] }: RubricItem): Text {
+  const clause = definitions[id]?.clause;
+  return clause === undefined || tests.includes(clause.test) ? title : clause.titleWithout;
 }
 
 /** Describes the program that a manifest declares, as it would run on `network`. Throws UsageError. */
@@ -82,8 +99,14 @@ export function standardAssignment(rubric: Rubric): Rubric {
     const kept = all.filter((test) => standard.includes(test));
     // If every test needs other options, keep the first: it is the most basic test, and sets those options itself.
     const tests = kept.length > 0 || item.random !== undefined ? kept : all.slice(0, 1);
-    const { id, title, points, ...rest } = item;
-    return { id, title: basicTitles[id] ?? title, points, ...(tests.length > 0 && { tests }), ...rest };
+    const { id, title: _, points, ...rest } = item;
+    return {
+      id,
+      title: testedTitle({ ...item, tests }),
+      points,
+      ...(tests.length > 0 && { tests }),
+      ...rest,
+    };
   });
   return { ...rubric, items };
 }

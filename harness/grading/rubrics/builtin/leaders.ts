@@ -59,12 +59,6 @@ const leaderItems: readonly RubricItem[] = [
   },
 ];
 
-/** For an assignment without retries or transactions, whose items must not promise to test them. */
-export const basicTitles: Readonly<Record<string, Text>> = {
-  refusals: { en: 'Failed requests have no effect', es: 'Las solicitudes fallidas no tienen efecto' },
-  whole: { en: 'Compare-and-set is atomic', es: 'Compare-and-set es atómico' },
-};
-
 const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   version: 1,
   title,

@@ -38,8 +38,8 @@ export const catchesUp = (points: number, ...tests: readonly string[]): RubricIt
 export const underFaults = (points: number, simulatedSeeds = 12): RubricItem => ({
   id: 'faults',
   title: {
-    en: 'The guarantee holds under random crashes, pauses and partitions',
-    es: 'La garantía se cumple con caídas, pausas y particiones aleatorias',
+    en: 'The guarantee holds under random pauses and partitions, and crashes if data is durable',
+    es: 'La garantía se cumple con pausas y particiones aleatorias, y con caídas si los datos son persistentes',
   },
   points,
   random: { seconds: 10, simulatedSeeds, crashesRequire: ['durable'] },
