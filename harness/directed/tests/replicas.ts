@@ -98,6 +98,15 @@ export const replicaTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'no-lost-writes',
     steps: [
+      // Node 3 gets a write only after the one that overwrote it. This needs no node to send anything twice.
+      { start: 'partition', from: [1], to: [3], mode: 'hold' },
+      // A node may wait for the held link before it responds, so the read confirms this write.
+      { ask: 'write', key: 'late', value: 11, at: 1, expect: 'anything' },
+      { ask: 'read', key: 'late', at: 2, until: 11 },
+      { ask: 'write', key: 'late', value: 12, at: 2, expect: 'anything' },
+      { wait: 'exchange' },
+      { stop: 'partition' },
+      { wait: 'exchange' },
       { ask: 'write', value: 1, at: 1 },
       { ask: 'read', at: 2, until: 1 },
       // The others keep sending node 1 their old value, and do not receive its newer one.
