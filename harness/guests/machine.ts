@@ -130,7 +130,7 @@ export interface Machine extends Launch {
   write(stream: OutputStream, text: string): void;
   /** Also works during `Guest.ended`. */
   note(note: SourceNote): void;
-  /** For a guest whose cost is that of its system calls: adds those of one step. */
+  /** Each step counts as one call (`CallLimit`). This adds what a step did besides, and must be the same in every run of a seed. */
   countCalls(count: number): void;
   /** Ends the campaign as unsupported if the transport has no network. */
   sockets(): Sockets;

@@ -133,8 +133,8 @@ export class ProgramSimulator {
       }))
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
-    const { systemCalls } = simulation;
-    const result = { ...ended, statements: executed.finish(), ...(isNative && { isNative, systemCalls }) };
+    const { calls } = simulation;
+    const result = { ...ended, statements: executed.finish(), calls, ...(isNative && { isNative }) };
     if (simulation.isOver) return withSamples(result, setup);
     const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
     return { ...result, abandoned, ...(exceedsCallLimit(simulation, setup) && { isOverCallLimit: true }) };
@@ -223,9 +223,9 @@ function stepperOf(
   };
 }
 
-function exceedsCallLimit({ systemCalls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {
+function exceedsCallLimit({ calls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {
   if (callLimit === undefined) return false;
-  return systemCalls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
+  return calls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

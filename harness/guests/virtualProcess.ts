@@ -219,6 +219,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (instance.backlog !== null) return void instance.backlog.push(run);
     const { simulation, turns } = this.setup;
     simulation.steps++;
+    simulation.calls++;
     this.ranUs = simulation.scheduler.nowUs;
     simulation.hash.number(simulation.scheduler.nowUs);
     simulation.hash.text(this.node);
@@ -279,7 +280,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
       }),
       note: (note) => this.setup.executed?.note(node, note),
-      countCalls: (count) => void (simulation.systemCalls += count),
+      countCalls: (count) => void (simulation.calls += count),
       sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
       exit: whileAlive((why) => {

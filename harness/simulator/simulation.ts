@@ -37,7 +37,10 @@ export interface RunSetup {
   readonly callLimit?: CallLimit | undefined;
 }
 
-/** The system calls that all nodes may make before the run is abandoned. The allowance grows with each virtual second. */
+/**
+ * The work that all guests may do before the run is abandoned. Its unit is a *call*: one step of a guest, or one system call of a
+ * compiled program. The allowance grows with each virtual second.
+ */
 export interface CallLimit {
   readonly atStart: number;
   readonly perSecond: number;
@@ -62,8 +65,8 @@ export interface Simulated extends Recorded {
   readonly statements?: readonly FileStatements[];
   /** Whether some node was simulated only at its system calls. */
   readonly isNative?: true;
-  /** Those of such nodes. */
-  readonly systemCalls?: number;
+  /** The work of a user's program, as `CallLimit` counts it. */
+  readonly calls?: number;
   /** It was abandoned for its `callLimit`. */
   readonly isOverCallLimit?: true;
   /** What the user should know whatever the verdict. */
@@ -86,8 +89,8 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   readonly hash = new TraceHash();
   readonly probes = new Map<string, number>();
   steps = 0;
-  /** Of the nodes that are simulated at their system calls. */
-  systemCalls = 0;
+  /** The guests' work, as `CallLimit` counts it. */
+  calls = 0;
   failure: InternalFailure | null = null;
   readonly cluster: Cluster;
   readonly feed: WatcherFeed | undefined;

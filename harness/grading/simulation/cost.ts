@@ -1,5 +1,5 @@
 /**
- * Tells when simulating a program at its system calls is much slower than running it. Calls are counted and nothing is timed, so
+ * Tells when simulating a program is much slower than running it, in any language. Calls are counted and nothing is timed, so
  * the choice of runtime does not depend on the machine's load. A core simulates roughly 10,000 calls a second.
  */
 import { message, type Phrase } from '../../contract/messages/index.ts';
@@ -7,20 +7,29 @@ import type { CallLimit } from '../../simulator/simulation.ts';
 import type { SimFinding } from './tasks.ts';
 
 /** Four times the duration of a real run, which takes about five seconds more than a simulated one takes virtual time. */
-export const callLimit: CallLimit = { atStart: 200_000, perSecond: 40_000 };
+const runLimit: CallLimit = { atStart: 200_000, perSecond: 40_000 };
 
 /** A list of seeds stands for a single real run, so each of them must be much cheaper than that. */
 const callsPerSeedMax = 50_000;
+/** One of them may cost as much as that run. Virtual time earns it nothing, since a wait for a stall is longer than any real one. */
+const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
 /** Only the first seeds are weighed. Giving up later would save little. */
 const weighedSeeds = 5;
 
-type Cost = Pick<SimFinding, 'systemCalls' | 'isOverCallLimit'>;
+type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
+
+/** For each run of a trial that has this many. */
+export function callLimitFor(planned: number): CallLimit {
+  return planned > 1 ? seedLimit : runLimit;
+}
 
 /** Why a trial of `planned` runs should be given up after these, if it should. */
 export function whyTooSlow(runs: readonly Cost[], planned: number): Phrase | undefined {
   if (runs.some(({ isOverCallLimit }) => isOverCallLimit))
-    return message('run-too-costly', { limit: callLimit.perSecond });
+    return planned > 1
+      ? message('seed-too-costly', { limit: seedLimit.atStart })
+      : message('run-too-costly', { limit: runLimit.perSecond });
   if (runs.length !== weighedSeeds || planned < 2 * weighedSeeds) return undefined;
-  const calls = Math.round(runs.reduce((sum, { systemCalls }) => sum + systemCalls, 0) / runs.length);
+  const calls = Math.round(runs.reduce((sum, run) => sum + run.calls, 0) / runs.length);
   return calls > callsPerSeedMax ? message('seeds-too-costly', { calls, limit: callsPerSeedMax }) : undefined;
 }

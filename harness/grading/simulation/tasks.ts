@@ -30,7 +30,7 @@ export interface SimFinding
   extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
-  readonly systemCalls: number;
+  readonly calls: number;
   readonly isOverCallLimit: boolean;
   /** With their defaults, which a command needs to replay the run. */
   readonly options: CampaignOptions;
@@ -48,7 +48,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     ...symptomEvidence(plan.config.test, results, simulated.history),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),
-    systemCalls: simulated.systemCalls ?? 0,
+    calls: simulated.calls ?? 0,
     isOverCallLimit: simulated.isOverCallLimit === true,
     ...(results.coded && { coded: results.coded }),
   };

@@ -16,12 +16,16 @@ import type { PowerCut } from '../powerCut.ts';
 
 /** How much of stderr explains an exit code. */
 const tail = { characters: 2000, lines: 3 };
+/** With the Python around it, such as that of `requests`, one call on a socket costs about as much as this many system calls. */
+const callsPerSocketCall = 3;
 
 export class PythonGuest implements Guest {
   readonly process: PythonProcess;
   readonly isRemote: boolean;
   private readonly machine: Machine;
   private effects: EffectHandlers = {};
+  /** The effects that count as work. Others depend on whether the run is traced. */
+  private socketCalls: EffectHandlers = {};
   /** Present from the start of the process to its end. */
   private paths: LifePaths | undefined;
   private readonly alarm: Alarm;
@@ -45,8 +49,9 @@ export class PythonGuest implements Guest {
     this.paths = paths;
     // Python knows which of its ports are taken, but not which one is picked for port 0.
     const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
+    this.socketCalls = socketEffects(machine, (event) => this.step(event), onTaken);
     this.effects = {
-      ...socketEffects(machine, (event) => this.step(event), onTaken),
+      ...this.socketCalls,
       sync: (inode: string | null) => this.process.onDisk(['sync', inode]),
       resized: (inode: string, size: number) => this.process.onDisk(['resized', inode, size]),
       fileCall: () => machine.losesPowerAtCall(),
@@ -143,8 +148,10 @@ export class PythonGuest implements Guest {
       if (reply === undefined) return this.process.reportDeath();
       message = null;
       const [effects, then] = reply;
-      for (const [kind, ...details] of effects)
+      for (const [kind, ...details] of effects) {
+        if (kind in this.socketCalls) machine.countCalls(callsPerSocketCall);
         message = this.effects[kind]?.(...(details as never[])) ?? null;
+      }
       if (then !== 'ask') return this.alarm.set(then ?? Infinity);
     }
   }

@@ -15,15 +15,19 @@ export const gradingMessages = {
     es: () => 'dos ejecuciones de una misma semilla difirieron: el programa depende de algo que no se simula',
   }),
   'run-too-costly': entry<Texts<'limit'>>({
-    en: ({ limit }) => `real processes are much faster: a run made over ${limit} system calls a second`,
+    en: ({ limit }) => `real processes are much faster: a run made over ${limit} calls a second`,
     es: ({ limit }) =>
-      `los procesos reales son mucho más rápidos: una ejecución hizo más de ${limit} llamadas al sistema por segundo`,
+      `los procesos reales son mucho más rápidos: una ejecución hizo más de ${limit} llamadas por segundo`,
+  }),
+  'seed-too-costly': entry<Texts<'limit'>>({
+    en: ({ limit }) => `real processes are much faster: a seed made over ${limit} calls`,
+    es: ({ limit }) => `los procesos reales son mucho más rápidos: una semilla hizo más de ${limit} llamadas`,
   }),
   'seeds-too-costly': entry<Texts<'calls' | 'limit'>>({
     en: ({ calls, limit }) =>
-      `real processes are much faster: a seed averaged ${calls} system calls (limit: ${limit})`,
+      `real processes are much faster: a seed averaged ${calls} calls (limit: ${limit})`,
     es: ({ calls, limit }) =>
-      `los procesos reales son mucho más rápidos: cada semilla hizo ${calls} llamadas al sistema de media (límite: ${limit})`,
+      `los procesos reales son mucho más rápidos: cada semilla hizo ${calls} llamadas de media (límite: ${limit})`,
   }),
   'starts-with-build-tool': entry({
     en: () => '"run" starts a build tool (compile the program in "build", and run the result)',

@@ -117,8 +117,8 @@ describe('grading a compiled program', () => {
     try {
       const options = { submission, test: 'counted-twice', isolation: 'process' } as const;
       const callLimit = { atStart: 100, perSecond: 0 };
-      const { isOverCallLimit, systemCalls } = await workers.add({ options, seed: 1, callLimit }).result();
-      assert(isOverCallLimit && systemCalls > 100, `${systemCalls} calls`);
+      const { isOverCallLimit, calls } = await workers.add({ options, seed: 1, callLimit }).result();
+      assert(isOverCallLimit && calls > 100, `${calls} calls`);
     } finally {
       workers.close();
     }

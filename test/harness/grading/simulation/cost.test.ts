@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../../harness/contract/messages/index.ts';
-import { whyTooSlow } from '../../../../harness/grading/simulation/cost.ts';
+import { callLimitFor, whyTooSlow } from '../../../../harness/grading/simulation/cost.ts';
 
 /** Empty if the list goes on. */
 function whyGivenUp(thousandsOfCalls: readonly number[], planned = 20): string {
-  const runs = thousandsOfCalls.map((count) => ({ systemCalls: 1000 * count, isOverCallLimit: false }));
+  const runs = thousandsOfCalls.map((count) => ({ calls: 1000 * count, isOverCallLimit: false }));
   return inEnglish(whyTooSlow(runs, planned) ?? '');
 }
 
 describe('the cost of a list of seeds', () => {
   it('is the mean of its first five', () => {
-    assert.match(whyGivenUp([40, 80, 60, 50, 70]), /a seed averaged 60000 system calls/);
+    assert.match(whyGivenUp([40, 80, 60, 50, 70]), /a seed averaged 60000 calls/);
     assert.equal(whyGivenUp([150]), '');
     assert.equal(whyGivenUp([150, 10, 10, 10, 10]), '');
   });
@@ -21,9 +21,15 @@ describe('the cost of a list of seeds', () => {
   });
 });
 
-describe('a run over the limit of system calls', () => {
+describe('a run over the limit of calls', () => {
+  it('ends a list of seeds, whose waits earn no more calls', () => {
+    assert.equal(callLimitFor(20).perSecond, 0);
+    const why = whyTooSlow([{ calls: 400_001, isOverCallLimit: true }], 20);
+    assert.match(inEnglish(why ?? ''), /a seed made over 400000 calls/);
+  });
+
   it('ends its trial at once', () => {
-    const why = whyTooSlow([{ systemCalls: 300_000, isOverCallLimit: true }], 1);
+    const why = whyTooSlow([{ calls: 300_000, isOverCallLimit: true }], 1);
     assert.match(inEnglish(why ?? ''), /^real processes are much faster: a run made/);
   });
 });

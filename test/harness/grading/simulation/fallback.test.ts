@@ -1,7 +1,10 @@
 /** Whole gradings of programs that one guest or runtime cannot run. */
 import assert from 'node:assert/strict';
+import { gradeJobProgram } from '../../../../harness/build/processes.ts';
+import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
+import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
 import { itLong } from '../../../depth.ts';
-import { needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
 import { durable, item } from '../items.ts';
 import { labOf, store, summary, type Variant } from './lab.ts';
@@ -83,4 +86,27 @@ describe('grading with a fallback', () => {
       ]);
     },
   );
+});
+
+describe('the work of an interpreted program', () => {
+  for (const name of ['quorum-python', 'eventual-node'])
+    it(`is the same in each run, and ends one at the limit: ${name}`, async function () {
+      needs(this, missingProgram('python3'));
+      const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
+      const options = {
+        submission: `test/submissions/${name}`,
+        test: 'write-and-read',
+        isolation: 'process',
+      };
+      const run = (atStart: number) =>
+        workers.add({ options, seed: 1, callLimit: { atStart, perSecond: 0 } }).result();
+      try {
+        const { calls, isOverCallLimit } = await run(1e6);
+        assert.equal(isOverCallLimit, false);
+        assert.equal((await run(1e6)).calls, calls);
+        assert.equal((await run(calls / 2)).isOverCallLimit, true);
+      } finally {
+        workers.close();
+      }
+    });
 });
