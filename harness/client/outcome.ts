@@ -18,7 +18,7 @@ import { errorKinds, isDefinite } from '../contract/errors.ts';
 import { encodeError } from '../contract/operationError.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
-import { isEmptyAboveResult, lookupKinds, meaningOf } from './responses.ts';
+import { isEmptyAboveResult, isMissingKeyBody, lookupKinds, meaningOf } from './responses.ts';
 import { doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
 import { malformed, resultOf } from './profile.ts';
@@ -118,6 +118,7 @@ function successOutcome(
   response: ResponseOutcome,
   mayBeMissing: boolean,
 ): AttemptOutcome {
+  if (isMissingKeyBody(profile, action, response)) return { kind: 'ok', result: null };
   const { status: statusCode, body: content, isEmpty } = response;
   if (isEmpty && profile.operations[action.kind]?.result !== undefined)
     return mayBeMissing && statusCode !== 200

@@ -1,7 +1,8 @@
 /** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
 import { fieldsOf, type Json } from '../base/json.ts';
-import type { ActionKind } from '../contract/action.ts';
+import type { Action, ActionKind } from '../contract/action.ts';
 import type { ResponseMeaning, ApiProfile } from '../contract/apiProfile.ts';
+import type { WireOutcome } from '../contract/runtime.ts';
 import {
   defersToLeader,
   flagsFailure,
@@ -62,6 +63,21 @@ export function isEmptyAboveResult({ operations }: ApiProfile, kind: ActionKind,
     if (mayReportFailure({ ...fieldsOf(outer), [step]: null })) return false;
   }
   return false;
+}
+
+type Answer = Extract<WireOutcome, { readonly kind: 'answer' }>;
+
+/** The body as JSON, or else as text. */
+export function wholeBodyOf({ body, raw }: Answer): Json {
+  return body === undefined ? (raw?.text.trim() ?? '') : body;
+}
+
+/** Whether this is the body that `answers.nothing` gives for the empty path, in which `{key}` stands for the key. */
+export function isMissingKeyBody({ operations }: ApiProfile, action: Action, response: Answer): boolean {
+  const template = operations[action.kind]?.answers?.nothing?.[''];
+  if (template === undefined) return false;
+  const expected = JSON.stringify(template).replaceAll('{key}', 'key' in action ? action.key : '');
+  return expected === JSON.stringify(wholeBodyOf(response));
 }
 
 function matches(body: Json, fields: Readonly<Record<string, Json>> | undefined): boolean {

@@ -68,6 +68,8 @@ export interface Mapped {
   readonly slowestMs: number;
   /** The exchange, if clients cannot use the response to a read of a missing key. */
   readonly unclearMissing?: string | undefined;
+  /** The exchange, if `api` has a rule for that whole response. */
+  readonly learntMissing?: string | undefined;
   /** The optional operations that the program does not serve, each with the exchange that showed it. */
   readonly unserved?: Readonly<Record<string, string>>;
   /** The numbers of the processes that accepted a write, among those that clients talk to. */

@@ -100,8 +100,9 @@ function routeNotes({ operations }: ApiOverrides): readonly Phrase[] {
   });
 }
 
-/** The same response may also report a failure, so only the user can say that it means a missing key. */
-function missingKeyNotes({ unclearMissing }: Mapped): readonly Phrase[] {
+/** Only the user knows whether the same response may also report a failure. */
+function missingKeyNotes({ unclearMissing, learntMissing }: Mapped): readonly Phrase[] {
+  if (learntMissing !== undefined) return [message('init.learnt-missing', { exchange: learntMissing })];
   if (unclearMissing === undefined) return [];
   return [message('init.unclear-missing', { exchange: unclearMissing })];
 }

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../base/ids.ts';
-import { fieldsOf, isObject, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import { withNumbers } from '../client/foreignResponses.ts';
 import type { Action } from '../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../contract/apiProfile.ts';
@@ -13,6 +13,7 @@ import { classify, type Rejection } from '../run/preflight/classify.ts';
 import { leavesOf } from '../run/preflight/guesses.ts';
 import type { Candidates, Request } from '../contract/initTrial.ts';
 import type { Unmapped } from '../contract/initTrial.ts';
+import { missingKeyBody, standsForNoValue } from './missingKey.ts';
 import { lacksRoute, statusOf, type Probe, type Prober } from './prober.ts';
 
 export interface Mapping {
@@ -23,6 +24,8 @@ export interface Mapping {
   readonly slowestMs: number;
   /** The exchange, if clients cannot use the response to a read of a missing key. */
   readonly unclearMissing: string | undefined;
+  /** Set if a rule for that response has been learnt: the mapping without it. */
+  readonly unlearnt?: Mapping;
 }
 
 interface Pair {
@@ -149,13 +152,29 @@ export class MappingSearch {
         const pair = await this.withMissingKeys({ ...half, read }, node, key);
         const slowestMs = pair && (await this.readsBack(this.profileOf(pair), node));
         if (pair === undefined || slowestMs === undefined) continue;
-        const profile = this.profileOf(pair);
-        const missing = await this.prober.read(profile, node, this.prober.newKey());
-        const unclearMissing = missing.outcome.kind === 'ok' ? undefined : describe(missing);
-        return { api: this.overridesFor(pair), profile, node, slowestMs, unclearMissing };
+        return this.mappingOf(pair, node, slowestMs);
       }
     }
     return undefined;
+  }
+
+  /** `node` has just served reads, so what it says about keys that were never written is how it says "no such key". */
+  private async mappingOf(pair: Pair, node: NodeId, slowestMs: number): Promise<Mapping> {
+    const mapped = (one: Pair): Mapping => ({
+      api: this.overridesFor(one),
+      profile: this.profileOf(one),
+      node,
+      slowestMs,
+      unclearMissing: undefined,
+    });
+    const readMissing = (): Promise<Probe> =>
+      this.prober.read(this.profileOf(pair), node, this.prober.newKey());
+    const missing = await readMissing();
+    if (missing.outcome.kind === 'ok') return mapped(pair);
+    const unlearnt = { ...mapped(pair), unclearMissing: describe(missing) };
+    // With its own .proto, any rule would replace the usual reading of flags.
+    const body = this.base.isOwnProto === true ? undefined : missingKeyBody([missing, await readMissing()]);
+    return body === undefined ? unlearnt : { ...mapped(withMissingRule(pair, { '': body })), unlearnt };
   }
 
   /** Adds what tells a value from a missing key. Undefined if a key that was never written seems to have a value. */
@@ -163,18 +182,23 @@ export class MappingSearch {
     const profile = this.profileOf(pair);
     const read = accepting(pair.read, await this.prober.read(profile, node, written), profile);
     if (read === undefined) return undefined;
-    const missing = await this.prober.read(this.profileOf({ ...pair, read }), node, this.prober.newKey());
+    const accepted = { ...pair, read };
+    const key = this.prober.newKey();
+    const missing = await this.prober.read(this.profileOf(accepted), node, key);
     const body = fieldsOf(
       missing.response.kind === 'answer' && statusOf(missing) === 200 ? missing.response.body : null,
     );
-    if (missing.outcome.kind === 'ok') return missing.outcome.result === null ? { ...pair, read } : undefined;
+    if (missing.outcome.kind === 'ok') {
+      const { result } = missing.outcome;
+      if (result === null) return accepted;
+      return standsForNoValue(result, key)
+        ? withMissingRule(accepted, { [read.result ?? '']: result })
+        : undefined;
+    }
     const { status } = body;
     const saysMissing =
       typeof status === 'string' && /^(key.?)?(not.?found|miss(ing)?|absent)$/i.test(status);
-    return {
-      ...pair,
-      read: saysMissing ? { ...read, answers: { ...read.answers, nothing: { status } } } : read,
-    };
+    return saysMissing ? withMissingRule(accepted, { status }) : accepted;
   }
 
   /**
@@ -229,6 +253,10 @@ export class MappingSearch {
       }),
     };
   }
+}
+
+function withMissingRule(pair: Pair, nothing: JsonObject): Pair {
+  return { ...pair, read: { ...pair.read, answers: { ...pair.read.answers, nothing } } };
 }
 
 function adviceOn(probe: Probe, profile: ApiProfile): Pick<Rejection, 'fix'> {

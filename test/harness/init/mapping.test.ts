@@ -64,15 +64,20 @@ describe('the mapping that init keeps', () => {
 
   /** What the latest search said about missing keys. */
   let unclearMissing: string | undefined;
+  /** What a read of another missing key returned with its mapping. */
+  let unwritten: unknown;
 
   /** The `api` found for a program that serves `PUT` and `GET /kv/KEY` from this store. */
-  async function apiOf(store: Store, reply = (data: unknown): unknown => ({ data })): Promise<unknown> {
+  async function apiOf(
+    store: Store,
+    reply = (data: unknown, _key: string): unknown => ({ data }),
+  ): Promise<unknown> {
     const respond = ({ method, path, body }: WireRequest): readonly [number, string] => {
       const key = /^\/kv\/(\w+)$/.exec(path)?.[1];
       const value = fieldsOf(body)['value'];
       if (key === undefined || (method === 'PUT' && value === undefined)) return [404, 'no route'];
       if (method === 'PUT') store.set(key, value);
-      return [200, method === 'PUT' ? 'stored' : JSON.stringify(reply(store.get(key) ?? null))];
+      return [200, method === 'PUT' ? 'stored' : (JSON.stringify(reply(store.get(key) ?? null, key)) ?? '')];
     };
     const send = (_: unknown, request: WireRequest): Promise<ReturnType<typeof outcomeOf>> => {
       const [status, body] = respond(request);
@@ -93,6 +98,7 @@ describe('the mapping that init keeps', () => {
     );
     const found = await search.find(1000);
     unclearMissing = 'api' in found ? found.unclearMissing : undefined;
+    if ('api' in found) unwritten = await prober.valueAt(found.profile, found.node, 'other');
     return 'api' in found ? found.api.operations?.['read'] : null;
   }
 
@@ -112,9 +118,38 @@ describe('the mapping that init keeps', () => {
   it('comes with the response to a missing key, if clients cannot use it', async () => {
     assert(await apiOf(new Map(), (value) => ({ versions: value === null ? [] : [{ value }] })));
     assert.equal(unclearMissing, undefined);
-    await apiOf(new Map(), (value) => (value === null ? { hits: 0 } : { value }));
-    assert.match(unclearMissing ?? '', /^GET \/kv\/\w+ → 200 \{"hits":0\}$/);
+    await apiOf(new Map(), (value) => (value === null ? { success: false } : { value }));
+    assert.match(unclearMissing ?? '', /^GET \/kv\/\w+ → 200 \{"success":false\}$/);
   });
+
+  const inField = (value: unknown): unknown => ({ value });
+  const bare = (value: unknown): unknown => value;
+  let count = 0;
+  type Missing = readonly [
+    string,
+    hit: typeof bare,
+    miss: (key: string) => unknown,
+    rule: object | undefined,
+  ];
+  const missingKeys: readonly Missing[] = [
+    ['false', bare, () => false, { '': false }],
+    ['an empty body', bare, () => undefined, { '': '' }],
+    ['a sentence with the key', bare, (key) => `${key} is unset`, { '': '{key} is unset' }],
+    ['an object without the value', inField, () => ({}), { '': {} }],
+    ['an object with the key', inField, (key) => ({ key, hits: 0 }), { '': { key: '{key}', hits: 0 } }],
+    ['an error about the key', inField, () => ({ error: 'no such key' }), { '': { error: 'no such key' } }],
+    ['false in place of the value', inField, () => ({ value: false }), { value: false }],
+    ['an error that could be any', inField, (key) => ({ key, error: 'failed' }), undefined],
+    ['text that could be any failure', bare, () => 'error', undefined],
+    ['a body that changes', inField, () => ({ request: count++ }), undefined],
+  ];
+  for (const [title, hit, miss, rule] of missingKeys)
+    it(`${rule ? 'learns' : 'does not learn'} that a missing key is ${title}`, async () => {
+      const read = await apiOf(new Map(), (value, key) => (value === null ? miss(key) : hit(value)));
+      assert.deepEqual(fieldsOf(read)['answers'], rule && { nothing: rule });
+      assert.equal(unclearMissing === undefined, rule !== undefined);
+      assert.deepEqual(unwritten, rule && null);
+    });
 
   it('is none for a constant, a single register, a store that ignores overwrites, or one that invents values', async () => {
     let last: unknown;

@@ -182,6 +182,12 @@ export const initMessages = {
     es: ({ exchange }) =>
       `leer una clave inexistente cuenta como un fallo, así que una escritura perdida puede pasar inadvertida: ${exchange}. Responde con 404 o con un valor nulo, o describe esta respuesta en la lectura con "answers": {"nothing": …}`,
   }),
+  'init.learnt-missing': entry<Texts<'exchange'>>({
+    en: ({ exchange }) =>
+      `this response means that the key is missing: ${exchange}. If a read that fails can get it too, remove "nothing" from the read's "answers"`,
+    es: ({ exchange }) =>
+      `esta respuesta significa que la clave no existe: ${exchange}. Si una lectura fallida también puede recibirla, quita "nothing" de "answers" en la lectura`,
+  }),
   'init.never-reached': entry<Texts<'nodes'>>({
     en: ({ nodes }) => `a written value never reached ${nodes}`,
     es: ({ nodes }) => `un valor escrito nunca llegó a ${nodes}`,
