@@ -2,13 +2,12 @@
 import { HookOverdue, UsageError } from './contract/exit.ts';
 import { message } from './contract/messages/index.ts';
 import type { RunProgress } from './contract/runOptions.ts';
-import { runOnHost, serveHostJobs } from './runtime/netns/hostJobs.ts';
-import { isolatedCommand } from './runtime/netns/isolation.ts';
+import { runOnHost } from './runtime/netns/hostJobs.ts';
 import { whyNoNamespaces, whyNoSandbox } from './runtime/netns/machine.ts';
-import { systemPath } from './runtime/netns/systemPath.ts';
 import { noteUncaught } from './runtime/userCode.ts';
 import { dieWithParent, exitWithGroup, reportToParent } from './runtime/watch/processWatch.ts';
 import { needsHostNetwork, networkFor } from './targets/index.ts';
+import { inNamespaces, LinksBypassed, runMoved } from './engine/movedRun.ts';
 import { askWorker } from './engine/worker.ts';
 import {
   overdueDescriptor,
@@ -22,7 +21,8 @@ import {
 const stop = new AbortController();
 
 /** A run in namespaces needs a second worker. This one stays on the host's network to run builds for it. */
-async function serve({ settings: given, launcher, isIsolated, trial }: RunRequest): Promise<WorkerResult> {
+async function serve(request: RunRequest): Promise<WorkerResult> {
+  const { settings: given, launcher, isIsolated, trial, whyRestarted } = request;
   if (trial !== undefined && 'campaign' in trial)
     return (await import('./campaign/libraryCampaign.ts')).libraryCampaign(
       trial.campaign,
@@ -36,16 +36,21 @@ async function serve({ settings: given, launcher, isIsolated, trial }: RunReques
   if (isIsolated || settings.network !== 'netns') {
     const inside = { ...context, ...(isIsolated && { runOnHost }) };
     if (trial !== undefined) return (await import('./init/trial.ts')).tryProgram(settings, trial, inside);
-    return (await import('./engine/run.ts')).run(settings, inside);
+    const { run } = await import('./engine/run.ts');
+    try {
+      return await run(settings, { ...inside, whyRestarted, mayMove: given.network === undefined });
+    } catch (error) {
+      if (!(error instanceof LinksBypassed)) throw error;
+      return runMoved(given, context);
+    }
   }
   const why = settings.sandbox === true ? whyNoSandbox() : whyNoNamespaces();
   if (why !== null)
     throw new UsageError(
       message('netns-unavailable', { sandbox: settings.sandbox === true ? ' --sandbox' : '', why }),
     );
-  const isolation = { wrap: isolatedCommand, serve: serveHostJobs };
   try {
-    return await askWorker(settings, { ...context, isolation, env: { PATH: systemPath() } }, trial);
+    return await askWorker(settings, inNamespaces(context), trial);
   } catch (error) {
     // Loading the file again would only miss the deadline again.
     if (error instanceof HookOverdue) throw error;

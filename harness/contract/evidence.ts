@@ -2,6 +2,7 @@
  * What must have been observed before a run may pass. Faults and checkers name their witnesses, a ledger counts them, and
  * results/evidence/ledger.ts compares the two.
  */
+import type { NodeId } from '../base/ids.ts';
 import type { LeaderObservations } from './failover.ts';
 
 /** What an action can do to a cluster (effects.ts). */
@@ -73,8 +74,22 @@ export interface RunObservations {
   readonly leader?: LeaderObservations;
 }
 
+/** A connection from one node to another that did not take their link. */
+export interface Bypass {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/** Whether nodes could escape the network faults. Both are absent where the links are the only way between nodes. */
+export interface BypassObservations {
+  /** The first that was seen. */
+  readonly bypass?: Bypass;
+  /** Set if none was seen, but one could have been missed. */
+  readonly mayBypassLinks?: true;
+}
+
 /** The observations that a history does not hold. They are no part of a trace's hash. */
-export interface Observed extends RunObservations {
+export interface Observed extends RunObservations, BypassObservations {
   /** The effects that the runtime brought about. */
   readonly applied: EffectCounts;
   /** The messages and connections that reached a link, whatever it did to them. */

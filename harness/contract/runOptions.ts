@@ -3,6 +3,7 @@ import type { RunConfig } from './config.ts';
 import type { Op } from './event.ts';
 import type { Explanation } from './explanation.ts';
 import type { Language } from './language.ts';
+import type { Phrase } from './messages/message.ts';
 import type { Results } from './results.ts';
 import type { RunView } from './runView.ts';
 
@@ -99,7 +100,13 @@ export interface RunResult extends Results {
 
 /** Progress events, in the order in which they occur. `status` repeats about ten times a second. */
 export type RunProgress =
-  | { readonly kind: 'planned'; readonly config: RunConfig; readonly folder: string }
+  | {
+      readonly kind: 'planned';
+      readonly config: RunConfig;
+      readonly folder: string;
+      /** Set if this run replaces the last one planned, on another network. That one is never `checked`. */
+      readonly whyRestarted?: Phrase;
+    }
   | { readonly kind: 'status'; readonly view: RunView }
   | { readonly kind: 'fault'; readonly op: Op }
   | { readonly kind: 'checking' }

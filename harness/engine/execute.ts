@@ -1,6 +1,6 @@
 /** Executes a plan on real processes: starts the cluster, records the history in the run folder, and stops everything. */
 import { nsPerMs, type Op } from '../contract/event.ts';
-import type { Phrase } from '../contract/messages/index.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
@@ -20,6 +20,8 @@ import { recordedOf, type RecordedOnProcesses } from './record.ts';
 export interface RunObserver {
   onRecord(op: Op): void;
   onView(view: RunView): void;
+  /** Told if nodes connect around the links, and namespaces would suit them. Returns whether to end the run there. */
+  endsAtBypass?(): boolean;
 }
 
 /** A run whose history cannot be checked, because the program did not start or did not understand its requests. */
@@ -51,26 +53,23 @@ export async function execute(
   const stopped = new AbortController();
   // The driver is in the middle of a batch of commands. Ending the run now would record its last events before them.
   const stop = (): void => queueMicrotask(() => stopped.abort());
-  let writeError: Error | undefined;
-  const tryWrite = (write: () => void): void => {
-    try {
-      write();
-    } catch (error) {
-      writeError ??= error as Error;
-      stop();
-    }
-  };
+  const writes = new FolderWrites(stop);
   const output = new NodeOutput(folder.paths.nodes);
   const isGraded = process.env[onlySampledVariable] !== undefined;
   const start = { ...context, checksInvariants: !isGraded, folder: folder.paths.folder };
   const system = await target.start(config, start);
+  let abandoned: Phrase | undefined;
+  const linkWatch = system.watchLinks?.(() => {
+    if (observer.endsAtBypass?.() !== true) return;
+    abandoned ??= message('ended-at-bypass');
+    stop();
+  });
   try {
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
     const run = runnerOf(plan, { sampling: 'polled', overtimeMs: overtimeMaxMs });
     const preflight = target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
-    let abandoned: Phrase | undefined;
     let nextViewNs = 0;
     const driven = await driveRun({
       run: preflight?.run ?? run,
@@ -81,7 +80,7 @@ export async function execute(
       deadlineMs: deadlineMsOf(plan) + overtimeMaxMs,
       record: (op) => {
         history.push(op);
-        tryWrite(() => writer.append(op));
+        writes.attempt(() => writer.append(op));
         observer.onRecord(op);
       },
       onReport: (_, nowNs) => {
@@ -97,16 +96,38 @@ export async function execute(
     const { durationMs, startedNs } = driven;
     const interrupted = driven.interrupted && abandoned === undefined;
     const ofNodes = invariantCheck?.findings(startedNs);
-    const ended = { run, system, history, interrupted, durationMs, ofNodes, printedBy: output.by };
+    const ofLinks = await linkWatch?.stop();
+    const ended = { run, system, history, interrupted, durationMs, ofNodes, ofLinks, printedBy: output.by };
     const recorded = await recordedOf(plan, ended);
-    tryWrite(() => writer.close());
-    tryWrite(() => folder.writeStates(recorded.sampled?.states ?? []));
+    writes.attempt(() => writer.close());
+    writes.attempt(() => folder.writeStates(recorded.sampled?.states ?? []));
+    const writeError = writes.error;
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, failure: null, problem };
     return { ...recorded, ...(abandoned && { abandoned }), writeError, output, system };
   } finally {
-    tryWrite(() => writer.close());
+    writes.attempt(() => writer.close());
+    await linkWatch?.stop();
     await system.close();
+  }
+}
+
+/** Keeps the first error of the writes to a run folder, so that the run can end in order. */
+class FolderWrites {
+  error: Error | undefined;
+  private readonly onError: () => void;
+
+  constructor(onError: () => void) {
+    this.onError = onError;
+  }
+
+  attempt(write: () => void): void {
+    try {
+      write();
+    } catch (error) {
+      this.error ??= error as Error;
+      this.onError();
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 /** Collects what was observed during a run on real processes. */
 import { serviceOf } from '../client/profile.ts';
 import { nsPerMs, type Op } from '../contract/event.ts';
+import type { BypassObservations } from '../contract/evidence.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { InvariantFindings, StateFindings } from '../contract/state.ts';
@@ -21,6 +22,7 @@ interface EndedRun {
   /** What the nodes' own record of their state shows. */
   readonly ofNodes?: InvariantFindings | undefined;
   readonly printedBy?: PrintedBy;
+  readonly ofLinks?: BypassObservations | undefined;
 }
 
 export interface RecordedOnProcesses extends Recorded {
@@ -29,7 +31,7 @@ export interface RecordedOnProcesses extends Recorded {
 
 export async function recordedOf(
   { target, config, workload, profile, defaultFaults }: Plan,
-  { run, system, history, interrupted, durationMs, ofNodes, printedBy }: EndedRun,
+  { run, system, history, interrupted, durationMs, ofNodes, printedBy, ofLinks }: EndedRun,
 ): Promise<RecordedOnProcesses> {
   const view = run.view(durationMs * nsPerMs);
   const systemWarnings = (await system.warnings?.()) ?? [];
@@ -49,6 +51,7 @@ export async function recordedOf(
       ...run.observed,
       applied: applied.counts,
       linkMessages,
+      ...ofLinks,
       ...(hasListedLinks && { hasListedLinks }),
     },
     ...(defaultFaults && { defaultFaults }),

@@ -1,16 +1,20 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
+import { rmSync } from 'node:fs';
 import { languages } from '../../reports/story/languages.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
-import { message } from '../contract/messages/index.ts';
+import { message, type Phrase } from '../contract/messages/index.ts';
+import type { Recorded } from '../contract/recorded.ts';
 import type { Results } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
 import type { StartContext } from '../targets/systemUnderTest.ts';
 import { execute, type RunFailure, type RunObserver } from './execute.ts';
 import { untriedFaults } from './faultChoice.ts';
 import { MessageCapture, messageLogBytes } from './messageCapture.ts';
+import { LinksBypassed } from './movedRun.ts';
 import type { Plan } from './plan.ts';
 import { explainStored } from './explainStored.ts';
 import { planTest } from './planTest.ts';
@@ -21,11 +25,15 @@ export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
   readonly onProgress: (progress: RunProgress) => void;
   /** How the user started Ordeal, which determines the form of the command to reproduce the run. */
   readonly launcher: string;
+  /** Set if the user named no network, so that the run may end with LinksBypassed, to be started again in namespaces. */
+  readonly mayMove?: boolean;
+  /** Set if it replaces a run on another network. */
+  readonly whyRestarted?: Phrase | undefined;
 }
 
 /** With `network: 'netns'`, this process must already be inside its namespaces. */
 export async function run(settings: RunSettings, context: RunContext): Promise<RunResult> {
-  const { onProgress, signal } = context;
+  const { onProgress, signal, whyRestarted } = context;
   const logBytes = messageLogBytes();
   const plan = await unlessAborted(planTest(settings), signal);
   const { config } = plan;
@@ -34,7 +42,7 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
     startedAt: new Date(),
   });
   folder.writeConfig(config);
-  onProgress({ kind: 'planned', config, folder: folder.paths.folder });
+  onProgress({ kind: 'planned', config, folder: folder.paths.folder, ...(whyRestarted && { whyRestarted }) });
   const capture = MessageCapture.open(folder, logBytes);
   try {
     return await runIn(folder, plan, context, capture, settings.language);
@@ -46,22 +54,31 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
 async function runIn(
   folder: RunFolder,
   plan: Plan,
-  { onProgress, launcher, signal, runOnHost }: RunContext,
+  { onProgress, launcher, signal, runOnHost, mayMove = false, whyRestarted }: RunContext,
   capture: MessageCapture | undefined,
   language: Language = 'en',
 ): Promise<RunResult> {
+  let isMoving = false;
   const observer: RunObserver = {
     onRecord: (op) => {
       if (op.process === 'nemesis') onProgress({ kind: 'fault', op });
     },
     onView: (view) => onProgress({ kind: 'status', view }),
+    endsAtBypass: () => (isMoving = mayMove && whyNoNamespaces() === null),
   };
   const start = { signal, runOnHost, capture: capture?.links, defersRemoval: true } as const;
-  const outcome = await execute(plan, folder, observer, start, capture?.clients).catch(startFailure);
+  const ended = await execute(plan, folder, observer, start, capture?.clients).catch(startFailure);
+  const outcome = withWarning(ended, whyRestarted);
   const execution = 'problem' in outcome ? undefined : outcome;
 
-  if (execution) onProgress({ kind: 'checking' });
+  if (execution && !isMoving) onProgress({ kind: 'checking' });
   const checked = resultsOf(plan, outcome);
+  // A violation stands on any network.
+  if (isMoving && checked.valid !== false && !signal.aborted) {
+    await execution?.system.removeData?.();
+    rmSync(folder.paths.folder, { recursive: true, force: true });
+    throw new LinksBypassed();
+  }
   const results = { ...withUntried(checked, plan), repro: spellFor(launcher, checked.repro) };
   const result = { ...results, folder: folder.paths.folder };
   // The data may explain a violation or a failed recovery. On a full disk, the results need the space.
@@ -79,6 +96,10 @@ async function runIn(
     throw new HarnessError(message('history-unwritable', { error: execution.writeError.message }));
   if (execution && written.status === 'rejected') throw written.reason;
   return result;
+}
+
+function withWarning<Outcome extends Recorded>(outcome: Outcome, warning: Phrase | undefined): Outcome {
+  return warning === undefined ? outcome : { ...outcome, warnings: [warning, ...(outcome.warnings ?? [])] };
 }
 
 function withUntried(results: Results, { target, config }: Plan): Results {

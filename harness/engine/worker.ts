@@ -30,6 +30,8 @@ export interface WorkerOptions {
   readonly launcher?: string;
   /** Puts the worker into namespaces. */
   readonly isolation?: Isolation;
+  /** Set if the run replaces one on another network. */
+  readonly whyRestarted?: Phrase;
 }
 
 interface Isolation {
@@ -49,7 +51,14 @@ export async function askWorker(
   options: WorkerOptions,
   trial?: OtherWork,
 ): Promise<WorkerResult> {
-  const { signal, onProgress, killAfterMs, isolation, launcher = process.argv[1] ?? '' } = options;
+  const {
+    signal,
+    onProgress,
+    killAfterMs,
+    isolation,
+    whyRestarted,
+    launcher = process.argv[1] ?? '',
+  } = options;
   if (signal?.aborted === true) throw new Interrupted(message('aborted-early'));
   const worker = await spawnWorker(options);
   isolation?.serve(worker);
@@ -80,7 +89,7 @@ export async function askWorker(
       abort();
     }
   });
-  send({ kind: 'run', settings, launcher, trial, isIsolated: isolation !== undefined });
+  send({ kind: 'run', settings, launcher, trial, whyRestarted, isIsolated: isolation !== undefined });
   signal?.addEventListener('abort', abort);
   if (signal?.aborted) abort();
   try {

@@ -22,6 +22,7 @@ export interface RunRequest {
   /** The worker was started inside fresh namespaces. */
   readonly isIsolated: boolean;
   readonly trial?: OtherWork | undefined;
+  readonly whyRestarted?: Phrase | undefined;
 }
 
 export type ToWorker = RunRequest | { readonly kind: 'abort' };

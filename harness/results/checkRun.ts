@@ -149,7 +149,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
     ]),
-    repro: reproLine(config, input.model),
+    repro: reproLine(config, input.model, input.observed),
   });
   return { results, outcome };
 }

@@ -2,6 +2,7 @@
 import type { System } from '../contract/system.ts';
 import { defaultOptions } from '../contract/options.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
+import type { BypassObservations } from '../contract/evidence.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
@@ -34,7 +35,11 @@ export type ModelDefaults = Pick<
   Partial<Pick<System, 'bugs'>>;
 
 /** Such as `npm run jepsen -- --model raft --seed 42`. Without `defaults`, every model-dependent flag is included. */
-export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
+export function reproLine(
+  config: RunConfig,
+  defaults?: ModelDefaults,
+  observed?: BypassObservations,
+): string {
   // A directed test has its own operations and faults.
   const unlessDirected = (...flags: readonly string[]): readonly string[] =>
     config.test === undefined ? flags : [];
@@ -69,7 +74,8 @@ export function reproLine(config: RunConfig, defaults?: ModelDefaults): string {
           : runDefaults.timeLimitSeconds,
       ),
     ),
-    flag('network', config.network, target.defaultNetwork),
+    // Without the flag, nodes that bypass their links could be moved into namespaces.
+    flag('network', config.network, observed?.bypass === undefined ? target.defaultNetwork : null),
     config.sandbox === true ? '--sandbox' : '',
     config.system?.hostFaults === true ? '--host-faults' : '',
     flag('latency', config.latency ?? null),

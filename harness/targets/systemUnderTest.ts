@@ -21,6 +21,7 @@ import type { RunPaths } from '../store/runFolder.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import type { Isolation, VirtualProgram } from '../guests/transport.ts';
 import type { Protocol } from '../wire/decoding.ts';
+import type { BypassListener, BypassWatch } from '../runtime/process/bypass/bypassWatch.ts';
 import type { CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import type { RunJob } from '../runtime/process/job.ts';
 import type { NodeClient } from '../runtime/process/nodeClient.ts';
@@ -135,6 +136,8 @@ export interface RunningSystem {
    * time.
    */
   connect(): Promise<NodeClient>;
+  /** Set if its nodes could get around the run's network faults. Stop the watch before `warnings`. */
+  watchLinks?(onBypass: BypassListener): BypassWatch;
   /** Problems noticed during the run. Call it before `close`. */
   warnings?(): Promise<readonly Phrase[]>;
   /** Set if the nodes record every change of their state. Use it before `close`. */

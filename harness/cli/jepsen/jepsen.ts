@@ -4,6 +4,7 @@ import { jsonLine } from '../../../reports/data/text.ts';
 import { suiteOfRun, type Suite } from '../../../reports/ci/cases.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
+import { phraseIn } from '../../contract/messages/index.ts';
 import type { Checked, RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
 import { runTest } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
@@ -57,7 +58,9 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
   let result: RunResult | undefined;
   const onProgress = (progress: RunProgress): void => {
     if (progress.kind === 'planned') {
-      if (repeat > 1) printNote(words.run(suites.length + 1, repeat));
+      live?.stop();
+      if (progress.whyRestarted !== undefined) printNote(phraseIn(progress.whyRestarted, language));
+      else if (repeat > 1) printNote(words.run(suites.length + 1, repeat));
       (live = new LiveView(progress.config, process.stderr, language)).start();
     }
     if (progress.kind === 'status') live?.onView(progress.view);

@@ -32,10 +32,10 @@ function missed(due: number, text: Phrase, faults?: readonly string[]): readonly
   return [{ seen: 0, due, otherwise }];
 }
 
-/** Whether the held fault, which is the last to start, cut links that the nodes do not use. The leader was then never away. */
+/** Whether the held fault, which is the last to start, cut links that the nodes do not depend on. The leader was then never away. */
 function heldBypassedLinks({ observed }: RunFacts, events: readonly FaultEvent[]): boolean {
   const held = events.findLast((event) => event.kind === 'start');
-  return held?.fault === 'partition' && observed?.linkMessages === 0;
+  return held?.fault === 'partition' && (observed?.linkMessages === 0 || observed?.bypass !== undefined);
 }
 
 /** Undefined for leaderless systems and directed tests, and for the runs of earlier releases. */

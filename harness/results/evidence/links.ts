@@ -1,9 +1,11 @@
 /**
  * The evidence that network faults could reach what the nodes tell each other. One cut may meet no message, and some nodes
- * have nothing to exchange. But if nodes share data and no link ever carried anything, the data went another way.
+ * have nothing to exchange. But if nodes share data and no link ever carried anything, the data went another way. So may any
+ * data, if a node was seen to connect to another around their link.
  */
 import type { Json } from '../../base/json.ts';
 import { nodeOf } from '../../checkers/objects/rows.ts';
+import type { Observed } from '../../contract/evidence.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
@@ -24,15 +26,19 @@ export function linkSightings(scene: RunScene): readonly Sighting[] {
   const { observed, config, defaultFaults = [] } = scene.run;
   // A Maelstrom program may share everything through the services, which no fault cuts off.
   if (observed === undefined || config.maelstrom !== undefined) return [];
-  const { linkMessages, hasListedLinks = false } = observed;
-  if (linkMessages > 0 || !sharesData(scene, hasListedLinks)) return seenUnless(undefined);
   const faults = faultsNeeding('links-used', scene.events);
-  const text = hasListedLinks
-    ? message('no-packet-dropped')
-    : message('links-bypassed', { faults: faults.join(', ') });
+  const text = whyUnreached(scene, observed, faults.join(', '));
+  if (text === undefined) return seenUnless(undefined);
   const otherwise: Gap = withCoded({ code: 'no-fault', text, faults });
   const isLeftOut = faults.every((fault) => defaultFaults.includes(fault));
   return [{ seen: 0, due: isLeftOut ? 0 : 1, otherwise }];
+}
+
+function whyUnreached(scene: RunScene, observed: Observed, faults: string): Phrase | undefined {
+  const { bypass, linkMessages, hasListedLinks = false } = observed;
+  if (bypass !== undefined) return message('links-avoided', { faults, ...bypass });
+  if (linkMessages > 0 || !sharesData(scene, hasListedLinks)) return undefined;
+  return hasListedLinks ? message('no-packet-dropped') : message('links-bypassed', { faults });
 }
 
 /** The default faults that cannot apply: the nodes have no links, or do not use them. */
@@ -47,14 +53,16 @@ export function leftOutFaults(
   );
 }
 
-/** Names the faults that were left out, and those that count although they met no message. */
+/** Names the faults that were left out, and those that count although they met no message, or may have missed some. */
 export function linkWarnings(
   run: RunFacts,
   events: readonly FaultEvent[],
   ledger: Ledger,
 ): readonly Phrase[] {
   const leftOut = leftOutFaults(run, ledger);
+  const { bypass, mayBypassLinks } = run.observed ?? {};
   if (leftOut.length > 0) {
+    if (bypass !== undefined) return [message('links-avoided', { faults: leftOut.join(', '), ...bypass })];
     const injected = injectedFaults(events);
     const code = leftOut.some((fault) => injected.has(fault)) ? 'faults-not-counted' : 'faults-left-out';
     const warning = message(code, { faults: leftOut.join(', ') });
@@ -66,9 +74,12 @@ export function linkWarnings(
   const isAffected = Object.entries(run.linkCounts).some(
     ([name, count]) => name !== 'messages-passed' && count > 0,
   );
-  return faults.length === 0 || isAffected
-    ? []
-    : [message('links-unaffected', { faults: faults.join(', ') })];
+  if (faults.length === 0) return [];
+  const named = { faults: faults.join(', ') };
+  return [
+    ...(isAffected ? [] : [message('links-unaffected', named)]),
+    ...(mayBypassLinks === true ? [message('only-given-addresses', named)] : []),
+  ];
 }
 
 /** If the listed addresses are wrong, a leader that serves every client may still replicate unseen. */

@@ -106,6 +106,11 @@ export class NodeSlot {
     return this.currentPlace;
   }
 
+  /** The first process of the last incarnation. */
+  get processId(): number {
+    return this.group;
+  }
+
   get state(): NodeState {
     return !this.isUp ? 'down' : this.isPaused ? 'paused' : 'up';
   }

@@ -15,6 +15,7 @@ import { inEnglish, message } from '../../contract/messages/index.ts';
 import type { ClusterAction, Damage } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
 import { Disks } from '../power/disks.ts';
+import type { PortPair } from './bypass/ownConnections.ts';
 import type { CaptureFile } from './capture/captureFile.ts';
 import { freePort, isPortFree } from './freePort.ts';
 import type { LinkTraffic } from './links/link.ts';
@@ -226,6 +227,10 @@ export class ProcessCluster implements DrivenCluster {
     return this.slot(node).state;
   }
 
+  processOf(node: NodeId): number {
+    return this.slot(node).processId;
+  }
+
   listensOn(node: NodeId): readonly number[] {
     return this.slot(node).listensOn();
   }
@@ -237,6 +242,11 @@ export class ProcessCluster implements DrivenCluster {
   /** The traffic counters of every link. */
   traffic(): Promise<readonly LinkTraffic[]> {
     return this.wiring.traffic();
+  }
+
+  /** The connections that the links have opened since the last call. */
+  takeLinkConnections(): Promise<readonly PortPair[]> {
+    return this.supervisor.order({ kind: 'connections' });
   }
 
   /** The URL through which `from` reaches `to`. */

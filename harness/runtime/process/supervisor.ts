@@ -10,6 +10,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { createPrng } from '../../base/prng.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
+import { OwnConnections } from './bypass/ownConnections.ts';
 import { CaptureWriter } from './capture/captureFile.ts';
 import type { WritePredicate } from './links/datagrams.ts';
 import { Mesh } from './links/mesh.ts';
@@ -46,6 +47,8 @@ class Supervisor {
   private readonly newSwitchboard: () => Switchboard;
   /** Created for the first Maelstrom node. It replaces the links. */
   private switchboard: Switchboard | undefined;
+  /** Created when they are first asked for. */
+  private connections: OwnConnections | undefined;
   private isClosing = false;
 
   constructor(
@@ -76,6 +79,8 @@ class Supervisor {
         return null;
       case 'traffic':
         return this.mesh.traffic();
+      case 'connections':
+        return (this.connections ??= new OwnConnections()).take();
       case 'launch':
         return this.launch(order.launch);
       case 'listening':

@@ -13,6 +13,8 @@ import type { Manifest, Submission } from '../../contract/submission.ts';
 import { stretchOf } from '../../contract/pace.ts';
 import { defaultOptions } from '../../contract/options.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
+import { faultsOf } from '../../faults/index.ts';
+import { BypassWatch, type BypassListener } from '../../runtime/process/bypass/bypassWatch.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { asProgramError, startDeployment } from '../deployment/start.ts';
@@ -154,10 +156,15 @@ async function start(
   });
   // A directed test may end before nodes have a reason to talk to each other.
   const expectsTraffic = nodes > 1 && config.test === undefined && isPartitionable(manifest, config.network);
+  let watch: BypassWatch | undefined;
+  const watchLinks = (onBypass: BypassListener): BypassWatch => (watch = new BypassWatch(cluster, onBypass));
+  const hasLinkFaults = faultsOf('partitions', 'poor-links').some((fault) => config.faults.includes(fault));
+  const mayBypass = config.network === 'links' && hasLinkFaults && cluster.nodes.length > 1;
   const warnings = async (): Promise<readonly Phrase[]> => {
-    const unused = expectsTraffic
-      ? unusedLinkWarnings(manifest, await cluster.traffic(), config.network)
-      : [];
+    const unused =
+      expectsTraffic && watch?.bypass === undefined
+        ? unusedLinkWarnings(manifest, await cluster.traffic(), config.network)
+        : [];
     if (unused.length > 0 && config.network === 'links' && manifest.ports === undefined)
       rejectDerivedPorts(
         cluster.nodes
@@ -166,7 +173,7 @@ async function start(
       );
     return [...unused, ...takeUserErrors()];
   };
-  return { ...running, connect: () => connectTo(clients), warnings };
+  return { ...running, connect: () => connectTo(clients), warnings, ...(mayBypass && { watchLinks }) };
 }
 
 /** The reference model that a manifest names. */

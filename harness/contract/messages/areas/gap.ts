@@ -201,6 +201,12 @@ export const gapMessages = {
     es: ({ faults }) =>
       `los fallos de red (${faults}) no probaron nada: los clientes usaron los mismos datos en varios nodos, pero ningún enlace llevó un mensaje. Conecta los nodos mediante las direcciones que Ordeal les da, o elige otros fallos`,
   }),
+  'links-avoided': entry<Texts<'faults' | 'from' | 'to'>>({
+    en: ({ faults, from, to }) =>
+      `the network faults (${faults}) do not count: ${from} connected to ${to} at an address that they do not reach. Use only the peer addresses that Ordeal gives each node, or run with --network netns`,
+    es: ({ faults, from, to }) =>
+      `los fallos de red (${faults}) no cuentan: ${from} se conectó con ${to} en una dirección a la que no afectan. Usa solo las direcciones de otros nodos que Ordeal da a cada uno, o ejecuta con --network netns`,
+  }),
   'no-packet-dropped': entry({
     en: () =>
       'no partition dropped a packet. Check that hosts.addresses lists the addresses from which the nodes reach each other',

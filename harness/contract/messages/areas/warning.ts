@@ -145,6 +145,27 @@ export const warningMessages = {
     en: ({ faults }) => `the network faults (${faults}) never affected a message between nodes`,
     es: ({ faults }) => `los fallos de red (${faults}) nunca afectaron a un mensaje entre nodos`,
   }),
+  'only-given-addresses': entry<Texts<'faults'>>({
+    en: ({ faults }) =>
+      `the network faults (${faults}) reached only the addresses that Ordeal gave the nodes, and it could not tell whether they use others too. On Linux, --network netns reaches all of them`,
+    es: ({ faults }) =>
+      `los fallos de red (${faults}) solo afectaron a las direcciones que Ordeal dio a los nodos, y no pudo saber si usan también otras. En Linux, --network netns las abarca todas`,
+  }),
+  'ended-at-bypass': entry({
+    en: () => 'the run ended early, because connections reached the nodes around the links',
+    es: () =>
+      'la ejecución terminó antes de tiempo, porque llegaron conexiones a los nodos sin pasar por los enlaces',
+  }),
+  'moved-to-namespaces': entry({
+    en: () =>
+      'connections reached the nodes around the links, so the run was started again with --network netns',
+    es: () =>
+      'llegaron conexiones a los nodos sin pasar por los enlaces, así que la ejecución se reinició con --network netns',
+  }),
+  'moved-back-to-links': entry({
+    en: () => 'the program did not work with --network netns, so the run was started again without it',
+    es: () => 'el programa no funcionó con --network netns, así que la ejecución se reinició sin esa opción',
+  }),
   'or-netns': entry({
     en: () => ', or use --network netns',
     es: () => ', o usa --network netns',

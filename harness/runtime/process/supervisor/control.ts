@@ -8,6 +8,7 @@ import type { Breakpoint, ObservedMessage } from '../../../contract/breakpoint.t
 import type { Limits } from './limits.ts';
 import type { ClientResponse, ClientRequest } from '../../switchboard/message.ts';
 import type { SwitchboardReport } from '../../switchboard/switchboard.ts';
+import type { PortPair } from '../bypass/ownConnections.ts';
 import type { LinkTraffic } from '../links/link.ts';
 import type { LinkAddress, LinkSetting } from '../links/mesh.ts';
 import type { Routing } from '../links/route.ts';
@@ -41,6 +42,8 @@ export type Order =
   | { readonly kind: 'set-links'; readonly settings: readonly LinkSetting[] }
   | { readonly kind: 'breakpoint'; readonly breakpoint: Breakpoint | null }
   | { readonly kind: 'traffic' }
+  /** Returns the connections that the links have opened since the last such order. */
+  | { readonly kind: 'connections' }
   | { readonly kind: 'launch'; readonly launch: Launch }
   /** The node's port is open, so links to it stop refusing connections. */
   | { readonly kind: 'listening'; readonly node: NodeId }
@@ -66,6 +69,7 @@ export interface OrderResult {
   'set-links': null;
   breakpoint: null;
   traffic: LinkTraffic[];
+  connections: PortPair[];
   /** The process id, which is also the process group id. */
   launch: number;
   listening: null;

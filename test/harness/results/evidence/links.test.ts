@@ -61,6 +61,39 @@ describe('a partition that met no message', () => {
   });
 });
 
+describe('a partition of links that carried messages', () => {
+  const linkCounts = { 'messages-passed': 10, 'messages-held': 1 };
+  const used = { ...silent, linkMessages: 11 };
+  const bypassed = { config, linkCounts, observed: { ...used, bypass: { from: 'n1', to: 'n2' } } } as const;
+  const steps = [fault('pause'), cut, ...shared];
+
+  it('does not count if a node connected around them, and its command keeps the network', () => {
+    const { valid, gaps = [], repro } = resultsOf(steps, bypassed);
+    const found = gaps.map(({ code, owner, faults }) => ({ code, owner, faults }));
+    assert.deepEqual(
+      [valid, found],
+      ['unknown', [{ code: 'no-fault', owner: 'setup', faults: ['partition'] }]],
+    );
+    assert.match(repro, /--network links/);
+  });
+
+  it('then only gets a warning, if it was a default', () => {
+    const { valid, warnings } = resultsOf(steps, { ...bypassed, defaultFaults: config.faults });
+    assert.equal(valid, true);
+    assert.match(warnings.join('|'), /^[^|]*\(partition\) do not count: n1 connected to n2[^|]*$/);
+  });
+
+  it('does not excuse a violation', () =>
+    assert.equal(resultsOf([cut, write(1), heal, read(null, { node: 'n2' })], bypassed).valid, false));
+
+  it('counts with a warning if such a connection could have been missed', () => {
+    const run = { config, linkCounts, observed: { ...used, mayBypassLinks: true } } as const;
+    const { valid, warnings, repro } = resultsOf(steps, run);
+    assert.deepEqual([valid, repro.includes('--network')], [true, false]);
+    assert.match(warnings.join(), /\(partition\) reached only the addresses that Ordeal gave/);
+  });
+});
+
 describe('a single node', () => {
   const steps = [write(1), heal, read(1)];
 
