@@ -29,6 +29,11 @@ export const areas: readonly Area[] = [
     ],
   },
   {
+    name: 'held fault',
+    sources: ['harness/run/leader/failoverHold.ts'],
+    tests: ['test/harness/run/failoverHold.test.ts'],
+  },
+  {
     name: 'scoring',
     sources: ['harness/grading/scoring/*.ts', 'harness/grading/trials/outcome.ts'],
     tests: ['test/harness/grading/scoring/*.test.ts', 'test/harness/grading/trials/outcome.test.ts'],
