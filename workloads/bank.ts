@@ -15,6 +15,7 @@ import {
 } from '../harness/generator/index.ts';
 import { bank as bankSpec } from '../harness/specs/bank.ts';
 import type { Workload } from '../harness/generator/workload.ts';
+import type { Guarantee } from '../harness/contract/guarantee.ts';
 import type { Json } from '../harness/base/json.ts';
 
 const accounts = ['a0', 'a1', 'a2', 'a3', 'a4'];
@@ -22,6 +23,9 @@ const accounts = ['a0', 'a1', 'a2', 'a3', 'a4'];
 const initialBalance = 20;
 const amountMax = 8;
 const initialBalances: Json = Object.fromEntries(accounts.map((account) => [account, initialBalance]));
+
+/** The levels between these also forbid old snapshots, which a constant total does not show. */
+const testedLevels: readonly Guarantee[] = ['serializable', 'strict-serializable'];
 
 const retryMs = 200;
 const finalAttempts = 20;
@@ -56,6 +60,7 @@ export const bank: Workload = {
     return result ?? Object.fromEntries(accounts.map((account) => [account, null]));
   },
   checker: (level) => (level === 'snapshot-isolation' ? constantTotal : null),
+  isTestOf: (level) => testedLevels.includes(level),
   always: [],
   // Once the accounts are open, every read must find them. Snapshot isolation alone allows an older snapshot.
   entails: { 'strict-serializable': [books({ overdraft: 'forbidden' })] },

@@ -2,7 +2,7 @@
  * Queues: unique elements are enqueued and dequeued, and every queue is drained at the end. Detects lost, duplicated
  * and reordered elements.
  */
-import { checkerOf } from '../harness/verdict/levels.ts';
+import { checkerOf, implies } from '../harness/verdict/levels.ts';
 import { totalQueue } from '../harness/checkers/objects/index.ts';
 import { fromState, perKeyGroups, type Generator } from '../harness/generator/index.ts';
 import { queue as queueSpec } from '../harness/specs/queue.ts';
@@ -36,6 +36,7 @@ export const queue: Workload = {
   completed: ({ f, value }, result) => (f === 'dequeue' ? result : value),
   // No search for a total order: open dequeues make it exponential, and total-queue already detects reordering.
   checker: (level) => (level === 'no-lost-writes' ? checkerOf(level, { spec: queueSpec }) : null),
+  isTestOf: (level) => implies(level, 'linearizable'),
   always: [],
   entails: { linearizable: [totalQueue(queueSpec)] },
 };

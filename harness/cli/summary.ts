@@ -16,6 +16,7 @@ import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
 import { passHeadline } from '../../reports/story/pass.ts';
 import type { Validity } from '../contract/verdict.ts';
+import { checkedIn, type Checked } from '../results/checked.ts';
 import { unreadNote } from '../../reports/data/unjudged.ts';
 import { failoverLines } from '../../reports/data/failover.ts';
 import { situationLines } from '../../reports/data/situations.ts';
@@ -158,22 +159,21 @@ function systemName({ submission, model, system }: Results): string {
 
 /** The checks that passed, unless the headline says it all, and the guarantees that they stand in for. */
 function heldLines(results: Results, language: Language): string[] {
-  const words = summaryWords[language];
   const { valid, guarantee } = results;
-  const { instead = {} } = guarantee;
-  const judged = testedLevels(guarantee.judged);
-  const held = new Set<string>([...judged, ...Object.values(instead).flat()]);
-  // A user's test may have checkers and no guarantee.
-  if (held.size === 0) for (const name of decidingChecks(results, true)) if (name !== 'stats') held.add(name);
-  const partial = Object.entries(instead).flatMap(([level, checks]) => (checks.length > 0 ? [level] : []));
-  const scope = partial.length === 0 ? '' : ` (${words.onlyInPart(testedLevels(partial).join(', '))})`;
-  const isInHeadline = judged.length === 1 && partial.length === 0;
+  const checked = checkedIn(results);
+  const isInHeadline = testedLevels(guarantee.judged).length === 1 && checked.inPart.length === 0;
   return [
-    ...(valid === true && !isInHeadline ? [`  ${words.held}: ${[...held].join(', ')}${scope}`] : []),
+    ...(valid === true && !isInHeadline ? [heldLine(checked, language)] : []),
     ...(valid === true && results.invariants
       ? [`  ${sharedWords[language].invariants}: ${results.invariants.join(', ')}`]
       : []),
   ];
+}
+
+export function heldLine({ checks, inPart }: Checked, language: Language): string {
+  const words = summaryWords[language];
+  const scope = inPart.length === 0 ? '' : ` (${words.onlyInPart(testedLevels(inPart).join(', '))})`;
+  return `  ${words.held}: ${testedLevels(checks).join(', ')}${scope}`;
 }
 
 /** Convergence time, lost writes and stale reads, if the run measured them. */

@@ -61,6 +61,8 @@ export interface NodeResponse {
   readonly request: WireRequest;
   readonly outcome: Extract<WireOutcome, { readonly kind: 'answer' }>;
   readonly isOk: boolean;
+  /** The action was executed, and its precondition failed. */
+  readonly isRejected: boolean;
 }
 
 export interface ClientOperation {
@@ -187,12 +189,12 @@ export class Client {
     const route = routeName(node, action.kind);
     const classified = attemptOutcome(profile, action, outcome, this.routes.has(route));
     const isOk = classified.kind === 'ok';
+    const isRejected = classified.kind === 'noEffect' && classified.decided;
     if (isOk) this.routes.add(route);
     if (outcome.kind === 'answer')
-      this.options.port.onResponse?.({ node, action, request: current.request, outcome, isOk });
+      this.options.port.onResponse?.({ node, action, request: current.request, outcome, isOk, isRejected });
     // A mismatch is no refusal, and a follower may find one by itself.
-    if (!current.operation.isObserver && !(classified.kind === 'noEffect' && classified.decided))
-      this.options.port.onWrite?.(node, isOk);
+    if (!current.operation.isObserver && !isRejected) this.options.port.onWrite?.(node, isOk);
     switch (classified.kind) {
       case 'ok':
         if (outcome.kind === 'answer' && outcome.body !== undefined)

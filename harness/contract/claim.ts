@@ -7,6 +7,8 @@ export interface Claim extends Coded {
   readonly guarantees: readonly Guarantee[];
   /** A one-sentence justification, shown in reports. */
   readonly because: string;
+  /** A test named the guarantee for its workload, so weaker checks do not stand in for it. */
+  readonly isStated?: true;
   /** How clients must choose nodes for the claim to hold. Default: `roaming`. */
   readonly sessions?: Sessions;
   /** How soon replicas converge after writes stop. Absent if reads return the same result at every node. */

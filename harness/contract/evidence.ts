@@ -37,10 +37,10 @@ export type Witness =
   | 'final-read'
   | 'usable-read'
   | 'replica-read'
-  | 'view-changed';
+  | 'update-seen';
 
 /** What only points require (results/evidence/marks.ts). */
-export type MarkWitness = 'written-value' | 'fault-met-clients';
+export type MarkWitness = 'fault-met-clients';
 
 /** The witnesses of a fault or a checker, or why it needs none. */
 export type Evidence = readonly [Witness, ...Witness[]] | { readonly exempt: string };
@@ -71,6 +71,8 @@ export interface RunObservations {
   readonly lastResponses?: LastResponses;
   /** Whether further updates changed a view. Absent unless all views in the history are alike (run/viewProbe.ts). */
   readonly viewChanged?: boolean;
+  /** The operations of a user's test that threw `Rejected`. A history does not tell that from `NotApplied`. */
+  readonly rejectedKinds?: readonly string[];
   readonly leader?: LeaderObservations;
 }
 

@@ -60,6 +60,8 @@ type Details =
   | {
       readonly kind: 'recovery-write';
       readonly ok: boolean;
+      /** The writes had stopped by themselves: without a fault, or after a recovery from the last one. */
+      readonly hadStopped: boolean;
       readonly node: string | undefined;
       readonly error: string | undefined;
     }
@@ -156,7 +158,13 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     case 'no-answer':
       return { kind, nodes: stringsIn(fields['nodes']) };
     case recoveryWriteEvent:
-      return { kind, ok: fields['ok'] === true, node, error: stringIn(fields['error']) };
+      return {
+        kind,
+        ok: fields['ok'] === true,
+        hadStopped: fields['hadStopped'] === true,
+        node,
+        error: stringIn(fields['error']),
+      };
     case replicasEvent:
       return { kind, compared: stringsIn(fields['compared']), hidden: stringsIn(fields['hidden']) };
     default:

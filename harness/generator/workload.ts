@@ -91,6 +91,11 @@ export interface Workload {
   checker(level: Guarantee): Checker | null;
   /** The levels to check instead of a claim that this workload cannot check (default: the strongest that it can). */
   readonly standIns?: readonly Guarantee[];
+  /**
+   * Whether its checks are the usual test of a level that it has no checker for, so that a user's test may name that level.
+   * Default: no.
+   */
+  readonly isTestOf?: (level: Guarantee) => boolean;
   /** Checkers that run regardless of the model's claims (no invented values, one leader per term …). */
   readonly always: readonly Checker[];
   /**

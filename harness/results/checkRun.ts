@@ -30,6 +30,7 @@ import { situationReports } from './situations.ts';
 import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
+import { rejectionWarnings } from './evidence/rejections.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { settlingWriteOrder } from './openWriteOrder.ts';
@@ -142,6 +143,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...claimScopeWarnings(claim, config.guarantee, levels),
       ...singleNodeWarnings(checkers.get('convergence')),
       ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
+      ...rejectionWarnings(checkers.get('stats')),
       ...discardWarnings(input.history, plan.observers),
       ...silenceWarnings(history, input.observed?.lastResponses),
       ...unclaimedFaultWarnings(input),

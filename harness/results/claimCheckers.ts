@@ -1,7 +1,8 @@
 /**
  * Selects the checkers for a claim. Each claimed level uses the workload's checker for that level. If there is none
  * (a lock history cannot test a regular register), it uses the strongest implied levels that the workload can check,
- * plus the checks that the claim entails for the workload's objects.
+ * plus the checks that the claim entails for the workload's objects. Those can refute a level that a user's test states, but as
+ * a rule cannot confirm it.
  */
 import type { Claim } from '../contract/claim.ts';
 import { type Guarantee, guarantees } from '../contract/guarantee.ts';
@@ -17,8 +18,8 @@ export interface ClaimCheckers {
   readonly instead: Readonly<Partial<Record<Guarantee, readonly string[]>>>;
 }
 
-type CheckedWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns'>;
-type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings'>;
+type CheckedWorkload = Pick<Workload, 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf'>;
+type Claimed = Pick<Claim, 'guarantees' | 'converges' | 'showsOwn' | 'siblings' | 'isStated'>;
 
 /** The checkers for a claim, or only for the requested level if there is one. */
 export function claimCheckers(
@@ -44,8 +45,16 @@ export function claimCheckers(
     }),
   );
   const levels = [...new Set([...checkedAs.values()].flat())];
-  // If nothing else covers the claim, fall back to the checks that hold for every model.
-  const always = levels.length + entailed.length === 0 ? workload.always : [];
+  // No level applies to a workload such as echo, so its own checks are all that any claim can mean.
+  const hasLevels = guarantees.some((level) => workload.checker(level) !== null);
+  const always = hasLevels || entailed.length > 0 ? [] : workload.always;
+  const unconfirmed = wanted.filter(
+    (level) =>
+      claim.isStated === true &&
+      hasLevels &&
+      workload.checker(level) === null &&
+      workload.isTestOf?.(level) !== true,
+  );
   const instead = [...checkedAs].flatMap(([level, weaker]) => {
     if (workload.checker(level) !== null) return [];
     const others = [...entailedBy(workload, [level], claim), ...always].map(({ name }) => name);
@@ -54,7 +63,7 @@ export function claimCheckers(
   const isUncheckable = levels.length + entailed.length + always.length === 0;
   return {
     // If no part of the claim can be checked, its verdict is unknown.
-    levels: isUncheckable ? claim.guarantees : levels,
+    levels: isUncheckable ? claim.guarantees : [...unconfirmed, ...levels],
     entailed,
     instead: Object.fromEntries(instead),
   };

@@ -1,10 +1,11 @@
 /** Builds the check plan for a run's history, from its claim or from a level that overrides the claim. */
+import { workloads } from '../../workloads/index.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { guarantees } from '../contract/guarantee.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { forSingleCopy } from '../checkers/objects/index.ts';
-import { message, type Phrase } from '../contract/messages/index.ts';
+import { message, phrase, type Phrase } from '../contract/messages/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';
 import { lossCheckerOf } from '../run/lossChecker.ts';
 import { implies, measuresOf } from '../verdict/levels.ts';
@@ -14,7 +15,7 @@ import { stats } from './evidence/successes.ts';
 
 export type CheckedWorkload = Pick<
   Workload,
-  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'spec' | 'custom'
+  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf' | 'spec' | 'custom'
 >;
 
 /** `requested` is the level to check instead of the claim. */
@@ -35,7 +36,7 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
       const checker = lossCheckerOf(workload, claim.writeOrder);
       return checker && isLossExtra ? forSingleCopy(checker) : checker;
     },
-    whyNot: () => whyNot(workload),
+    whyNot: (level) => whyNot(workload, level),
     always: [stats, ...workload.always, ...entailed],
     measures: spec ? measuresOf({ spec }) : [],
     observers: spec?.observers ?? [],
@@ -46,9 +47,11 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
   };
 }
 
-function whyNot({ name, checker }: CheckedWorkload): Phrase {
+/** Names the workloads that can check the level, and the levels that this one can check. */
+function whyNot({ name, checker }: CheckedWorkload, wanted: Guarantee): Phrase {
+  const others = workloads.filter((other) => other.checker(wanted) !== null).map((other) => other.name);
   const checkable = guarantees.filter((level) => checker(level) !== null);
-  const instead =
-    checkable.length > 0 ? message('choose-guarantee', { checkable: checkable.join(', ') }) : '';
-  return message('workload-lacks-checker', { name, instead });
+  const elsewhere = others.length > 0 ? message('choose-workload', { workloads: others.join(', ') }) : '';
+  const here = checkable.length > 0 ? message('choose-guarantee', { checkable: checkable.join(', ') }) : '';
+  return message('workload-lacks-checker', { name, instead: phrase`${elsewhere}${here}` });
 }

@@ -31,6 +31,10 @@ export interface FinishedRun {
   readonly timings: RunTimings;
   /** Grows as events are recorded. */
   readonly history: readonly Op[];
+  /** The operations of a user's test that have thrown `Rejected`. Grows like the history. */
+  readonly rejectedKinds: ReadonlySet<string>;
+  /** Whether a script chose the operations and faults. */
+  readonly isDirected: boolean;
   /** Whether no node could be restarted. */
   readonly isAllDown: boolean;
   /** False if the final reads were skipped or timed out. */

@@ -1,7 +1,7 @@
 /**
- * Finds out whether a system accepts writes again after its faults. Reads do not show that, and the last fault often
- * ends too close to the time limit for an election. So if no write has succeeded since, the workload resumes after the
- * final reads until one does, and one event records the result:
+ * Finds out whether a system still accepts writes at the end of a run. Reads do not show that, and the last fault often ends too
+ * close to the time limit for an election. So if no write has succeeded since, or if writes have stopped succeeding by
+ * themselves, the workload resumes after the final reads until one does, and one event records the result:
  *
  *   {"process": "nemesis", "f": "recovery-write", "value": {"ok": false, "node": "n1", "error": "timeout", "writes": […]}}
  *
@@ -11,9 +11,9 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { JsonObject } from '../base/json.ts';
-import { operationsOf, recoveryWriteEvent, type NemesisEvent, type Op } from '../contract/event.ts';
+import { nsPerMs, operationsOf, recoveryWriteEvent, type Op, type Operation } from '../contract/event.ts';
 import { faultEventsIn } from '../contract/faultEvent.ts';
-import { decodeError, hasStatus } from '../contract/operationError.ts';
+import { decodeError, foundAnotherValue, hasStatus, isUnanswered } from '../contract/operationError.ts';
 import { exitWarning } from '../faults/faultReports.ts';
 import { hasWritten, writesIn, type IsWrite } from '../generator/writes.ts';
 import type { FinishedRun, Step } from './followUp.ts';
@@ -21,6 +21,10 @@ import { recoveryWriteMs } from './runnerOptions.ts';
 
 /** A user's generator may have stopped writing for good. */
 const readsWithoutWriteMax = 200;
+
+/** Writes have stopped after this many failures, if those span this time or half as long as writes had worked. */
+const stoppedFailuresMin = 3;
+const stoppedMinMs = 1000;
 
 /** Errors that say only that the request went to the wrong node or expected the wrong value. */
 function isIncidental(error: string): boolean {
@@ -31,18 +35,19 @@ function isIncidental(error: string): boolean {
   );
 }
 
-/** Does nothing if the history already tells: there was no fault, a write succeeded after the last one, or none ever did. */
+/** Does nothing if the history already tells: writes succeeded after the last fault and until the end, or never. */
 export function* recoveryWrite(run: FinishedRun): Iterable<Step> {
   const { history, workload, clients, port, timings, isAllDown } = run;
-  const lastFault = faultEventsIn(history).findLast(({ kind }) => kind === 'start' || kind === 'stop');
-  if (lastFault === undefined) return;
   const isWrite = writesIn(history, workload);
-  const lastWrite = operationsOf(history).findLast(
-    ({ invocation, completion }) => isWrite(invocation) && hasWritten(completion),
-  );
-  if (lastWrite === undefined || lastWrite.invocation.index > lastFault.index) return;
+  const writes = operationsOf(history).filter(({ invocation }) => isWrite(invocation));
+  const lastWrite = writes.findLast(({ completion }) => hasWritten(completion));
+  if (lastWrite === undefined) return;
+  const lastFault = faultEventsIn(history).findLast(({ kind }) => kind === 'start' || kind === 'stop');
+  const hasRecovered = lastFault === undefined || lastWrite.invocation.index > lastFault.index;
+  if (hasRecovered && !haveStopped(run, writes, lastWrite)) return;
 
-  const attempts = new Attempts(isWrite);
+  // After a fault, even a rejection may be a failure to recover, as of a lock that is never released.
+  const attempts = new Attempts(isWrite, (completion) => !hasRecovered || isFailure(run, completion));
   const endNs = port.inMs(isAllDown ? timings.operationTimeoutMs : recoveryWriteMs(timings));
   clients.resumeUnrecorded((op) => attempts.handle(op));
   yield {
@@ -57,8 +62,31 @@ export function* recoveryWrite(run: FinishedRun): Iterable<Step> {
       attempts.onExited(node, why);
     },
   };
-  const { event } = attempts;
-  if (event !== null) clients.recordNemesis(event, port.nowNs);
+  const { result } = attempts;
+  if (result === null) return;
+  const value = { ...result, ...(hasRecovered && { hadStopped: true }) };
+  clients.recordNemesis({ f: recoveryWriteEvent, value }, port.nowNs);
+}
+
+/** Whether the writes after the last successful one failed too often, and for too long, to be bad luck. */
+function haveStopped(run: FinishedRun, writes: readonly Operation[], lastWrite: Operation): boolean {
+  if (run.isDirected) return false;
+  const failures = writes
+    .slice(writes.indexOf(lastWrite) + 1)
+    .flatMap(({ completion }) =>
+      completion !== undefined && isFailure(run, completion) ? [completion] : [],
+    );
+  if (failures.length < stoppedFailuresMin) return false;
+  const writtenNs = lastWrite.completion!.timeNs;
+  const failingNs = failures.at(-1)!.timeNs - writtenNs;
+  const workingNs = writtenNs - writes[0]!.invocation.timeNs;
+  return failingNs >= Math.min(stoppedMinMs * nsPerMs, workingNs / 2);
+}
+
+/** A write whose precondition failed was served. */
+function isFailure({ rejectedKinds }: FinishedRun, completion: Op): boolean {
+  if (completion.type === 'ok' || foundAnotherValue(completion)) return false;
+  return completion.type === 'info' || !rejectedKinds.has(completion.f) || isUnanswered(completion.error);
 }
 
 interface Failure {
@@ -68,6 +96,7 @@ interface Failure {
 
 class Attempts {
   private readonly isWrite: IsWrite;
+  private readonly isFailure: (completion: Op) => boolean;
   /** The completion of each invocation, absent while it is in flight. */
   private readonly outcomes = new Map<Op, Op | undefined>();
   private readonly inFlight = new Map<Op['process'], Op>();
@@ -76,8 +105,9 @@ class Attempts {
   private failure: Failure | undefined;
   private exit: Failure | undefined;
 
-  constructor(isWrite: IsWrite) {
+  constructor(isWrite: IsWrite, counts: (completion: Op) => boolean) {
     this.isWrite = isWrite;
+    this.isFailure = counts;
   }
 
   get isOver(): boolean {
@@ -85,7 +115,7 @@ class Attempts {
   }
 
   /** Null if no write succeeded and none failed, which says nothing about the system. */
-  get event(): NemesisEvent | null {
+  get result(): JsonObject | null {
     const failure = this.exit ?? this.failure;
     const result =
       this.writer === undefined ? failure && { ok: false, ...failure } : { ok: true, node: this.writer };
@@ -93,7 +123,7 @@ class Attempts {
     const writes = [...this.outcomes].flatMap(([invocation, outcome]) =>
       outcome?.type === 'fail' ? [] : [recordOf(invocation, outcome)],
     );
-    return { f: recoveryWriteEvent, value: { ...result, writes } };
+    return { ...result, writes };
   }
 
   handle(op: Op): void {
@@ -104,7 +134,7 @@ class Attempts {
     this.inFlight.delete(process);
     this.outcomes.set(invocation, op);
     if (hasWritten(op)) this.writer ??= node;
-    if (error === undefined) return;
+    if (error === undefined || !this.isFailure(op)) return;
     const hasBetterError = this.failure !== undefined && !isIncidental(this.failure.error);
     if (!(hasBetterError && isIncidental(error))) this.failure = { node, error };
   }

@@ -78,6 +78,7 @@ export class Runner implements Run {
   private readonly requests: BackgroundRequests;
   private readonly warnings: Phrase[] = [];
   private readonly history: Op[] = [];
+  private readonly rejectedKinds = new Set<string>();
   private readonly overtime: Overtime | undefined;
   private followUps: FollowUps | undefined;
   private viewChanged: boolean | undefined;
@@ -183,6 +184,7 @@ export class Runner implements Run {
     const { toClient, toProbe } = this.lastResponses;
     const latest = this.clients.isRecorded ? toClient : toProbe;
     latest[response.node] = this.history.length;
+    if (response.isRejected && response.action.kind === 'call') this.rejectedKinds.add(response.action.f);
     this.routeCheck.onResponse(response);
   }
 
@@ -238,6 +240,7 @@ export class Runner implements Run {
       lastResponses: this.lastResponses,
       leader: this.faults.leaderWatch.observed,
       ...(viewChanged !== undefined && { viewChanged }),
+      ...(this.rejectedKinds.size > 0 && { rejectedKinds: [...this.rejectedKinds] }),
     };
   }
 
@@ -440,6 +443,8 @@ export class Runner implements Run {
       ...{ port, clients, requests, workload, profile, roster, settling, timings, history, hasFinalReads },
       progress: this.progress,
       stalls: this.options.stalls,
+      rejectedKinds: this.rejectedKinds,
+      isDirected: this.director !== undefined,
       levels:
         config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
       writeOrder: writeOrderOf(model.claim?.(config.options), config, faults.leaderWatch.observed),

@@ -14,6 +14,7 @@ import { TraceHash } from '../../simulator/traceHash.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
+import { unionOf, type Checked } from '../../results/checked.ts';
 import { CampaignEvidence } from '../../results/evidence/campaign.ts';
 import { combinedFailover } from '../../results/evidence/failover.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
@@ -41,6 +42,8 @@ export interface Summary extends Coded {
   readonly failover?: FailoverReport;
   /** What the verdicts of some seeds do not cover. */
   readonly caveats: readonly string[];
+  /** What held in the seeds that passed. */
+  readonly checked?: Checked;
   /** The invariants that some seed checked on samples of a program's state. */
   readonly invariants?: readonly string[];
   /** For each of a program's own files. Absent if a seed failed, which ends a run early. */
@@ -67,6 +70,7 @@ export class Tally {
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
   private failover: FailoverReport | undefined;
+  private checked: Checked | undefined;
   private vacuous = 0;
   private firstVacuous: Trial | undefined;
   private operations = 0;
@@ -79,6 +83,7 @@ export class Tally {
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.failover) this.failover = combinedFailover(this.failover, trial.failover);
+    if (trial.checked) this.checked = unionOf(this.checked, trial.checked);
     this.operations += trial.operations;
     this.virtualMs += trial.virtualMs ?? 0;
     if (trial.kind !== null) this.failures.push(trial);
@@ -121,6 +126,7 @@ export class Tally {
           ? []
           : [message('seed-vacuous', { seed: vacuous.seed, why: phraseOf(vacuous, vacuous.whyVacuous) })]),
       ],
+      ...(this.checked && { checked: this.checked }),
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
       ...(neverRan.length > 0 && { neverRan }),
       gaps: this.evidence.gaps,

@@ -19,7 +19,9 @@ import type { FailoverReport } from '../../contract/failover.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { FileStatements } from '../../contract/source.ts';
+import { checkedIn, type Checked } from '../../results/checked.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
+import { rejectionWarnings } from '../../results/evidence/rejections.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
@@ -59,6 +61,8 @@ export interface Trial extends Coded {
   readonly failover?: FailoverReport;
   /** What the verdict does not cover, such as replicas that could not be compared. */
   readonly caveats?: readonly string[];
+  /** Set if it passed, except in the shards of older releases. */
+  readonly checked?: Checked;
   /** The invariants that were checked on samples of a program's state. */
   readonly invariants?: readonly string[];
   /** What a user's program ran. In a shard, the first trial has it for all. */
@@ -126,6 +130,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...discardCaveats(history, specOfWorkload(plan.workload)?.observers),
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
+    ...rejectionWarnings(results.checkers['stats']),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
@@ -150,12 +155,12 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   });
 }
 
-/** The fields in which a trial differs from one that held. */
+/** The fields that depend on the verdict. */
 function findingOf(results: Results): Partial<Trial> {
   const reasons = phrasesOf(results, results.reasons);
   switch (standingOf(results)) {
     case 'held':
-      return {};
+      return { checked: checkedIn(results) };
     case 'violated':
       return violationOf(results);
     case 'vacuous':

@@ -54,7 +54,7 @@ export function convergence(spec: SequentialSpec, options: ConvergenceOptions = 
   return objectChecker(
     {
       name: 'convergence',
-      evidence: [...storedData, 'replica-read', 'view-changed'],
+      evidence: [...storedData, 'replica-read'],
       meaning: 'after the last update, all replicas converge to the same value',
     },
     (history, findings, budget) => check(history, findings, budget, spec, { rounds, isExact, quietMs }),

@@ -18,7 +18,7 @@ import { commandIn } from '../../text/commandIn.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
-import { explanationLines, marked } from '../summary.ts';
+import { explanationLines, heldLine, marked } from '../summary.ts';
 import { print } from '../terminal.ts';
 import { commandLine, reportLine, sharedWords, warningLine } from '../words.ts';
 import { unstyled } from '../wrap.ts';
@@ -84,6 +84,7 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
     ...whyUnknown(result, language)
       .slice(result.valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
+    ...(result.valid === true && result.checked ? [heldLine(result.checked, language)] : []),
     ...(notInjected.length > 0 && failures.length === 0
       ? [`  ${words.campaign.notInjected}: ${notInjected.join(', ')}`]
       : []),

@@ -5,7 +5,7 @@ import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contra
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { markGaps } from '../../results/evidence/marks.ts';
-import { returnsData } from '../../results/evidence/successes.ts';
+import { showsUpdate } from '../../results/evidence/updates.ts';
 import { isOnlyUnavailable } from '../../results/unavailability.ts';
 import { testsAvailability } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
@@ -78,7 +78,7 @@ export function simulatedOutcomeOf(
   if (failure !== undefined && fatalFailures.includes(failure.kind))
     return { outcome: 'undecided', cutShort: phraseOf(failure, failure.explanation) };
   if (test !== undefined) {
-    const observed = { sawWritten: sawWritten(History.of(history)), isDisturbed: false };
+    const observed = { sawWritten: showsUpdate(History.of(history)), isDisturbed: false };
     // In virtual time, a missed deadline is no bad luck.
     const { isLate: _, ...finding } = outcomeOf({ hasFaults: false, options: { test } }, results, observed);
     return finding;
@@ -190,16 +190,4 @@ function hasOnlyMissedDeadlines(results: Results): boolean {
   return kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
 }
 
-const reads: readonly string[] = ['read', 'get'];
-
-/** Whether a read returned a non-empty value; null if there are no reads. O(operations). */
-export function sawWritten(history: History): boolean | null {
-  const { operations, events } = history;
-  let hasRead = false;
-  for (let row = 0; row < operations.length; row++) {
-    if (!reads.includes(events.fNames.get(operations.f[row] ?? 0))) continue;
-    hasRead = true;
-    if (returnsData(history, row)) return true;
-  }
-  return hasRead ? false : null;
-}
+export { showsUpdate as sawWritten };

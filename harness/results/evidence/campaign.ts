@@ -6,7 +6,7 @@ import type { RunConfig } from '../../contract/config.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import type { Gap, Ledger } from '../../contract/results.ts';
+import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { System } from '../../contract/system.ts';
 import { possibleAmong } from '../../faults/index.ts';
@@ -66,6 +66,12 @@ export function stoppedGaps(text: Phrase): readonly Gap[] {
   return unmet([needOf('end')], { end: seenUnless(withCoded({ code: 'no-end', text })) });
 }
 
+/** The stored seeds of earlier releases have `view-changed`, the part of `update-seen` that they knew. */
+function withCurrentNames(stored: Ledger & { readonly 'view-changed'?: readonly Sighting[] }): Ledger {
+  const { 'view-changed': views, ...ledger } = stored;
+  return views === undefined ? ledger : { ...ledger, 'update-seen': views };
+}
+
 interface SeedEvidence {
   readonly vacuous: boolean;
   readonly faults?: SeedFaults;
@@ -86,7 +92,7 @@ export class CampaignEvidence {
   private hasCheckedFault = false;
 
   add({ vacuous, faults, ledger = {} }: SeedEvidence): void {
-    this.pooled = sumOf(this.pooled, ledger);
+    this.pooled = sumOf(this.pooled, withCurrentNames(ledger));
     this.hasSeed = true;
     if (!vacuous) this.hasCheckedSeed = true;
     if (!vacuous && faults?.injected.length !== 0) this.hasCheckedFault = true;

@@ -15,7 +15,9 @@ import { implies } from '../../verdict/levels.ts';
 import { injectedFaults, witnessesOfFault } from './faults.ts';
 import { unmet } from './ledger.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
+import { expectedRejections } from './rejections.ts';
 import type { RunFacts, Scene } from './scene.ts';
+import { stats, statsExcusing } from './successes.ts';
 import { withoutFinalReads } from './unsettled.ts';
 import { needOf, observers, witnesses, witnessesOfRun } from './witnesses.ts';
 
@@ -42,7 +44,9 @@ export function requiringEvidence(
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps, ledger };
   const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
-  const settled = unfinished === undefined ? plan : withoutFinalReads(plan, unfinished);
+  const always = plan.always.map((checker) => (checker === stats ? statsExcusing(scene.rejected) : checker));
+  const excusing = { ...plan, always };
+  const settled = unfinished === undefined ? excusing : withoutFinalReads(excusing, unfinished);
   return { ...settled, checkerOf: (level) => weakened(settled, level, scene).checkerOf(level), gaps, ledger };
 }
 
@@ -53,7 +57,8 @@ function sceneOf(plan: CheckPlan, history: History, spec: Scene['spec'], run: Sc
     return found.get(witness)!;
   };
   const events = run === undefined ? [] : faultEventsOf(history);
-  const scene: Scene = { plan, history, spec, run, events, sightingsOf };
+  const rejected = expectedRejections({ plan, history, spec, run });
+  const scene: Scene = { plan, history, spec, run, events, rejected, sightingsOf };
   return scene;
 }
 

@@ -10,7 +10,7 @@ const successesMin = 20;
 interface MarkedRun {
   readonly isRandom: boolean;
   readonly hasFaults: boolean;
-  /** Whether a read returned a written value; null if the workload has no reads. */
+  /** `showsUpdate` of its history. Points need that even of a run with too few updates for a pass to need it. */
   readonly sawWritten: boolean | null;
 }
 
@@ -18,7 +18,7 @@ interface MarkedRun {
 export function markGaps(results: Results, { isRandom, hasFaults, sawWritten }: MarkedRun): readonly Gap[] {
   const needs: Need[] = [];
   if (isRandom) needs.push({ witness: 'success', seenMin: successesMin });
-  if (sawWritten !== null) needs.push({ witness: 'written-value' });
+  if (sawWritten !== null) needs.push({ witness: 'update-seen' });
   if (hasFaults) needs.push({ witness: 'fault-met-clients' });
   return unmet(needs, ledgerOf(results, sawWritten === true));
 }
@@ -31,7 +31,7 @@ function ledgerOf({ operations: { ok }, faults }: Results, sawWritten: boolean):
   const idle: Gap = withCoded({ code: 'no-fault', text: message('no-fault-effective') });
   return {
     success: [{ seen: ok, due: 1, otherwise: tooFew }],
-    'written-value': [{ seen: Number(sawWritten), due: 1, otherwise: unread }],
+    'update-seen': [{ seen: Number(sawWritten), due: 1, otherwise: unread }],
     'fault-met-clients': [{ seen: effective.length, due: injected.length, otherwise: idle }],
   };
 }

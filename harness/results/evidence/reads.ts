@@ -8,10 +8,8 @@ import type { Gap, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { noEvent, okOutcome } from '../../history/columns/operations.ts';
-import { areAlike } from '../../run/viewProbe.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { causeOf, errorOf, quoted } from './errors.ts';
-import { seenUnless } from './ledger.ts';
 import type { RunScene, Scene } from './scene.ts';
 import { returnsData } from './successes.ts';
 
@@ -69,28 +67,6 @@ function unreadRows(history: History, spec: SequentialSpec): readonly number[] {
       return keptFailing || !servedAny.has(node) ? rows : [];
     });
   });
-}
-
-/** A user's read that no update changes would agree whatever the replicas held. O(operations). */
-export function viewSightings({ history, plan, run }: RunScene): readonly Sighting[] {
-  if (run.config.workload !== 'custom') return [];
-  const rows = readsIn(history, plan.observers).filter((row) => isOk(history, row));
-  const views = rows.map((row) => history.operation(row).completion!);
-  const [first] = views;
-  if (first === undefined) return [];
-  // Earlier releases made no probe, so only a view that looks empty counts against their runs.
-  const hasChanged = run.observed === undefined ? returnsData(history, rows[0]!) : run.observed.viewChanged;
-  if (hasChanged === true || !areAlike(views)) return seenUnless(undefined);
-  const operations = [...new Set(views.map(({ f }) => f))];
-  const text = message('unchanged-views', { names: listOf(operations, 'and'), value: shown(first.value) });
-  return seenUnless(withCoded({ code: 'no-success', owner: 'setup', text, operations }));
-}
-
-const shownMax = 100;
-
-function shown(value: unknown): string {
-  const json = JSON.stringify(value);
-  return json.length > shownMax ? `${json.slice(0, shownMax)}…` : json;
 }
 
 function isOk({ operations }: History, row: number): boolean {

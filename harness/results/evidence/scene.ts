@@ -28,6 +28,8 @@ export interface Scene {
   /** Undefined for another tool's history, which also has no `events`. */
   readonly run: RunFacts | undefined;
   readonly events: readonly FaultEvent[];
+  /** The kinds of operation that are meant to be rejected (rejections.ts). */
+  readonly rejected: readonly string[];
   /** Each witness is looked for at most once. */
   readonly sightingsOf: (witness: Witness) => readonly Sighting[];
 }

@@ -13,24 +13,28 @@ import { causeOf, quoted } from './errors.ts';
 import { transactionGap } from './transactions.ts';
 
 /** Reports the outcomes of each kind of operation in a run's results. It is unknown if there is a `kindGap`. */
-export const stats: Checker = {
-  name: 'stats',
-  ...withCoded({ meaning: message('checks-successes') }),
-  evidence: ['success', 'final-read'],
-  check: (history) => {
-    const counts = [...outcomesByF(history)].flatMap(([f, outcomes]) =>
-      Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number] as const),
-    );
-    const gap = kindGap(history);
-    return conclude([], Object.fromEntries(counts), gap && phraseOf(gap, gap.text));
-  },
-};
+export function statsExcusing(rejected: readonly string[]): Checker {
+  return {
+    name: 'stats',
+    ...withCoded({ meaning: message('checks-successes') }),
+    evidence: ['success', 'final-read'],
+    check: (history) => {
+      const counts = [...outcomesByF(history)].flatMap(([f, outcomes]) =>
+        Object.entries(outcomes).map(([outcome, count]) => [`${f} ${outcome}`, count as number] as const),
+      );
+      const gap = kindGap(history, rejected);
+      return conclude([], Object.fromEntries(counts), gap && phraseOf(gap, gap.text));
+    },
+  };
+}
 
-/** The gap of a history in which some kind of operation never succeeded. O(operations). */
-export function kindGap(history: History): Gap | undefined {
+export const stats = statsExcusing([]);
+
+/** The gap of a history in which some kind of operation never succeeded, unless it is meant to be `rejected`. O(operations). */
+export function kindGap(history: History, rejected: readonly string[] = []): Gap | undefined {
   const counts = [...outcomesByF(history)];
   if (counts.length === 0) return withCoded({ code: 'no-success', text: message('empty-history') });
-  const unsuccessful = counts.filter(([, { ok }]) => ok === 0);
+  const unsuccessful = counts.filter(([f, { ok }]) => ok === 0 && !rejected.includes(f));
   return gapOf(history, unsuccessful) ?? transactionGap(history);
 }
 

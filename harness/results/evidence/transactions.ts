@@ -12,23 +12,24 @@ const isRead = ([f]: Micro): boolean => f === 'r';
 const sawData = (micro: Micro): boolean =>
   isRead(micro) && !['null', '[]'].includes(JSON.stringify(micro[2] ?? null));
 
+/** The micro-operations in a transaction's argument or result. */
+export function microsOf(value: Json): readonly Micro[] {
+  return Array.isArray(value)
+    ? (value as readonly Json[]).filter((one): one is Micro => Array.isArray(one))
+    : [];
+}
+
 /** Usually ends after the first few operations; at worst O(micro-operations). */
 export function transactionGap(history: History): Gap | undefined {
   const { operations, events } = history;
   const txn = events.fNames.find('txn');
-  const microsOf = (id: number = 0): readonly Micro[] => {
-    const value = events.values.get(id);
-    return Array.isArray(value)
-      ? (value as readonly Json[]).filter((one): one is Micro => Array.isArray(one))
-      : [];
-  };
   const failed = { read: [] as number[], write: [] as number[] };
   const succeeded = { read: false, write: false };
   let [mayHaveWritten, hasSeenData] = [false, false];
   for (let row = 0; row < operations.length && !(succeeded.read && succeeded.write); row++) {
     if (operations.f[row] !== txn) continue;
     const isOk = operations.outcome[row] === okOutcome;
-    const micros = microsOf(isOk ? operations.output[row] : operations.input[row]);
+    const micros = microsOf(events.values.get(isOk ? operations.output[row]! : operations.input[row]!));
     for (const role of new Set(micros.map((micro) => (isRead(micro) ? 'read' : 'write')))) {
       if (isOk) succeeded[role] = true;
       else failed[role].push(row);

@@ -10,12 +10,13 @@ import { finalGap } from './finals.ts';
 import { seenUnless } from './ledger.ts';
 import { linkSightings } from './links.ts';
 import { memberSightings } from './members.ts';
-import { replicaGap, usableReads, viewSightings } from './reads.ts';
+import { replicaGap, usableReads } from './reads.ts';
 import { restartGap } from './restarts.ts';
 import type { RunScene, Scene } from './scene.ts';
 import { silenceGap } from './silentNodes.ts';
 import { situationGap } from './situation.ts';
 import { kindGap, roleGap, stats } from './successes.ts';
+import { updateSightings } from './updates.ts';
 import { writeGap } from './writes.ts';
 
 interface Observer extends Pick<Need, 'dueMin'> {
@@ -32,7 +33,7 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   'member-changed': inRun(memberSightings),
   response: onceInRun(({ history, events, run }) => silenceGap(history, events, run.observed?.lastResponses)),
   success: { observe: (scene) => seenUnless(successGap(scene)) },
-  'view-changed': { ...inRun(viewSightings), isPooled: true },
+  'update-seen': { observe: updateSightings, isPooled: true },
   'final-read': onceInRun(({ history, events, spec }) => finalGap(history, events, spec)),
   // A lagging replica may word a missing key in a way of its own.
   'usable-read': { ...inRun(usableReads), isPooled: true, dueMin: 3 },
@@ -88,6 +89,6 @@ function endGap({ run: { abandoned } }: RunScene): Gap | undefined {
 }
 
 /** A workload needs every operation that it generates. Another tool's history may have incidental ones. */
-function successGap({ plan, history }: Scene): Gap | undefined {
-  return plan.always.includes(stats) ? kindGap(history) : roleGap(history, plan);
+function successGap({ plan, history, rejected }: Scene): Gap | undefined {
+  return plan.always.includes(stats) ? kindGap(history, rejected) : roleGap(history, plan);
 }

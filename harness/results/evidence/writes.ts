@@ -1,7 +1,7 @@
 /**
- * The evidence that the system accepts writes again after its faults. A store that only serves reads from then on
- * violates no guarantee. If no write succeeded after the last fault, the run retries for a while and records the result
- * (run/recoveryWrite.ts).
+ * The evidence that the system still accepts writes at the end. A store that only serves reads from some point on violates no
+ * guarantee. If no write succeeded after the last fault, or the last ones all failed, the run retries for a while and records
+ * the result (run/recoveryWrite.ts).
  */
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
@@ -28,8 +28,16 @@ export function writeGap(
 ): Gap | undefined {
   const faults = [...injectedFaults(events)];
   const lastStop = events.findLast(({ kind }) => kind === 'stop');
-  if (faults.length === 0 || lastStop === undefined) return undefined;
   const retried = events.findLast((event) => event.kind === 'recovery-write');
+  if (retried?.hadStopped === true && !retried.ok) {
+    const cause = failureIn(retried)!;
+    return withCoded({
+      code: 'no-write',
+      text: message('writes-stopped', { cause: quoted(cause) }),
+      ...cause,
+    });
+  }
+  if (faults.length === 0 || lastStop === undefined) return undefined;
   const cause =
     retried === undefined
       ? lastingFailure(history, lastStop.index, healOf(events)?.index ?? Infinity, observers)

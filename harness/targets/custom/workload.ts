@@ -157,5 +157,5 @@ export function claimOf(test: TestDefinition, workload: Workload | undefined): C
         : `checking ${guarantee} needs a spec`,
     );
   const timing = guarantee === 'convergence' && { converges: convergenceTiming(test) };
-  return { guarantees: [guarantee], because: '', ...timing };
+  return { guarantees: [guarantee], because: '', isStated: true, ...timing };
 }

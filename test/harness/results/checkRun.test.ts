@@ -138,16 +138,17 @@ describe('checking a run', () => {
     const results = checkRun(input({}));
     assert.equal(results.valid, 'unknown');
     assert.deepEqual(results.guarantee.undecided, ['linearizable']);
-    assert.deepEqual(results.reasons, [
-      'linearizable: the workload register has no checker for this guarantee',
-    ]);
+    assert.match(
+      results.reasons.join(),
+      /^linearizable: the workload register has no checker for this guarantee; workloads that have one: [a-z, ]+$/,
+    );
   });
 
   it('names the levels that the workload can check instead', () => {
     const results = checkRun(input({ sequential: good }, { claims: ['ccv'] }));
     assert.match(
       results.reasons.join(),
-      /no checker for this guarantee; use --guarantee to choose one that the workload supports: sequential$/,
+      /no checker for this guarantee; workloads .*; use --guarantee to choose one that the workload supports: sequential$/,
     );
   });
 

@@ -100,6 +100,35 @@ describe('a write after the faults', () => {
   });
 });
 
+describe('writes that stop without a fault', () => {
+  const rejectingIn =
+    (fromMs: number, untilMs: number): Alter =>
+    ({ request, outcome, nowMs }) =>
+      isWrite(request) &&
+      outcome.kind === 'answer' &&
+      outcome.status !== 421 &&
+      nowMs > fromMs &&
+      nowMs < untilMs
+        ? full
+        : undefined;
+  const gapsOf = (alter: Alter, changes = {}): unknown =>
+    alteredRun(raft, register, changes, alter)
+      .results.gaps?.filter(({ code }) => code === 'no-write')
+      .map(({ error }) => error);
+
+  it('leave a gap, also after a fault from which the system had recovered', () => {
+    const early = { schedule: [{ ...pause, atMs: 700, durationMs: 100 }] };
+    for (const changes of [{}, early])
+      assert.deepEqual(gapsOf(rejectingIn(1500, Infinity), changes), ['503 the disk is full']);
+  });
+
+  it('leave none if a retry succeeds, as under throttling', () => {
+    const { history, results } = alteredRun(raft, register, {}, rejectingIn(1500, limitMs + 3000));
+    assert.equal(resultIn(history)?.['ok'], true);
+    assert.deepEqual(results.gaps, []);
+  });
+});
+
 describe("the writes among a user's operations", () => {
   function writesOf(calls: Record<string, number | null>, more: object = {}): readonly string[] {
     const operations = Object.fromEntries(Object.keys(calls).map((f) => [f, () => null]));

@@ -188,7 +188,8 @@ describe('a run ends', () => {
 
     it('after the timeout of the final reads if nodes stop responding', () => {
       const { world, history, runner } = ending({ muteMs: { from: 5000, to: Infinity } });
-      assert.ok(world.nowNs < 30e9, `ended after ${world.nowNs / 1e9} s`);
+      // The writes stopped too, and are retried for 15 s.
+      assert.ok(world.nowNs < 45e9, `ended after ${world.nowNs / 1e9} s`);
       assert.ok(asked(history, 15_000).length > 0);
       assert.ok(runner.view(world.nowNs).warnings.includes('the final reads timed out'));
     });

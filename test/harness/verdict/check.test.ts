@@ -75,7 +75,7 @@ describe('check', () => {
       /CheckError: unique-ids always starts empty/,
     );
     assert.throws(() => check([], { spec: 'set', initial: 7 }), /CheckError: invalid initial value for set/);
-    const nothing = drawn('p0  |- x: write 1 -|  |- x: read -> null -|');
+    const nothing = drawn('p0  |- x: write 1 -|  |- x: read -> null -|  |- x: read -> 1 -|');
     assert.equal(check(nothing, { spec: 'register' }).valid, false);
     assert.equal(check(nothing, { spec: 'register', nilRead: 'unknown' }).valid, true);
     const mismatch = drawn('p0  |- x: write 1 -|  |- x: cas [1, 2] -x');

@@ -183,6 +183,41 @@ export const gapMessages = {
     es: ({ names, value }) =>
       `datos insuficientes: cada ${names} devolvió ${value}, sin importar las actualizaciones. Devuelve los datos de la réplica para la clave dada, como JSON`,
   }),
+  'no-update-read': entry<{ count: number }>({
+    en: ({ count }) =>
+      `too little to check: ${count} updates were acknowledged, but every read after them found nothing`,
+    es: ({ count }) =>
+      `datos insuficientes: se confirmaron ${count} actualizaciones, pero ninguna lectura posterior encontró nada`,
+  }),
+  'only-nil-reads': entry({
+    en: () =>
+      'too little to check: every read returned nil, and such reads were ignored. If nil means that there was no value, pass --nil-read value',
+    es: () =>
+      'datos insuficientes: todas las lecturas devolvieron nil, y esas lecturas se ignoraron. Si nil significa que no había valor, usa --nil-read value',
+  }),
+  'no-further-update-read': entry<Texts<'count' | 'cause'>>({
+    en: ({ count, cause }) =>
+      `too little to check: no key was read with a second value, although ${count} more updates were tried${cause}`,
+    es: ({ count, cause }) =>
+      `datos insuficientes: ninguna clave se leyó con un segundo valor, aunque se intentaron ${count} actualizaciones más${cause}`,
+  }),
+  'never-reacquired': entry<Texts<'count' | 'cause'>>({
+    en: ({ count, cause }) =>
+      `too little to check: no lock was acquired again after its release, in ${count} attempts${cause}`,
+    es: ({ count, cause }) =>
+      `datos insuficientes: ningún cerrojo volvió a adquirirse tras liberarse, en ${count} intentos${cause}`,
+  }),
+  'always-rejected': entry<Texts<'f'>>({
+    en: ({ f }) => `no ${f} succeeded; a pass assumes that the test expects it to be rejected`,
+    es: ({ f }) =>
+      `ninguna operación ${f} tuvo éxito; un resultado válido supone que la prueba espera su rechazo`,
+  }),
+  'writes-stopped': entry<Texts<'cause'>>({
+    en: ({ cause }) =>
+      `writes stopped succeeding, and none succeeded when they were retried at the end${cause}`,
+    es: ({ cause }) =>
+      `las escrituras dejaron de tener éxito, y ninguna lo tuvo al reintentarlas al final${cause}`,
+  }),
   'no-usable-read': entry<Texts<'node' | 'cause'>>({
     en: ({ node, cause }) =>
       `${node} answered reads with a success status, but never with a usable result${cause}`,

@@ -14,6 +14,10 @@ export const verdictMessages = {
     en: () => 'no guarantee is claimed, so none was checked',
     es: () => 'no se declara ninguna garantía, así que no se comprobó ninguna',
   }),
+  'choose-workload': entry<Texts<'workloads'>>({
+    en: ({ workloads }) => `; workloads that have one: ${workloads}`,
+    es: ({ workloads }) => `; cargas de trabajo que sí pueden: ${workloads}`,
+  }),
   'choose-guarantee': entry<Texts<'checkable'>>({
     en: ({ checkable }) => `; use --guarantee to choose one that the workload supports: ${checkable}`,
     es: ({ checkable }) => `; elige con --guarantee una que admita la carga de trabajo: ${checkable}`,
@@ -88,6 +92,12 @@ export const verdictMessages = {
   'nothing-succeeded': entry({
     en: () => 'no operation succeeded',
     es: () => 'ninguna operación tuvo éxito',
+  }),
+  'checker-malformed': entry({
+    en: () =>
+      "the checker must return, without a promise, an object whose `valid` is false, 'unknown', or true with no `anomalies`",
+    es: () =>
+      "el verificador debe devolver, sin promesa, un objeto cuyo `valid` sea false, 'unknown', o true sin `anomalies`",
   }),
   'checker-silent': entry({
     en: () => 'the checker returned no verdict',
@@ -322,6 +332,12 @@ export const verdictMessages = {
     en: () => 'nothing to check: no balances were read',
     es: () => 'nada que comprobar: no se leyó ningún saldo',
   }),
+  'token-as-text': entry<Texts<'token'>>({
+    en: ({ token }) =>
+      `the fencing token "${token}" is text, which has no order to check; return it as a number`,
+    es: ({ token }) =>
+      `el token de fencing "${token}" es texto, sin un orden que comprobar; devuélvelo como número`,
+  }),
   'no-tokens': entry({
     en: () => 'nothing to check: no acquire returned a fencing token',
     es: () => 'nada que comprobar: ningún acquire devolvió un token de fencing',
@@ -341,6 +357,10 @@ export const verdictMessages = {
   'nothing-enqueued': entry({
     en: () => 'nothing to check: nothing was enqueued',
     es: () => 'nada que comprobar: no se encoló nada',
+  }),
+  'missing-ids': entry<{ count: number }>({
+    en: ({ count }) => `${count} of the successful requests returned no id`,
+    es: ({ count }) => `${count} de las solicitudes con éxito no devolvieron un id`,
   }),
   'no-ids': entry({
     en: () => 'nothing to check: no id was generated',

@@ -113,14 +113,17 @@ describe('npm run check on foreign histories', () => {
   it('ignores a nil read or treats it as a value, according to --nil-read', async () => {
     const path = file(
       'nil.edn',
-      '[[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :read nil] [0 :ok :read nil]]',
+      '[[0 :invoke :write 1] [0 :ok :write 1] [0 :invoke :read nil] [0 :ok :read nil] [0 :invoke :read nil] [0 :ok :read 1]]',
     );
     const open = await row(path);
     assert.equal(open.valid, true);
     assert.match(open.warnings.join(), /returned nil after a write.*--nil-read value/);
     assert.deepEqual((await row(path, '--nil-read', 'unknown')).warnings, []);
     assert.equal((await row(path, '--nil-read', 'value')).valid, false);
-    const own = file('a.jsonl', lines(parseDrawing('p0  |- write 1 -|  |- read -> null -|').history));
+    const own = file(
+      'a.jsonl',
+      lines(parseDrawing('p0  |- write 1 -|  |- read -> null -|  |- read -> 1 -|').history),
+    );
     assert.equal((await row(own)).valid, false);
     assert.equal((await row(own, '--nil-read', 'unknown')).valid, true);
   });

@@ -47,6 +47,14 @@ describe('the summary of a campaign', () => {
     assert.match(textOf({ notInjected: ['clock', 'disk'] }), /^✓ .*\n {2}not injected: clock, disk\n/);
   });
 
+  it('says what a pass checked', () => {
+    const checked = { checks: ['snapshot-isolation'], inPart: ['serializable'] };
+    assert.equal(
+      textOf({ checked }).split('\n')[1],
+      '  held: snapshot-isolation (this workload can check serializable only in part)',
+    );
+  });
+
   it('says what a pass does not cover', () => {
     assert.match(
       textOf({ caveats: ['the replicas were not compared'] }),

@@ -182,8 +182,8 @@ function verdictWith(checker: Checker, steps: readonly Step[]): Validity {
   const history = History.of(historyOf(steps));
   const plan = { ...checkPlanOf({ spec }, []), always: [{ ...checker, check: findsNothing }] };
   const run = {
-    config: { ...defaultConfig, workload: 'custom', faults: [] },
-    observed: { ordered: {}, applied: {}, linkMessages: 1, viewChanged: false },
+    config: { ...defaultConfig, faults: [] },
+    observed: { ordered: {}, applied: {}, linkMessages: 1 },
   };
   const effort = { budget: nodeBudget(1000), strongest: 'never' } as const;
   return runChecks(history, requiringEvidence(plan, history, spec, run), effort).valid;
@@ -199,7 +199,7 @@ describe('the evidence of every checker', () => {
     'final-read': [...main, read(null, failing)],
     'usable-read': [times(3, read(null, { node: 'n3', error: '200' })), ...main, ...finals],
     'replica-read': [...main, ...finals, read(null, { node: 'n3', ...failing })],
-    'view-changed': [write(1), heal, ...finals],
+    'update-seen': [read(null), times(3, write(1)), heal, read(null), read(null, { node: 'n2' })],
   };
   const distinct = new Map(
     checkers.map((one) => [`${one.name} needs [${witnessesOf(one.evidence).join(', ')}]`, one]),
