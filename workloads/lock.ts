@@ -11,6 +11,9 @@ import { fencedLock } from '../harness/specs/fencedLock.ts';
 import { lock as lockSpec } from '../harness/specs/lock.ts';
 import type { Workload } from '../harness/generator/workload.ts';
 import { assert } from '../harness/base/assert.ts';
+import { fieldsOf } from '../harness/base/json.ts';
+import type { Op } from '../harness/contract/event.ts';
+import { unknownVerdict } from '../harness/contract/verdict.ts';
 import type { Guarantee } from '../harness/contract/guarantee.ts';
 import { groupsOf } from './singleKey.ts';
 
@@ -56,9 +59,20 @@ function fencingTokens(): Checker {
     evidence: tokens.evidence,
     check: (history, budget) => {
       const verdict = tokens.check(history, budget);
+      const token = verdict.valid === false ? undefined : numberAsText(history.ops());
+      if (token !== undefined) return unknownVerdict(message('token-as-text', { token }));
       return verdict.stats['tokens'] === 0 ? { valid: true, anomalies: [], stats: verdict.stats } : verdict;
     },
   };
+}
+
+/** The first token that is a number in quotes, as drivers return 64-bit integers. Other text is taken for no fencing token. */
+function numberAsText(history: Iterable<Op>): string | undefined {
+  for (const { value } of history) {
+    const { token } = fieldsOf(value);
+    if (typeof token === 'string' && /^\d+$/.test(token)) return token;
+  }
+  return undefined;
 }
 
 /** Each process acquires and then releases. The state lists the processes that believe they hold the lock. */

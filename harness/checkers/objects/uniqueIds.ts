@@ -24,9 +24,14 @@ function check(history: History, findings: Findings): Stats {
 
   const firstRow = new Int32Array(events.values.size).fill(-1);
   let acknowledged = 0;
+  let missing = 0;
   for (let row = 0; row < length; row++) {
     const id = output[row] ?? nullId;
-    if (f[row] !== generate || outcome[row] !== okOutcome || id === nullId) continue;
+    if (f[row] !== generate || outcome[row] !== okOutcome) continue;
+    if (id === nullId) {
+      missing++;
+      continue;
+    }
     acknowledged++;
     const first = firstRow[id] ?? -1;
     if (first === -1) firstRow[id] = row;
@@ -37,5 +42,6 @@ function check(history: History, findings: Findings): Stats {
       });
   }
   if (acknowledged === 0) findings.markUnknown(message('no-ids'));
+  else if (missing > 0) findings.markUnknown(message('missing-ids', { count: missing }));
   return { acknowledged, duplicated: findings.count('duplicate-id') };
 }
