@@ -46,7 +46,7 @@ const eventual: Rows = {
   'tombstone-dropped': loses(['newer-wins']),
   'missing-entry-as-equal': loses(['conflicts'], merging),
   'put-ignores-context': loses(['newer-wins'], merging),
-  'unreachable-peer-given-up': neverResends,
+  'unreachable-peer-given-up': loses(['catches-up', 'conflicts'], ['durable']),
 };
 
 const causal: Rows = {
@@ -61,7 +61,7 @@ const causal: Rows = {
   'context-ignored': loses(['causes']),
   'lamport-not-advanced-on-receive': loses(['newer-wins'], [...merging, 'causes']),
   'applied-vector-not-journaled': forgets,
-  'gap-skipped': loses(['catches-up'], ['causes', 'conflicts', 'durable']),
+  'gap-skipped': loses(['catches-up', 'conflicts'], ['causes', 'durable']),
   'state-overwrites': loses(['causes'], merging),
 };
 
@@ -113,7 +113,7 @@ const quorum: Rows = {
   'hint-overwrites-newer': ordersWrongly,
   'hints-count-as-writes': lacksMajority,
   'no-timestamp-query': ordersWrongly,
-  'quorum-of-live-nodes': lacksMajority,
+  'quorum-of-live-nodes': loses(['majority', 'fresh-reads'], ['read-repair', 'versions']),
   'definite-error-after-write': loses([], ['fresh-reads', 'read-repair']),
   'counts-same-replica-twice': lacksMajority,
   'last-range-skipped': loses(['catches-up']),
@@ -127,6 +127,8 @@ const rarelyBreaksLogs = loses([], logs);
 const deposedLeaderReads = loses(['fresh-reads'], ['replaced']);
 const rarelyStale = loses([], ['fresh-reads', 'replaced']);
 const acknowledgesEarly = loses(['majority'], [...logs, 'fresh-reads', 'whole']);
+/** A write that only the leader has is lost with it. */
+const acknowledgesAlone = loses(['majority', 'leader-lost'], acknowledgesEarly.may);
 const stopsServing = loses(['available'], [...logs, 'fresh-reads', 'majority', 'refusals']);
 /** A node without its log and its term can also be elected wrongly, and apply a retry again. */
 const forgetsLog = loses(['durable'], [...logs, 'refusals']);
@@ -156,9 +158,9 @@ const leaderFollower: Rows = {
   'never-fails-over': stopsServing,
 
   // Two leaders number different writes alike, so a follower can confirm one that it does not have.
-  'no-fencing': loses(['replaced'], [...logs, 'majority']),
+  'no-fencing': loses(['replaced', 'leader-lost'], [...logs, 'majority']),
   'promise-not-persisted': rarelyBreaksLogs,
-  'ack-before-replication': acknowledgesEarly,
+  'ack-before-replication': acknowledgesAlone,
   'counts-same-follower-twice': acknowledgesEarly,
   'ack-received-not-persisted': forgetsLog,
   'rejoin-keeps-suffix': keepsOldTerm,
@@ -189,7 +191,7 @@ const raft: Rows = {
   'log-not-persisted': forgetsLog,
   // It also skips the no-op, so a new leader serves no read until a client writes.
   'old-term-committed-by-count': stopsServing,
-  'majority-off-by-one': acknowledgesEarly,
+  'majority-off-by-one': loses(['majority', 'leader-lost', 'replaced'], acknowledgesEarly.may),
   'no-election-restriction': electsWrongly,
   'election-restriction-by-length': electsWrongly,
   'stale-votes-counted': rarelyBreaksLogs,
@@ -197,12 +199,12 @@ const raft: Rows = {
   'no-previous-term-check': keepsOldTerm,
   'commit-past-last-new-entry': rarelyBreaksLogs,
   'match-from-last': loses(['leader-lost'], [...logs, 'majority']),
-  'ack-before-commit': acknowledgesEarly,
+  'ack-before-commit': acknowledgesAlone,
   'definite-error-after-append': loses(['refusals']),
   'no-request-dedup': loses(['refusals']),
   'sessions-not-in-snapshot': loses(['refusals']),
   'installs-older-snapshot': rarelyBreaksLogs,
-  'read-confirmed-by-old-acks': loses(['replaced'], ['fresh-reads']),
+  'read-confirmed-by-old-acks': deposedLeaderReads,
   'read-before-own-term-commit': rarelyStale,
   'quorum-read-of-commit-index': deposedLeaderReads,
   'lease-from-receive-time': rarelyStale,

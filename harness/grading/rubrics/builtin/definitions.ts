@@ -23,7 +23,16 @@ export const definitions: Readonly<Record<string, Definition>> = {
   versions: { tests: ['late-writer'] },
   'read-repair': { tests: ['read-goes-back', 'read-one-write-all'] },
   'leader-lost': { tests: ['leader-lost', 'confirmed-unsent'] },
-  replaced: { tests: ['old-leader-returns', 'late-entries'] },
+  replaced: {
+    tests: ['old-leader-returns', 'late-entries', 'unconfirmed-shown'],
+    clause: {
+      test: 'late-entries',
+      titleWithout: {
+        en: 'No node shows an uncommitted entry of a deposed leader',
+        es: 'Ningún nodo muestra una entrada sin confirmar de un líder reemplazado',
+      },
+    },
+  },
   refusals: {
     tests: ['failed-but-stored'],
     clause: {

@@ -32,7 +32,6 @@ const leaderItems: readonly RubricItem[] = [
       'old-leader-returns',
       'unconfirmed-shown',
       'late-entries',
-      'late-confirmations',
       'term-used-again',
     ],
     requires: ['starts'],
@@ -67,7 +66,7 @@ const rubricOf = (model: string, title: Text, faults: RubricItem): Rubric => ({
   items: [
     starts('write-and-read'),
     ...singleCopyItems(
-      [...overlappingWrites, 'many-updates'],
+      ['late-confirmations', ...overlappingWrites, 'many-updates'],
       ['leader-away', 'follower-down', 'leader-down'],
     ),
     ...leaderItems,
