@@ -13,7 +13,7 @@ export function Fact({ name, value, more = '' }: FactProps): JSX.Element {
     <div>
       <dt>{name}</dt>
       <dd>
-        {visible(value)}
+        {visible(value, 400)}
         {more !== '' && <small> {visible(more)}</small>}
       </dd>
     </div>
