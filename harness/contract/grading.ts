@@ -1,6 +1,6 @@
 /**
  * The types of grading. A rubric lists what is tested and what it is worth; a gradebook records the results.
- * Points follow from the rubric and the trials, but lost ones may then be withheld (grading/blame/lostPoints.ts).
+ * Grades follow from the rubric and the trials alone (grading/scoring/mark.ts).
  */
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
@@ -135,6 +135,8 @@ export interface GradedTrial extends Coded {
   readonly why?: Text;
   /** For an inconclusive trial, if it is known. */
   readonly cause?: Cause;
+  /** Found when it ended. Absent if there are none. */
+  readonly doubts?: readonly Doubt[];
   /** For a violation, by language: the broken guarantee, the likely cause and the fix. */
   readonly advice?: Readonly<Record<string, readonly { readonly label: string; readonly text: string }[]>>;
   readonly problem?: Problem;
@@ -143,6 +145,14 @@ export interface GradedTrial extends Coded {
   /** The run folder, relative to the gradebook. Not kept for trials that passed. */
   readonly evidence?: string;
   readonly seconds: number;
+}
+
+/** A sign that the toolchain or the sandbox may make the program fail. It withholds the points that the program loses. */
+export interface Doubt {
+  readonly why: Text;
+  readonly cause: Cause;
+  /** The version that may be too old. A rubric that states it dismisses the doubt. */
+  readonly tool?: ToolVersion;
 }
 
 /**
@@ -318,6 +328,8 @@ export interface Reconciliation {
   readonly dropped: readonly string[];
   /** Absent if nothing is withheld, and in the gradebooks of earlier releases. */
   readonly withheld?: readonly WithheldGroup[];
+  /** Groups of submissions with the same files and rubric, but not the same score. Absent if there are none. */
+  readonly unequal?: readonly (readonly string[])[];
   readonly roster?: {
     readonly students: number;
     readonly matched: number;

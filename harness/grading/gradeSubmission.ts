@@ -16,7 +16,6 @@ import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { OwnAdapter } from '../targets/submission/trust.ts';
 import { causeOfError } from './blame/blame.ts';
-import { withholdDoubtful } from './blame/lostPoints.ts';
 import { waitForSpace } from '../runtime/process/diskSpace.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
@@ -61,26 +60,27 @@ export async function gradeSubmission(
     const { studentOptions, language } = plan;
     const subfolder = relative(folder, plan.program.submission ?? folder);
     const portable = { ...studentOptions, ...isolation, submission: subfolder };
-    const tools = submission.programs.get(item.program)?.tools ?? [];
+    const equipped = submission.programs.get(item.program);
     return {
-      tools,
+      equipped,
       trials: trialsOf(rubric, plan.item, crashes ? item : withoutCrashes(item)),
       program: { ...plan.program, ...isolation },
       studentOptions,
       language,
-      identity: [hash, submission.teacher?.hash ?? '', ...keyWordsOf(tools), ...flagsOf(portable)],
+      identity: [
+        hash,
+        submission.teacher?.hash ?? '',
+        ...keyWordsOf(equipped?.tools ?? []),
+        ...flagsOf(portable),
+      ],
       buildCache: join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8)),
     };
   };
 
-  const tried = await runItems(rubric, { ...context, name, runs, plan: planOf });
-  if (tried === undefined) return undefined;
-  const items = withholdDoubtful(tried, submission, {
-    out: context.out,
-    isSandboxed: isolation.sandbox === true,
-  });
+  const items = await runItems(rubric, { ...context, name, runs, plan: planOf });
+  if (items === undefined) return undefined;
   rmSync(builds, { recursive: true, force: true });
-  const graded = tried.filter(({ status }) => status !== 'blocked');
+  const graded = items.filter(({ status }) => status !== 'blocked');
   const omitted = [...(submission.omitted ?? []), ...graded.flatMap(({ id }) => omissions.get(id) ?? [])];
   const cause =
     problem === undefined ? commonCause(items) : withCoded({ kind: 'start', explanation: problem });

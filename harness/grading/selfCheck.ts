@@ -23,11 +23,11 @@ import { explainMismatch } from './rubrics/omissions.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
 import { Scheduler } from './scheduler.ts';
-import { restartTest } from './scoring/attribution.ts';
+import { restartTest } from './scoring/owners.ts';
 import { Simulator } from './simulation/simulator.ts';
 import { programFolder } from './submissions/program.ts';
-import { atPace, needsPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
-import { trialsOf } from './trials/plan.ts';
+import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
+import { needsPace, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { combineOptions } from './trials/trialOptions.ts';
 
@@ -110,7 +110,7 @@ function testsIn(rubric: Rubric, plans: readonly ItemPlan[], pace: Pace | undefi
   return [...tests.values()];
 }
 
-/** If the rubric demands restarts, that trial can cost points although no item lists it (scoring/measurement.ts). */
+/** If the rubric demands restarts, that trial can cost points although no item lists it (scoring/owners.ts). */
 function withFailedMeasurement(
   rubric: Rubric,
   tests: readonly ChosenTest[],

@@ -37,6 +37,7 @@ interface Words {
   readonly submissions: (found: number, graded: number) => string;
   readonly students: (all: number, matched: number, entered: number) => string;
   readonly shard: (number: number, of: number) => string;
+  readonly unequal: Pick<AccountList, 'label' | 'remedy'>;
   readonly lists: Readonly<Record<List, string>>;
 }
 
@@ -48,6 +49,11 @@ const english: Words = {
   students: (all, matched, entered) =>
     `Students: ${all} in the roster, ${matched} matched, ${plural(entered, 'grade')} entered`,
   shard: (number, of) => ` (shard ${number}/${of})`,
+  unequal: {
+    label: 'The same files got different marks',
+    remedy:
+      'A mistake such as a race shows only in some runs. Read the report with the lowest mark, and decide which mark they all get',
+  },
   lists: {
     skipped: 'Skipped (not submissions)',
     beside: 'Handed in, but not graded',
@@ -74,6 +80,11 @@ const spanish: Words = {
   students: (all, matched, entered) =>
     `Estudiantes en la lista: ${all}; con entrega: ${matched}; notas registradas: ${entered}`,
   shard: (number, of) => ` (parte ${number}/${of})`,
+  unequal: {
+    label: 'Los mismos archivos obtuvieron notas distintas',
+    remedy:
+      'Un error como una condición de carrera solo aparece en algunas ejecuciones. Lee el informe con la nota más baja y decide qué nota reciben todos',
+  },
   lists: {
     skipped: 'Omitidos (no son entregas)',
     beside: 'Entregados, pero no calificados',
@@ -134,6 +145,12 @@ export function accountOf(
     ...withheldWords(group, language),
     names: group.submissions,
   }));
+  const unequal = (reconciliation?.unequal ?? []).map((group) => ({
+    ...words.unequal,
+    names: submissions
+      .filter(({ name }) => group.includes(name))
+      .map(({ name, score }) => `${name} (${score})`),
+  }));
   const others = Object.entries(lists).map(([list, names]) => ({ label: words.lists[list as List], names }));
   const found = reconciliation?.submissions ?? submissions.length;
   return {
@@ -144,7 +161,7 @@ export function accountOf(
       ...(roster === undefined ? [] : [words.students(roster.students, roster.matched, roster.entered)]),
       ...(roster?.scale === undefined ? [] : [scaleText(roster.scale, language)]),
     ],
-    lists: [...withheld, ...others]
+    lists: [...withheld, ...unequal, ...others]
       .filter(({ names }) => names.length > 0)
       .map((list) => ({ ...list, names: list.names.map((name) => visible(name, nameLengthMax)) })),
   };

@@ -1,5 +1,6 @@
 /** Recognises failures that look like mistakes, but that a correct program has under another version of its tools. */
 import { spawnSync } from 'node:child_process';
+import type { Doubt } from '../../contract/grading.ts';
 import { interpreterOf } from '../submissions/missingPackages.ts';
 import { ownText } from '../submissions/ownFiles.ts';
 import { declarationsOf } from '../toolchain/declared.ts';
@@ -14,20 +15,24 @@ const timeoutMs = 20_000;
 
 /** Set if the program declares a newer version than this machine's, unless the rubric states the machine's. */
 export function declaredDoubt({ program, tools }: EquippedProgram): Withholding | undefined {
-  for (const tool of tools.filter(({ isStated }) => !isStated)) {
-    const unmet = declarationsOf(tool.name, program).find(({ version }) => isNewer(version, tool.version));
-    if (unmet !== undefined) return declaresNewer(tool, unmet);
-  }
-  return undefined;
+  const unstated = tools.filter(({ isStated }) => !isStated);
+  return unstated.flatMap((tool) => declarationDoubt(tool, program) ?? [])[0];
 }
 
-/** Likewise if its output shows that it failed on a newer feature. */
-export function featureDoubt(output: string, { program, tools }: EquippedProgram): Withholding | undefined {
-  for (const tool of tools.filter(({ isStated }) => !isStated)) {
-    const feature = newerFeatureIn(output, tool, program);
-    if (feature !== undefined) return usesNewer(tool, feature);
-  }
-  return undefined;
+/** Set if the program declares a newer version, or its output shows that it failed on a newer feature, whatever the rubric states. */
+export function versionDoubt(output: string, tool: Tool, program: FailedProgram): Doubt | undefined {
+  const doubt = declarationDoubt(tool, program) ?? featureDoubt(output, tool, program);
+  return doubt && { ...doubt, tool: { name: tool.name, version: tool.version } };
+}
+
+function declarationDoubt(tool: Tool, program: FailedProgram): Withholding | undefined {
+  const unmet = declarationsOf(tool.name, program).find(({ version }) => isNewer(version, tool.version));
+  return unmet && declaresNewer(tool, unmet);
+}
+
+function featureDoubt(output: string, tool: Tool, program: FailedProgram): Withholding | undefined {
+  const feature = newerFeatureIn(output, tool, program);
+  return feature && usesNewer(tool, feature);
 }
 
 /** Whether the program failed on something that the versions in the rubric lack. */

@@ -11,6 +11,7 @@ import { makeFolder } from '../../store/makeFolder.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { withFolderLock } from '../../runtime/process/folderLock.ts';
 import type { JobOptions } from '../jobs.ts';
+import { unequalMarks } from '../scoring/reconcile.ts';
 import type { NamedSubmission } from './clues.ts';
 import { withEarlierSentences } from './earlierSentences.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
@@ -52,7 +53,7 @@ export function writeGrades(
 ): Gradebook {
   const roster = given && { ...given, entered: book.entered };
   const named = {
-    ...withWithheld(book),
+    ...withGroups(book),
     submissions: book.submissions.map((grade) => withStudent(grade, roster)),
   };
   const gradebook = roster === undefined ? named : withEntries(named, roster, language);
@@ -68,10 +69,13 @@ export function writeGradebook(out: string, book: Gradebook): void {
   writeAtomically(join(out, gradebookName), `${JSON.stringify(book, null, 2)}\n`);
 }
 
-function withWithheld(book: Gradebook): Gradebook {
+/** Adds the groups of submissions that the teacher has to look at. */
+function withGroups(book: Gradebook): Gradebook {
+  if (book.reconciliation === undefined) return book;
   const withheld = withheldGroups(book.submissions);
-  if (book.reconciliation === undefined || withheld.length === 0) return book;
-  return { ...book, reconciliation: { ...book.reconciliation, withheld } };
+  const unequal = unequalMarks(book.submissions);
+  const groups = { ...(withheld.length > 0 && { withheld }), ...(unequal.length > 0 && { unequal }) };
+  return { ...book, reconciliation: { ...book.reconciliation, ...groups } };
 }
 
 function withStudent(grade: SubmissionGrade, roster: MatchedRoster | undefined): SubmissionGrade {

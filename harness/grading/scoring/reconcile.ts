@@ -1,7 +1,7 @@
 /** Accounts for what a grading found and what it graded, and checks that shards add up to a class. */
 import { createHash } from 'node:crypto';
 import { UsageError } from '../../contract/exit.ts';
-import type { Gradebook } from '../../contract/grading.ts';
+import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { FoundClass } from '../submissions/classDownload.ts';
 import { sortedByName } from './gradebook.ts';
@@ -94,6 +94,18 @@ export function reconcileMerged(
       dropped: without(namesOf(stored?.submissions ?? []), graded),
     },
   };
+}
+
+/** The names of submissions that have the same files and rubric, but not the same score. A provisional score is not compared. */
+export function unequalMarks(grades: readonly SubmissionGrade[]): readonly (readonly string[])[] {
+  const byContent = new Map<string, readonly SubmissionGrade[]>();
+  for (const grade of grades.filter(({ needsPerson }) => !needsPerson)) {
+    const key = `${grade.hash} ${grade.rubric.hash}`;
+    byContent.set(key, [...(byContent.get(key) ?? []), grade]);
+  }
+  return [...byContent.values()]
+    .filter((equal) => new Set(equal.map(({ score }) => score)).size > 1)
+    .map(namesOf);
 }
 
 /** `books` are keyed by their folders. Throws UsageError. */

@@ -4,7 +4,7 @@ import { faultsIn } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
-import { catchAllAfter } from './attribution.ts';
+import { hasOwnerOfInvariants } from './owners.ts';
 
 /** The fields of a Raft's state, with an invariant that is checked whenever they are all usable. */
 const neededFields: readonly (readonly [fields: readonly string[], InvariantName])[] = [
@@ -13,20 +13,23 @@ const neededFields: readonly (readonly [fields: readonly string[], InvariantName
   [['"log"', '"commit"'], 'log-matching'],
 ];
 
-/** If the rubric sets `state`, hiding it loses every item that a broken invariant could cost. */
-export function requireState(rubric: Rubric, item: RubricItem, grade: ItemGrade): ItemGrade {
+/** If the rubric sets `state`, hiding it loses every item that a broken invariant could cost. `trials` are the item's own. */
+export function stateFault(
+  rubric: Rubric,
+  item: RubricItem,
+  trials: readonly GradedTrial[],
+): Pick<ItemGrade, 'status' | 'points' | 'why'> | undefined {
   const { state, model } = rulesFor(rubric, item);
-  const isAtStake =
-    item.random !== undefined ||
-    catchAllAfter(rubric, item) === undefined ||
-    (model === 'raft' &&
-      item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true);
-  if (state === undefined || !isAtStake || grade.points === 0) return grade;
-  const why = missingState(grade.trials, typeof state === 'string' ? state : state.path, model === 'raft');
-  if (why === undefined) return grade;
-  return grade.trials.every(mayBeTooShort)
-    ? { ...grade, status: 'withheld', points: 0, why: tooShort }
-    : { ...grade, status: 'failed', points: 0, why };
+  if (state === undefined) return undefined;
+  const isAboutInvariants =
+    model === 'raft' &&
+    item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
+  if (!isAboutInvariants && hasOwnerOfInvariants(item, rubric)) return undefined;
+  const why = missingState(trials, typeof state === 'string' ? state : state.path, model === 'raft');
+  if (why === undefined) return undefined;
+  return trials.every(mayBeTooShort)
+    ? { status: 'withheld', points: 0, why: tooShort }
+    : { status: 'failed', points: 0, why };
 }
 
 const tooShort: Text = {

@@ -1,4 +1,7 @@
-/** The journal stores each trial durably before the next one starts, so grading into the same folder repeats no work. */
+/**
+ * The journal stores each trial durably before the next one starts, so grading into the same folder repeats no work.
+ * A trial belongs to one submission. Equal files do not share it, since a race may show in only one of their runs.
+ */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { HarnessError } from '../../contract/exit.ts';
@@ -14,6 +17,11 @@ interface Entry {
   readonly trial: GradedTrial;
 }
 
+interface Line extends Entry {
+  /** How often the trial had been run before, so that the order of the lines means nothing. Earlier releases did not count. */
+  readonly reruns?: number;
+}
+
 /** Hashes everything that determines an outcome: the identity of Ordeal's code, the program, its toolchain and the flags. */
 export function trialKey(code: string, words: readonly string[]): string {
   return createHash('sha256')
@@ -23,7 +31,8 @@ export function trialKey(code: string, words: readonly string[]): string {
 
 export class Journal {
   private readonly file: string;
-  private readonly known: ReadonlyMap<string, GradedTrial>;
+  /** By `placeOf`: the latest run of each trial. */
+  private readonly latest = new Map<string, Line>();
   private readonly rerunFailed: boolean;
   private readonly descriptor: number;
 
@@ -34,13 +43,16 @@ export class Journal {
   constructor(file: string, { rerunFailed = false }: { readonly rerunFailed?: boolean } = {}) {
     this.file = file;
     this.rerunFailed = rerunFailed;
-    this.known = new Map(entriesOf(file).map(({ key, trial }) => [key, trial]));
+    for (const line of linesOf(file)) {
+      const known = this.latest.get(placeOf(line));
+      if ((line.reruns ?? 0) >= (known?.reruns ?? 0)) this.latest.set(placeOf(line), line);
+    }
     this.descriptor = this.guardWrite(() => openSync(file, 'a'));
   }
 
   /** The stored trial, or undefined if it must be run. */
-  lookup(key: string): GradedTrial | undefined {
-    const trial = this.known.get(key);
+  lookup(submission: string, key: string): GradedTrial | undefined {
+    const trial = this.latest.get(placeOf({ submission, key }))?.trial;
     if (trial === undefined || isInconclusive(trial) || mayBeEnvironmental(trial)) return undefined;
     const isProven = trial.outcome === 'violated' && !trial.isLate;
     const isFinal = trial.outcome === 'held' || isProven || trial.runtime === 'sim';
@@ -48,10 +60,13 @@ export class Journal {
   }
 
   append(entry: Entry): void {
+    const previous = this.latest.get(placeOf(entry));
+    const line: Line = previous === undefined ? entry : { ...entry, reruns: (previous.reruns ?? 0) + 1 };
     this.guardWrite(() => {
-      writeSync(this.descriptor, `${JSON.stringify(entry)}\n`);
+      writeSync(this.descriptor, `${JSON.stringify(line)}\n`);
       fsyncSync(this.descriptor);
     });
+    this.latest.set(placeOf(line), line);
   }
 
   close(): void {
@@ -67,6 +82,10 @@ export class Journal {
   }
 }
 
+function placeOf({ submission, key }: Pick<Entry, 'submission' | 'key'>): string {
+  return JSON.stringify([submission, key]);
+}
+
 function isInconclusive({ outcome }: GradedTrial): boolean {
   return outcome === 'disturbed' || outcome === 'undecided';
 }
@@ -77,7 +96,7 @@ function mayBeEnvironmental({ problem }: GradedTrial): boolean {
 }
 
 /** Skips partial or unreadable lines, so their trials are rerun. */
-function entriesOf(file: string): readonly Entry[] {
+function linesOf(file: string): readonly Line[] {
   if (!existsSync(file)) return [];
-  return recoverLines(file).flatMap((line) => orElse(() => [JSON.parse(line) as Entry], []));
+  return recoverLines(file).flatMap((line) => orElse(() => [JSON.parse(line) as Line], []));
 }

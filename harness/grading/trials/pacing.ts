@@ -12,17 +12,12 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { paceTests } from '../../directed/measuredPace.ts';
 import { readSubmission, withRules } from '../../targets/submission/manifest.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
-import { startTests, trialsOf, type PlannedTrial } from './plan.ts';
+import { trialsOf, type PlannedTrial } from './plan.ts';
 import type { ItemContext } from './runPlanned.ts';
 import { defaultTimeoutMs } from './runTrial.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 type Program = Pick<ItemContext, 'program' | 'studentOptions' | 'identity' | 'timeoutMs'>;
-
-/** False for an item that only starts the program. It comes first, since a program that does not start has no pace. */
-export function needsPace({ tests = [], random }: RubricItem): boolean {
-  return random !== undefined || tests.some((test) => !startTests.includes(test));
-}
 
 /** The trial that measures the program of `item`. Undefined for a reference model, or if no test suits the program. */
 export function paceTrialOf(

@@ -71,6 +71,11 @@ export function programsOf(rubric: Rubric): ReadonlyMap<string | undefined, Prog
   return new Map(rubric.items.map((item) => [item.program, rulesFor(rubric, item)]));
 }
 
+/** False for an item that only starts the program. It comes first, since a program that does not start has no pace. */
+export function needsPace({ tests = [], random }: RubricItem): boolean {
+  return random !== undefined || tests.some((test) => !startTests.includes(test));
+}
+
 export function runtimeOf(rubric: Rubric, item: RubricItem): RuntimeChoice {
   return item.runtime ?? rubric.runtime ?? 'process';
 }

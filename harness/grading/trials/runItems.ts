@@ -1,30 +1,23 @@
-/** Runs the items of a rubric for one submission, in order, but those about availability and repair early. Skips trials that can no longer change a grade. */
-import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+/**
+ * Runs the trials that the marker asks for (scoring/mark.ts), until it returns the grades of one submission. Nothing here
+ * decides about points. Trials that are likely to be needed run ahead, but the marker sees only those whose turn has come.
+ */
+import type { ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
-import { blockedItem, failedPrerequisite, gradeOfItem, isDecided } from '../scoring/itemGrade.ts';
-import {
-  chargedItems,
-  excused,
-  killsNodes,
-  mayProveOwner,
-  reportedOnce,
-  runsEarly,
-} from '../scoring/attribution.ts';
-import { Charges, withCharges } from '../scoring/charges.ts';
-import { withMeasurement, type MeasuredViolation } from '../scoring/measurement.ts';
-import { requireState } from '../scoring/stateRules.ts';
-import { asPrevented, provesUnavailable } from '../scoring/unavailability.ts';
+import { mark } from '../scoring/mark.ts';
+import { measuredItems } from '../scoring/order.ts';
+import type { NeededTrial, Paper, TrialRecord } from '../scoring/paper.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
 import { secondsOf, type SimulationSpeed } from './estimate.ts';
-import { atPace, needsPace, paceFrom, paceTrialOf } from './pacing.ts';
-import type { PlannedTrial } from './plan.ts';
+import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
+import { needsPace, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
   ItemContext,
-  'program' | 'studentOptions' | 'identity' | 'buildCache' | 'language' | 'tools'
+  'program' | 'studentOptions' | 'identity' | 'buildCache' | 'language' | 'equipped'
 > {
   readonly trials: readonly PlannedTrial[];
 }
@@ -43,9 +36,16 @@ export interface ItemsContext
   readonly onTrial?: (seconds: number) => void;
 }
 
-/** The trial that measures a program's pace, if any suits the program. */
-interface Measurement {
-  readonly trial: PlannedTrial | undefined;
+/** An item that can be run. */
+interface Runnable {
+  readonly item: RubricItem;
+  readonly withCrashes: ItemTrials;
+  readonly withoutCrashes: ItemTrials;
+}
+
+/** A trial, ready to run. */
+interface Job {
+  readonly trial: PlannedTrial;
   readonly context: ItemContext;
 }
 
@@ -63,173 +63,135 @@ export async function runItems(
 }
 
 class ItemsRun {
-  private readonly rubric: Rubric;
   private readonly context: ItemsContext;
+  private readonly paper: Paper;
+  /** By item. */
+  private readonly runnable = new Map<string, Runnable>();
+  private readonly paceTrials = new Map<string, PlannedTrial>();
   /** By program. */
   private readonly simulators = new Map<string | undefined, Simulator>();
-  private readonly realRuns = new RealRuns();
-  private readonly charges = new Charges();
-
-  /** By program, once it has been measured. */
   private readonly paces = new Map<string | undefined, Pace | undefined>();
-  private readonly measuredViolations = new Map<string | undefined, MeasuredViolation>();
-  /** In the order in which they ran. */
-  private readonly graded: ItemGrade[] = [];
+  private readonly realRuns = new RealRuns();
+  /** By `labelOf`: the needed trials that the simulator may run ahead. */
+  private readonly expected = new Map<string, Job>();
+  /** The planned trials that `onTrial` has not been told about. */
+  private unreported: readonly { readonly item: string; readonly name: string; readonly seconds: number }[];
 
   constructor(rubric: Rubric, context: ItemsContext) {
-    this.rubric = rubric;
     this.context = context;
+    const plans = new Map(rubric.items.map((item) => [item.id, this.plan(item)]));
+    for (const item of measuredItems(rubric, ({ id }) => this.runnable.has(id))) {
+      const trial = paceTrialOf(rubric, item, this.runnable.get(item.id)!.withCrashes.program);
+      if (trial !== undefined) this.paceTrials.set(item.id, trial);
+    }
+    const paceTests = new Map([...this.paceTrials].map(([id, { name }]) => [id, name]));
+    this.paper = { rubric, plans, paceTests };
+    this.unreported = [...this.runnable].flatMap(([item, { withCrashes: plan }]) =>
+      plan.trials.map((trial) => ({
+        item,
+        name: trial.name,
+        seconds: secondsOf(trial, { ...context, ...plan }),
+      })),
+    );
   }
 
   async grades(): Promise<readonly ItemGrade[] | undefined> {
-    const { items } = this.rubric;
-    const { graded } = this;
-    this.startMeasuring();
-    while (graded.length < items.length) {
-      const item = this.nextItem();
-      await this.measurePace(item);
-      for (const later of this.ungraded) this.startRealRun(later, graded);
-      const grade = await this.gradeOf(item, graded);
-      if (grade === undefined) return undefined;
-      this.announce(item, 'forget');
-      graded.push(grade);
+    const records: TrialRecord[] = [];
+    let marking = mark(this.paper, records);
+    if ('needed' in marking) this.startMeasuring(marking.needed);
+    while ('needed' in marking) {
+      this.reportProgress(marking.needed);
+      this.runAhead(marking.needed);
+      const record = await this.run(marking.needed[0]!);
+      if (record === undefined) return undefined;
+      records.push(record);
+      marking = mark(this.paper, records);
     }
-    const programs = [...new Set(items.map(({ program }) => program))];
-    const reported = programs.flatMap((program) => this.finalGradesOf(program));
-    return items.map((item) => reported.find(({ id }) => id === item.id)!);
+    this.reportProgress([]);
+    return marking.grades;
   }
 
   async close(): Promise<void> {
     await Promise.all([...this.simulators.values(), this.realRuns].map((each) => each.close()));
   }
 
-  private get ungraded(): readonly RubricItem[] {
-    return this.rubric.items.filter((item) => !this.graded.some(({ id }) => id === item.id));
+  /** The item's entry in the paper. */
+  private plan(item: RubricItem): { readonly names: readonly string[] } | ItemGrade {
+    const withCrashes = this.context.plan(item, true);
+    if ('status' in withCrashes) return withCrashes;
+    const withoutCrashes = item.random?.crashesRequire ? this.context.plan(item, false) : withCrashes;
+    if ('status' in withoutCrashes) return withoutCrashes;
+    this.runnable.set(item.id, { item, withCrashes, withoutCrashes });
+    return { names: withCrashes.trials.map(({ name }) => name) };
   }
 
-  /** In the rubric's order. */
-  private gradesOf(program: string | undefined): readonly ItemGrade[] {
-    return this.rubric.items
-      .filter((item) => item.program === program)
-      .flatMap((item) => this.graded.filter(({ id }) => id === item.id));
-  }
-
-  /** An item may be charged after its turn, so charges are entered last. */
-  private finalGradesOf(program: string | undefined): readonly ItemGrade[] {
-    const grades = this.gradesOf(program).map((grade) => {
-      const item = this.rubric.items.find(({ id }) => id === grade.id)!;
-      const entered = grade.trials.filter(({ isCharged }) => isCharged === true).length;
-      return withCharges(item, grade, this.chargesAgainst(item).slice(entered));
-    });
-    const violation = this.measuredViolations.get(program);
-    const charged = violation === undefined ? grades : withMeasurement(this.rubric, grades, violation);
-    return this.charges.withUncharged(reportedOnce(charged), this.rubric.items);
-  }
-
-  /** In the order in which they were found. A lack of durability is paid for once. */
-  private chargesAgainst(item: RubricItem): readonly GradedTrial[] {
-    const crashes = mayCrash(item, this.graded);
-    return this.charges.against(item).filter((trial) => crashes || !killsNodes(trial));
-  }
-
-  private nextItem(): RubricItem {
-    const { ungraded } = this;
-    const next = ungraded[0]!;
-    const isReady = ({ program, requires = [] }: RubricItem): boolean =>
-      program === next.program && ungraded.every(({ id }) => !requires.includes(id));
-    return ungraded.find((item) => runsEarly(item) && isReady(item)) ?? next;
+  private async run(needed: NeededTrial): Promise<TrialRecord | undefined> {
+    const { item, name, isMeasurement, crashes } = needed;
+    const { trial, context } = this.jobOf(needed);
+    const runs = await runPlanned(trial, context);
+    if (runs === undefined) return undefined;
+    if (isMeasurement) this.paces.set(this.itemOf(needed).program, paceFrom(runs.at(-1)!, context.program));
+    return { item, name, isMeasurement, crashes, runs };
   }
 
   /** The real run that starts a program mostly waits, so a simulated measurement of its pace can share that time. */
-  private startMeasuring(): void {
-    const item = this.rubric.items.find(needsPace);
-    const measurement = item && this.measurementFor(item);
+  private startMeasuring(needed: readonly NeededTrial[]): void {
+    const measurement = needed.find(({ isMeasurement }) => isMeasurement);
     if (measurement === undefined) return;
-    const { trial, context } = measurement;
-    if (trial !== undefined && context.language !== undefined && awaitsSimulation(trial, context))
+    const { trial, context } = this.jobOf(measurement);
+    if (context.language !== undefined && awaitsSimulation(trial, context))
       context.simulator.startEarly(trial, context);
   }
 
-  /** Undefined if the item cannot be run. */
-  private measurementFor(item: RubricItem): Measurement | undefined {
-    const plan = this.context.plan(item, true);
-    if ('status' in plan) return undefined;
-    return { trial: paceTrialOf(this.rubric, item, plan.program), context: this.contextOf(item, plan) };
-  }
-
-  /** Before the first item that needs it. From then on, the program's other trials are known and can run ahead. */
-  private async measurePace(item: RubricItem): Promise<void> {
-    const { program } = item;
-    if (this.paces.has(program) || !needsPace(item) || failedPrerequisite(item, this.graded) !== undefined)
-      return;
-    const measurement = this.measurementFor(item);
-    if (measurement === undefined) return;
-    const { trial, context } = measurement;
-    const runs = trial && (await runPlanned(trial, context));
-    const measured = runs?.at(-1);
-    if (measured?.outcome === 'violated') {
-      this.charges.add(measured, item, []);
-      this.measuredViolations.set(program, { trial: measured, source: item });
+  /** Once a program's pace is known, so are its other trials. Idle workers then take them, until they are no longer needed. */
+  private runAhead(needed: readonly NeededTrial[]): void {
+    const labels = new Set(needed.map(labelOf));
+    for (const [label, { trial, context }] of this.expected) {
+      if (labels.has(label)) continue;
+      context.simulator.forget(trial, context);
+      this.expected.delete(label);
     }
-    this.paces.set(program, measured && paceFrom(measured, context.program));
-    for (const later of this.ungraded) if (later.program === program) this.announce(later, 'expect');
-  }
-
-  private announce(item: RubricItem, news: 'expect' | 'forget'): void {
-    const plan = this.context.plan(item, true);
-    if ('status' in plan) return;
-    const context = this.contextOf(item, plan);
-    for (const trial of plan.trials)
-      if (awaitsSimulation(trial, context)) context.simulator[news](trial, context);
-  }
-
-  /** Once the item's prerequisites have passed. Until it is known whether nodes may crash, assumes that they may. */
-  private startRealRun(item: RubricItem, grades: readonly ItemGrade[]): void {
-    const hasPassed = (id: string): boolean =>
-      grades.some((grade) => grade.id === id && grade.status === 'passed');
-    if (item.random === undefined || !this.paces.has(item.program) || !(item.requires ?? []).every(hasPassed))
-      return;
-    const plan = this.context.plan(item, mayCrash(item, grades));
-    if ('status' in plan) return;
-    for (const trial of plan.trials) startEarly(trial, this.contextOf(item, plan));
-  }
-
-  private async gradeOf(item: RubricItem, earlier: readonly ItemGrade[]): Promise<ItemGrade | undefined> {
-    const { rubric } = this;
-    const crashes = mayCrash(item, earlier);
-    const plan = this.context.plan(item, crashes);
-    const prerequisite = failedPrerequisite(item, earlier);
-    if ('status' in plan)
-      return prerequisite === undefined || plan.status === 'broken' ? plan : blockedItem(item, prerequisite);
-    const context = this.contextOf(item, plan);
-    const listed = [...this.chargesAgainst(item)];
-    const counted = [...listed];
-    const planned = plan.trials.length + counted.length;
-    for (const trial of plan.trials) {
-      const isNeeded = !isDecided(item, counted, planned) || mayProveOwner(trial.name, counted);
-      if (prerequisite === undefined && isNeeded) {
-        const runs = (await runPlanned(trial, context))
-          ?.map((run) => (context.isUnavailable === true ? asPrevented(run) : run))
-          .map((run) => this.attribute(run, item));
-        if (runs === undefined) return undefined;
-        listed.push(...runs);
-        counted.push(...runs.slice(-1));
-      }
-      this.context.onTrial?.(secondsOf(trial, context));
+    const next = needed[0]!;
+    const item = this.itemOf(next);
+    if (next.isMeasurement || !needsPace(item)) return;
+    for (const later of needed.filter((one) => this.itemOf(one).program === item.program)) {
+      if (this.expected.has(labelOf(later))) continue;
+      const { trial, context } = this.jobOf(later);
+      if (later.isUnlocked) startEarly(trial, context);
+      if (!awaitsSimulation(trial, context)) continue;
+      context.simulator.expect(trial, context);
+      this.expected.set(labelOf(later), { trial, context });
     }
-    if (prerequisite !== undefined) return blockedItem(item, prerequisite);
-    return requireState(rubric, item, { ...gradeOfItem(item, counted, planned), trials: listed });
   }
 
-  /** Passes a violation on to the items that own it, unless it shows the mistake of the trial's own test. */
-  private attribute(trial: GradedTrial, item: RubricItem): GradedTrial {
-    const owners = chargedItems(this.rubric, item, trial, this.graded);
-    if (owners.length === 0) return trial;
-    this.charges.add(trial, item, owners);
-    return excused(trial);
+  private reportProgress(needed: readonly NeededTrial[]): void {
+    const done = this.unreported.filter(
+      ({ item, name }) => !needed.some((one) => one.item === item && one.name === name),
+    );
+    for (const { seconds } of done) this.context.onTrial?.(seconds);
+    this.unreported = this.unreported.filter((planned) => !done.includes(planned));
   }
 
-  private contextOf({ id, program }: RubricItem, plan: ItemTrials): ItemContext & SimulationSpeed {
+  private itemOf({ item }: NeededTrial): RubricItem {
+    return this.runnable.get(item)!.item;
+  }
+
+  private jobOf({ item: id, name, isMeasurement, crashes, isUnavailable }: NeededTrial): Job {
+    const { item, withCrashes, withoutCrashes } = this.runnable.get(id)!;
+    const plan = crashes ? withCrashes : withoutCrashes;
+    const trial = isMeasurement ? this.paceTrials.get(id)! : plan.trials.find((one) => one.name === name)!;
+    const context = {
+      ...this.context,
+      ...atPace(plan, this.paces.get(item.program)),
+      item: id,
+      simulator: this.simulatorOf(item.program),
+      realRuns: this.realRuns,
+      isUnavailable,
+    };
+    return { trial, context };
+  }
+
+  private simulatorOf(program: string | undefined): Simulator {
     const { signal, deadline, runners, hidesState } = this.context;
     const simulator =
       this.simulators.get(program) ??
@@ -239,12 +201,10 @@ class ItemsRun {
         signal: AbortSignal.any([signal, deadline].filter((each) => each !== undefined)),
       });
     this.simulators.set(program, simulator);
-    const paced = atPace(plan, this.paces.get(program));
-    const isUnavailable = this.gradesOf(program).some(provesUnavailable);
-    return { ...this.context, ...paced, item: id, simulator, realRuns: this.realRuns, isUnavailable };
+    return simulator;
   }
 }
 
-function mayCrash(item: RubricItem, grades: readonly ItemGrade[]): boolean {
-  return failedPrerequisite({ ...item, requires: item.random?.crashesRequire ?? [] }, grades) === undefined;
+function labelOf({ item, name, isMeasurement, crashes }: NeededTrial): string {
+  return JSON.stringify([item, name, isMeasurement, crashes]);
 }

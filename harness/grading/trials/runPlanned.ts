@@ -6,6 +6,7 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting, lateInCrowd } from '../blame/causes.ts';
 import { waitForSpace } from '../../runtime/process/diskSpace.ts';
+import { doubtsAbout } from '../blame/doubts.ts';
 import { failureBehind } from '../blame/failure.ts';
 import { hasOwnGuest } from '../simulation/language.ts';
 import type { NotSimulated, SimContext, Simulator } from '../simulation/simulator.ts';
@@ -71,7 +72,7 @@ export async function runPlanned(
   if (passed.length > 0 && (notSimulated === undefined || notRun === undefined)) return passed;
   return [
     notRun === undefined
-      ? undecided(trial, notSimulated as NotSimulated, context)
+      ? withDoubts(undecided(trial, notSimulated as NotSimulated, context), context)
       : withReason(notRun, notSimulated),
   ];
 }
@@ -122,7 +123,7 @@ function* attemptsOf(
 
 /** Whether the trial is a directed test that will be simulated. */
 export function awaitsSimulation(trial: PlannedTrial, context: ItemContext): boolean {
-  const isStored = context.journal.lookup(keyOf(trial, 'sim', context)) !== undefined;
+  const isStored = context.journal.lookup(context.name, keyOf(trial, 'sim', context)) !== undefined;
   return trial.runtimes[0] === 'sim' && trial.seeds === undefined && !isStored;
 }
 
@@ -145,18 +146,29 @@ async function runOnce(
 ): Promise<GradedTrial | NotSimulated | undefined> {
   const { name, item, journal, realRuns } = context;
   const key = keyOf(trial, runtime, context);
-  const stored = journal.lookup(key);
+  const stored = journal.lookup(name, key);
   if (stored !== undefined) return stored;
-  const store = <Result extends GradedTrial | NotSimulated | undefined>(result: Result): Result => {
-    if (result !== undefined && !('whyNot' in result))
-      journal.append({ key, submission: name, item, trial: result });
-    return result;
+  const store = (result: GradedTrial): GradedTrial => {
+    const ended = withDoubts(result, context);
+    journal.append({ key, submission: name, item, trial: ended });
+    return ended;
   };
-  if (runtime === 'sim') return store(await simulate(trial, context));
+  if (runtime === 'sim') {
+    const result = await simulate(trial, context);
+    return result === undefined || 'whyNot' in result ? result : store(result);
+  }
   return realRuns.run(key, async (unneeded) => {
     const signal = context.signal === undefined ? unneeded : AbortSignal.any([context.signal, unneeded]);
-    return store(await runUnlessObstructed(trial, { ...context, signal }));
+    const result = await runUnlessObstructed(trial, { ...context, signal });
+    return result && store(result);
   });
+}
+
+/** This is the last time that anything but a report reads the trial's run folder. */
+function withDoubts(trial: GradedTrial, { equipped, out, program }: ItemContext): GradedTrial {
+  if (equipped === undefined) return trial;
+  const doubts = doubtsAbout(trial, equipped, { out, isSandboxed: program.sandbox === true });
+  return doubts.length === 0 ? trial : { ...trial, doubts };
 }
 
 function keyOf(

@@ -35,7 +35,7 @@ import { failedProgramOf } from '../blame/failedProgram.ts';
 import { failureOf } from '../blame/failure.ts';
 import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
-import type { Tool } from '../toolchain/tools.ts';
+import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
 import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
@@ -45,8 +45,8 @@ import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
 export interface TrialContext {
   /** The options that select the program and its sandbox. */
   readonly program: TrialOptions;
-  /** What the program is built and run with. */
-  readonly tools?: readonly Tool[];
+  /** A student's program, and what it is built and run with. */
+  readonly equipped?: EquippedProgram | undefined;
   /** The grading output folder. */
   readonly out: string;
   /** The parent of this program's run folders. */
@@ -147,11 +147,11 @@ function withoutFacts({ failure: _, ...problem }: Problem): Problem {
 /** Examines the machine and the program's files after a failed build or start. */
 export function circumstancesOf(
   failure: ProcessFailure,
-  { program, tools, out }: TrialContext,
+  { program, equipped, out }: TrialContext,
 ): Circumstances {
   return {
     program: failedProgramOf(program),
-    tools,
+    tools: equipped?.tools,
     machineFault: machineFaultAfter(failure, out),
     sharesPorts: program.network !== 'netns',
   };

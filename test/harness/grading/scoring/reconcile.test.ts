@@ -5,9 +5,12 @@ import {
   reconcileMerged,
   requireAllShards,
   shareOf,
+  unequalMarks,
   type Grading,
 } from '../../../../harness/grading/scoring/reconcile.ts';
 import type { FoundClass } from '../../../../harness/grading/submissions/classDownload.ts';
+import { accountOf } from '../../../../reports/grade/reconciliation.ts';
+import { itemGrade, submissionGrade } from '../exports/grades.ts';
 
 /** Each letter is a student. Only their names matter here. */
 const named = (letters: string) => letters.split('').map((name) => ({ name }));
@@ -131,4 +134,38 @@ describe('shards', () => {
   ];
   for (const [name, books, expected] of rejected)
     it(`are rejected if ${name}`, () => assert.throws(() => merge(books), expected));
+});
+
+describe('equal files with different marks', () => {
+  const scoring = (name: string, points: number, more: Partial<SubmissionGrade> = {}): SubmissionGrade => ({
+    ...submissionGrade(name, [itemGrade('calm', points)]),
+    ...more,
+  });
+  const submissions = [
+    scoring('ana', 10),
+    scoring('bo', 0),
+    scoring('other files', 5, { hash: 'other' }),
+    scoring('the same other files', 5, { hash: 'other' }),
+    scoring('withheld', 0, { hash: 'other', needsPerson: true }),
+    scoring('other rubric', 3, { rubric: { title: '', hash: 'other', seeds: [] } }),
+  ];
+
+  it('are grouped, apart from provisional marks and those by another rubric', () => {
+    assert.deepEqual(unequalMarks(submissions), [['ana', 'bo']]);
+  });
+
+  it('are listed with their scores', () => {
+    const reconciliation = {
+      leftOver: [],
+      submissions: 6,
+      ungraded: [],
+      dropped: [],
+      unequal: [['ana', 'bo']],
+    };
+    const { lists } = accountOf({ ...old, submissions, reconciliation }, 'en');
+    assert.deepEqual(
+      lists.map(({ names }) => names),
+      [['ana (10)', 'bo (0)']],
+    );
+  });
 });

@@ -2,15 +2,14 @@ import assert from 'node:assert/strict';
 import {
   textIn,
   type GradedTrial,
+  type ItemGrade,
   type Rubric,
   type RubricItem,
 } from '../../../../harness/contract/grading.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
-import { gradeOfItem } from '../../../../harness/grading/scoring/itemGrade.ts';
-import { chargedItems, excused } from '../../../../harness/grading/scoring/attribution.ts';
-import { requireState } from '../../../../harness/grading/scoring/stateRules.ts';
 import { simulatedOutcomeOf, stateEvidence } from '../../../../harness/grading/trials/outcome.ts';
 import { judged, runs, sampled, twoLeaders } from '../../results/recordedRuns.ts';
+import { marked } from './marked.ts';
 
 /** The first is about `durable-log` among others, and the second about no invariant. */
 const aboutLogs = 'forgets-after-kill';
@@ -38,8 +37,19 @@ function trialOf(run: Recorded, name = plain): GradedTrial {
 }
 
 describe('an invariant that breaks in a directed test', () => {
+  /** The trial is that of `source`, under its name. */
+  function gradesWith(rubric: Rubric, source: RubricItem, trial: GradedTrial): readonly ItemGrade[] {
+    const { state: _, items, ...rest } = rubric;
+    const tests = trial.name.startsWith('seed') ? [] : [trial.name];
+    const own = { ...source, tests, ...(tests.length === 0 && { random: {} }) };
+    return marked({ ...rest, items: items.map((one) => (one === source ? own : one)) }, ({ item, name }) =>
+      item === source.id && name === trial.name ? trial : undefined,
+    );
+  }
   const chargedItem = (rubric: Rubric, source: RubricItem, trial: GradedTrial): RubricItem | undefined =>
-    chargedItems(rubric, source, trial)[0];
+    rubric.items[
+      gradesWith(rubric, source, trial).findIndex(({ trials }) => trials.some(({ isCharged }) => isCharged))
+    ];
   const lostLog = { ...runs.invariant, failure: { ...twoLeaders, kind: 'durable-log' } };
 
   it('is charged to another item only if the test is not about it and its history is valid', () => {
@@ -61,18 +71,31 @@ describe('an invariant that breaks in a directed test', () => {
       item('other', { random: {}, program: 'other' }),
       item('share', { random: {}, policy: 'proportional' }),
       item('some', { random: {}, policy: { atLeast: 1 } }),
+      item('practice', { random: {}, points: 0 }),
+      item('weaker', { random: {}, guarantee: 'regular' }),
+      item('tuned', { random: {}, options: { reads: 'any' } }),
     ];
     const earlier = item('earlier', { random: {} });
     assert.equal(
-      chargedItem(rubricOf(unfit[0]!, earlier, directed, ...unfit, random), directed, trial),
+      chargedItem(
+        rubricOf(item('first', { tests: [plain] }), earlier, directed, ...unfit, random),
+        directed,
+        trial,
+      ),
       random,
     );
     assert.equal(chargedItem(rubricOf(earlier, directed, ...unfit), directed, trial), undefined);
     assert.equal(chargedItem(rubricOf(earlier, random), earlier, trial), undefined);
   });
 
+  it('stays in a hidden item', () => {
+    const hidden = { ...directed, visibility: 'hidden' } as const;
+    assert.equal(chargedItem(rubricOf(hidden, random), hidden, trialOf(runs.invariant)), undefined);
+  });
+
   it('leaves no complaint with the trial that is excused', () => {
-    const { outcome, why, evidence } = excused({ ...trialOf(runs.invariant), evidence: 'runs/1' });
+    const trial = { ...trialOf(runs.invariant), evidence: 'runs/1' };
+    const { outcome, why, evidence } = gradesWith(rubricOf(directed, random), directed, trial)[0]!.trials[0]!;
     assert.deepEqual([outcome, why, evidence], ['held', undefined, undefined]);
   });
 });
@@ -88,13 +111,15 @@ describe('a rubric that requires the state', () => {
 
   /** The grade of the rubric's first item. */
   function graded(rubric: Rubric, all: readonly Recorded[], language = 'en'): string {
-    const first = rubric.items[0]!;
-    const grade = gradeOfItem(
-      first,
-      all.map((run) => trialOf(run)),
-      all.length,
-    );
-    const { points, status, why = '' } = requireState(rubric, first, grade);
+    const [given, ...others] = rubric.items;
+    const first = given!.random === undefined ? given! : { ...given!, random: { runs: all.length } };
+    const {
+      points,
+      status,
+      why = '',
+    } = marked({ ...rubric, items: [first, ...others] }, ({ name }) =>
+      trialOf(all[Number(name.split(' ')[1] ?? 1) - 1]!),
+    )[0]!;
     return `${points} ${status} ${textIn(why, language)}`;
   }
 
@@ -133,6 +158,12 @@ describe('a rubric that requires the state', () => {
     ['keeps the reason of an item that failed', rubricOf(random), [runs.stale], /^0 failed linearizable/],
     ['spares an item that no invariant could cost', rubricOf(directed, random), [hidden], /^2 passed/],
     ['does not spare it without a later random item', rubricOf(directed), [hidden], /^0 failed/],
+    [
+      'does not spare it if that item cannot pay',
+      rubricOf(directed, { ...random, points: 0 }),
+      [hidden],
+      /^0 failed/,
+    ],
     ['does not spare a test about invariants', withInvariants, [hidden], /^0 failed/],
     ['spares that test for another model', { ...withInvariants, model: 'quorum' }, [hidden], /^2 passed/],
   ];
@@ -141,8 +172,8 @@ describe('a rubric that requires the state', () => {
 
   it('is withheld if the only trial may have ended between two samples', () => {
     const statuses = (['process', 'sim'] as const).map((runtime) => {
-      const grade = gradeOfItem(directed, [{ ...trialOf(showing()), runtime }], 1);
-      return requireState(rubricOf(directed), directed, grade).status;
+      const [grade] = marked(rubricOf(directed), () => ({ ...trialOf(showing()), runtime }));
+      return grade!.status;
     });
     assert.deepEqual(statuses, ['withheld', 'failed']);
   });

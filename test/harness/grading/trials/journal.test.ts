@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { GradedTrial, TrialOutcome } from '../../../../harness/contract/grading.ts';
@@ -27,7 +27,7 @@ describe('the grading journal', () => {
     first.close();
     appendFileSync(file, '{"key": "d", "tri');
     const second = new Journal(file);
-    const outcomes = ['a', 'b', 'c', 'd'].map((key) => second.lookup(key)?.outcome);
+    const outcomes = ['a', 'b', 'c', 'd'].map((key) => second.lookup('s', key)?.outcome);
     assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
     keep(second, 'd', 'held');
     second.close();
@@ -40,7 +40,7 @@ describe('the grading journal', () => {
     first.close();
     const second = new Journal(file);
     assert.deepEqual(
-      kinds.map((kind) => second.lookup(kind)?.outcome),
+      kinds.map((kind) => second.lookup('s', kind)?.outcome),
       [undefined, undefined, 'broken'],
     );
     second.close();
@@ -52,8 +52,39 @@ describe('the grading journal', () => {
     keep(first, 'f', 'violated', { isLate: true });
     first.close();
     const second = new Journal(file, { rerunFailed: true });
-    const outcomes = ['a', 'b', 'e', 'f'].map((key) => second.lookup(key)?.outcome);
+    const outcomes = ['a', 'b', 'e', 'f'].map((key) => second.lookup('s', key)?.outcome);
     assert.deepEqual(outcomes, ['held', 'violated', undefined, undefined]);
     second.close();
+  });
+
+  it('keeps the latest run of a trial, wherever its line is', () => {
+    const first = new Journal(file);
+    for (const outcome of ['vacuous', 'disturbed', 'held'] as const) keep(first, 'g', outcome);
+    first.close();
+    const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
+    writeFileSync(file, `${lines.toReversed().join('\n')}\n`);
+    const second = new Journal(file);
+    assert.equal(second.lookup('s', 'g')?.outcome, 'held');
+    second.close();
+  });
+
+  it("gives each student's own trials back from the journal of an earlier release", () => {
+    const lines = [
+      ['ana', 'vacuous'],
+      ['ana', 'held'],
+      ['bo', 'violated'],
+    ].map(([submission, outcome]) =>
+      JSON.stringify({
+        key: 'k',
+        submission,
+        item: 'i',
+        trial: { name: 't', outcome, repeat: '', seconds: 1 },
+      }),
+    );
+    writeFileSync(file, `${lines.join('\n')}\n`);
+    const journal = new Journal(file);
+    const outcomes = ['ana', 'bo', 'cy'].map((name) => journal.lookup(name, 'k')?.outcome);
+    assert.deepEqual(outcomes, ['held', 'violated', undefined]);
+    journal.close();
   });
 });

@@ -2,16 +2,14 @@
 import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ItemGrade, ToolName } from '../../../../harness/contract/grading.ts';
+import type { Doubt, GradedTrial, Rubric, ToolName } from '../../../../harness/contract/grading.ts';
+import { doubtsAbout } from '../../../../harness/grading/blame/doubts.ts';
 import { FailedProgram } from '../../../../harness/grading/blame/failedProgram.ts';
-import { withholdDoubtful } from '../../../../harness/grading/blame/lostPoints.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
-import {
-  blockedItem,
-  gradeOfItem,
-  unimplementedItem,
-} from '../../../../harness/grading/scoring/itemGrade.ts';
+import { unimplementedItem } from '../../../../harness/grading/scoring/itemGrade.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
+import { item } from '../items.ts';
+import { gradesFrom, neededRecords, paperOf } from '../scoring/marked.ts';
 
 const versions = { python: '3.11.2', node: '20.19.0', go: '1.19.8', java: '17.0.9', rust: '1.63.0' };
 
@@ -90,34 +88,51 @@ const failures: readonly (readonly [ToolName, source: string, printed: string, n
 
 describe('the points that a program lost', () => {
   const folder = temporaryFolder();
-  const item = (id: string) => ({ id, title: id, points: 1 });
-  const trial = { name: 'test', repeat: '', seconds: 0 };
-  const failed = gradeOfItem(item('failed'), [{ ...trial, outcome: 'violated', evidence: 'run' }], 1);
-  const blocked = blockedItem(item('blocked'), failed);
-  const absent = unimplementedItem(item('absent'), 'not offered');
-  const passed = gradeOfItem(item('passed'), [{ ...trial, outcome: 'held' }], 1);
+  const tests = ['write-and-read'];
+  const absent = item('absent', { tests });
   const items = [
-    failed,
-    blocked,
-    blockedItem(item('next'), blocked),
-    passed,
+    item('failed', { tests }),
+    item('blocked', { tests, requires: ['failed'] }),
+    item('next', { tests, requires: ['blocked'] }),
+    item('passed', { tests }),
     absent,
-    blockedItem(item('last'), absent),
+    item('last', { tests, requires: ['absent'] }),
   ];
+  const violation: GradedTrial = {
+    name: 'write-and-read',
+    outcome: 'violated',
+    evidence: 'run',
+    repeat: '',
+    seconds: 0,
+  };
+
+  /** Without their trials. */
+  function gradesWith(doubts: readonly Doubt[], toolchain: Rubric['toolchain'] = {}) {
+    const whole = paperOf({ title: '', items, toolchain });
+    const paper = {
+      ...whole,
+      plans: new Map(whole.plans).set(absent.id, unimplementedItem(absent, 'not offered')),
+    };
+    const records = neededRecords(paper, (id) =>
+      id.item === 'failed' ? { ...violation, doubts } : { doubts },
+    );
+    return gradesFrom(paper, records).map(({ trials: _, ...grade }) => grade);
+  }
+  const undoubted = gradesWith([]);
 
   function judged(
     name: ToolName,
     files: Readonly<Record<string, string>>,
     printed: string,
     { isStated = false, isSandboxed = true, version = versions[name] } = {},
-  ): readonly ItemGrade[] {
+  ): typeof undoubted {
     const out = mkdtempSync(join(folder(), 'out-'));
     writeFiles(out, { ...files, 'run/nodes/n2/stderr.log': printed });
     const program = new FailedProgram(out, { run: ['./start'] });
-    const programs = new Map([
-      [undefined, { program, tools: [{ name, version, description: '', isStated }] }],
-    ]);
-    return withholdDoubtful(items, { rubric: { title: '', items }, programs }, { out, isSandboxed });
+    // The trial may be from a grading whose rubric stated no version yet.
+    const tools = [{ name, version, description: '', isStated: false }];
+    const doubts = doubtsAbout(violation, { program, tools }, { out, isSandboxed });
+    return gradesWith(doubts, isStated ? { [name]: version.split('.', 2).join('.') } : {});
   }
 
   const rows = [
@@ -137,14 +152,14 @@ describe('the points that a program lost', () => {
   for (const { name, files, printed, needs } of rows)
     it(`${needs === undefined ? 'stay lost' : `await ${needs}`} with ${JSON.stringify([files, printed])}`, () => {
       assert.equal(judged(name, files, printed)[0]!.cause?.name, needs);
-      assert.deepEqual(judged(name, files, printed, { isStated: true }), items);
+      assert.deepEqual(judged(name, files, printed, { isStated: true }), undoubted);
     });
 
   it('stay lost on a version that has the feature', () => {
-    assert.deepEqual(judged('node', {}, badTypeScript, { version: '24.1.0' }), items);
+    assert.deepEqual(judged('node', {}, badTypeScript, { version: '24.1.0' }), undoubted);
     assert.deepEqual(
       judged('node', { 'a.js': 'union' }, 'a.union is not a function', { version: '22.0.0' }),
-      items,
+      undoubted,
     );
   });
 
@@ -156,6 +171,17 @@ describe('the points that a program lost', () => {
   it('are withheld for a rename between the mounts of a sandbox', () => {
     const printed = 'OSError: [Errno 18] Invalid cross-device link';
     assert.equal(judged('python', {}, printed)[0]!.cause?.kind, 'rename');
-    assert.deepEqual(judged('python', {}, printed, { isSandboxed: false }), items);
+    assert.deepEqual(judged('python', {}, printed, { isSandboxed: false }), undoubted);
+  });
+
+  it("stay lost for words about a rename that are the program's own", () => {
+    for (const line of ['files stay in the data folder, to avoid EXDEV', 'no invalid cross-device link here'])
+      assert.deepEqual(judged('python', { 'a.py': `print("${line}")` }, line), undoubted);
+  });
+
+  it('are withheld for a failed rename although the program knows of such errors', () => {
+    const files = { 'a.js': '// Mind EXDEV, the cross-device link.' };
+    const printed = "Error: EXDEV: cross-device link not permitted, rename '/tmp/a' -> 'a'";
+    assert.equal(judged('node', files, printed)[0]!.cause?.kind, 'rename');
   });
 });

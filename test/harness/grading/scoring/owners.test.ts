@@ -1,10 +1,16 @@
 import assert from 'node:assert/strict';
 import type { GradedTrial, ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
 import type { Symptom } from '../../../../harness/contract/symptom.ts';
+import { isShownBy } from '../../../../harness/directed/directedTest.ts';
+import { directedTestNamed } from '../../../../harness/directed/index.ts';
+import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
 import { unchargedLines } from '../../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
 import { item } from '../items.ts';
 import { gradeWith, recorded } from '../trials/givenResults.ts';
+import { symptoms as anomalies } from './examinations.ts';
+import { allRecords, marked, paperOf, statusesOf } from './marked.ts';
 
 /** By test. All others pass. */
 type Violations = Readonly<Record<string, readonly Symptom[]>>;
@@ -18,10 +24,6 @@ function graded(
     const symptoms = violations[task.options.test ?? ''];
     return symptoms === undefined ? recorded('correct')(task) : recorded('stale', { symptoms })(task);
   });
-}
-
-function statusesOf(grades: readonly ItemGrade[]): string {
-  return grades.map(({ status, blockedBy }) => (blockedBy ? `blocked by ${blockedBy}` : status)).join(', ');
 }
 
 const reads = item('reads', { tests: ['stale-read'] });
@@ -49,6 +51,24 @@ describe('a violation in a directed test', () => {
       [{ ...reads, options: { handoff: 'off' } }, majority],
       stale,
       'passed, failed',
+    ],
+    [
+      'stays if the owner has another guarantee',
+      [{ ...reads, guarantee: 'regular' }, majority],
+      stale,
+      'passed, failed',
+    ],
+    [
+      'passes over random runs that cannot pay',
+      [majority, { ...faults, id: 'practice', points: 0 }, faults],
+      stale,
+      'passed, passed, failed',
+    ],
+    [
+      'blocks what requires its owner',
+      [reads, { ...majority, requires: ['reads'] }],
+      stale,
+      'failed, blocked by reads',
     ],
     ['stays hidden', [reads, { ...majority, visibility: 'hidden' }], stale, 'passed, failed'],
     [
@@ -236,5 +256,63 @@ describe('a violation while the pace is measured', () => {
         grades.map(({ points }) => points),
         expected,
       );
+    });
+});
+
+describe('a violation in a test that kills nodes', () => {
+  const durable = item('durable', { tests: ['forgets-after-kill'] });
+  const restarts = item('restarts', { tests: ['followers-forget'] });
+  const statusesWith = (items: readonly RubricItem[], violations: Violations): string =>
+    statusesOf(
+      marked(
+        { title: 'Lab', items },
+        ({ name }) => violations[name] && { outcome: 'violated', symptoms: violations[name] },
+      ),
+    );
+
+  it('does not take the points for durability twice', () => {
+    const items = [durable, restarts, item('faults', { random: { crashesRequire: ['durable'] } })];
+    const stale: Violations = { 'followers-forget': ['stale-read'] };
+    assert.equal(statusesWith(items, stale), 'passed, passed, failed');
+    assert.equal(
+      statusesWith(items, { ...stale, 'forgets-after-kill': ['lost-write'] }),
+      'failed, passed, passed',
+    );
+  });
+
+  it('is put down to missing repair, even if that is tested by the random item and it is already lost', () => {
+    const items = [
+      majority,
+      durable,
+      item('faults', { tests: ['missed-while-away'], random: { crashesRequire: ['durable'] } }),
+    ];
+    const sendsOnce: Violations = { 'forgets-after-kill': ['diverged'], 'missed-while-away': ['diverged'] };
+    assert.equal(statusesWith(items, sendsOnce), 'passed, passed, failed');
+    assert.equal(statusesWith(items, { ...sendsOnce, ...stale }), 'passed, passed, failed');
+    assert.equal(statusesWith(items, { 'forgets-after-kill': ['diverged'] }), 'passed, failed, passed');
+  });
+});
+
+describe('each built-in rubric', () => {
+  for (const [model, rubric] of Object.entries(rubrics))
+    it(`has an owner for every symptom: ${model}`, () => {
+      const all = rubric.items.flatMap(({ tests = [] }) => tests).map((name) => directedTestNamed(name)!);
+      const paper = paperOf(rubric);
+      for (const symptom of anomalies) {
+        // The mistake also shows in the tests that own it. Where there is one copy, replicas that differ give stale reads.
+        const mistake = symptom === 'diverged' && model === 'raft' ? 'stale-read' : symptom;
+        const proofs = all.filter(({ owns }) => owns === mistake).map(({ name }) => name);
+        for (const { id, tests = [], random } of rubric.items) {
+          const test = tests.find((name) => !isShownBy(directedTestNamed(name)!, symptom));
+          if (test === undefined || random !== undefined || tests.some((name) => proofs.includes(name)))
+            continue;
+          const records = allRecords(paper, ({ name }) => {
+            if (name === test) return { outcome: 'violated', symptoms: [symptom] };
+            return proofs.includes(name) ? { outcome: 'violated', symptoms: [mistake] } : undefined;
+          });
+          const { owners } = findingsOf(paper, records).find(({ record }) => record.name === test)!;
+          assert.equal(owners.length, 1, `${symptom} in ${test} of ${id}`);
+        }
+      }
     });
 });

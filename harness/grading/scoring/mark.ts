@@ -1,0 +1,193 @@
+/**
+ * The marker: a pure function from a rubric and the trials so far to the grades, or to the trials that they still need.
+ * It keeps nothing between calls, and the order of the trials does not matter. These are the rules of marking.
+ *
+ * 1. A trial counts for the item under which it ran, unless its violation is wholly another item's.
+ * 2. A violation counts against the items that own it (owners.ts).
+ * 3. Once an item has proven the program unavailable, a later test that it did not complete is vacuous, not in doubt.
+ * 4. A lack of durability is paid for once: nothing that crashes nodes counts against an item whose `crashesRequire` failed.
+ * 5. An item is blocked if one that it requires has earned nothing.
+ * 6. Otherwise its policy turns what counts into points (itemGrade.ts), unless the state that it needs is missing (stateRules.ts).
+ * 7. A trial is needed as long as it can change those points, or prove who owns a violation.
+ * 8. What a program lost is withheld if one of those trials has a doubt about the machine. What it earned stands.
+ * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
+ */
+import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import { directedTestNamed } from '../../directed/index.ts';
+import { isReleaseOf } from '../toolchain/tools.ts';
+import { needsPace } from '../trials/plan.ts';
+import { blockedItem, failedPrerequisite, gradeOfItem, isDecided, withheldItem } from './itemGrade.ts';
+import { runningOrder } from './order.ts';
+import { findingsOf, isExcused, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
+import { trialNamesOf, type Marking, type NeededTrial, type Paper, type TrialRecord } from './paper.ts';
+import { blockersIn, isPaidFor, obscuredItem, provesUnavailable } from './reporting.ts';
+import { stateFault } from './stateRules.ts';
+
+/** What the items before it mean for an item. */
+interface Turn extends Pick<NeededTrial, 'crashes' | 'isUnavailable' | 'isUnlocked'> {
+  /** An item that it requires, and that has earned nothing. */
+  readonly failedPrerequisite: ItemGrade | undefined;
+}
+
+/** Where an item stands by rules 1 to 7. */
+interface Account {
+  readonly item: RubricItem;
+  readonly turn: Turn;
+  /** The names of the trials that it still needs. Until there are none, the grades below mean nothing. */
+  readonly missing: readonly string[];
+  readonly standing: ItemGrade;
+  /** What its own trials alone would earn. */
+  readonly alone: ItemGrade;
+}
+
+/** `records` are those of one submission. Every one that the paper plans counts, needed or not. */
+export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
+  const findings = findingsOf(paper, records);
+  const accounts: Account[] = [];
+  for (const item of runningOrder(paper.rubric))
+    accounts.push(accountOf(item, turnOf(item, accounts), paper, findings));
+  const needed = neededBy(accounts, paper, findings);
+  if (needed.length > 0) return { needed };
+  const { rubric } = paper;
+  const listed = rubric.items.map((item) => accounts.find((account) => account.item === item)!);
+  return { grades: listed.map((account) => gradeOf(account, listed, rubric, findings)) };
+}
+
+function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
+  const { program, requires = [], random } = item;
+  const closed = earlier.filter(({ missing }) => missing.length === 0);
+  const standings = closed.map(({ standing }) => standing);
+  // Only its own trials show that a program is not durable. Another item's violation does not.
+  const alone = closed
+    .filter((other) => random?.crashesRequire?.includes(other.item.id))
+    .map((other) => other.alone);
+  return {
+    failedPrerequisite: failedPrerequisite(item, standings),
+    isUnlocked: requires.every((id) =>
+      standings.some((other) => other.id === id && other.status === 'passed'),
+    ),
+    crashes: failedPrerequisite({ ...item, requires: random?.crashesRequire ?? [] }, alone) === undefined,
+    isUnavailable: closed.some((other) => other.item.program === program && provesUnavailable(other.alone)),
+  };
+}
+
+function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonly Finding[]): Account {
+  const plan = paper.plans.get(item.id)!;
+  const names = trialNamesOf(paper, item.id);
+  const own = findings.filter(({ source, record }) => source === item && isOwnTrial(record, turn));
+  const charges = findings
+    .filter(({ trial, owners }) => owners.includes(item) && (turn.crashes || !killsNodes(trial)))
+    .map(({ trial }): GradedTrial => ({ ...trial, isCharged: true }));
+  const entries = own.map((finding) => entryOf(finding, turn));
+  const runs = own.flatMap(({ record }, at) => [...record.runs.slice(0, -1), entries[at]!]);
+  const counted = [...entries, ...charges];
+  const planned = names.length + charges.length;
+
+  const isOpen = !isDecided(item, counted, planned);
+  const missing = names
+    .filter((name) => !own.some(({ record }) => record.name === name))
+    .filter((name) => isOpen || mayProveOwnership(item, name, findings));
+  const settled = 'status' in plan ? plan : undefined;
+  const account = { item, turn, missing, alone: settled ?? gradeOfItem(item, entries, names.length) };
+
+  if (settled?.status === 'broken') return { ...account, standing: settled };
+  if (turn.failedPrerequisite !== undefined)
+    return {
+      ...account,
+      missing: [],
+      standing: { ...blockedItem(item, turn.failedPrerequisite), trials: runs },
+    };
+  if (settled !== undefined && charges.length === 0) return { ...account, standing: settled };
+  const earned = gradeOfItem(item, counted, planned);
+  const fault = earned.points > 0 ? stateFault(paper.rubric, item, runs) : undefined;
+  return { ...account, standing: { ...earned, ...fault, trials: [...runs, ...charges] } };
+}
+
+/** A random run is one only if it crashed nodes as the item now demands. */
+function isOwnTrial({ name, isMeasurement, crashes }: TrialRecord, turn: Turn): boolean {
+  return !isMeasurement && (directedTestNamed(name) !== undefined || crashes === turn.crashes);
+}
+
+/** The entry of a trial under its own item, by rules 1 and 3. Its outcome is about that item's property. */
+function entryOf(finding: Finding, { isUnavailable }: Turn): GradedTrial {
+  const { trial } = finding;
+  if (isExcused(finding)) {
+    const { why: _, advice: __, evidence: ___, ...facts } = trial;
+    return { ...facts, outcome: 'held' };
+  }
+  if (isUnavailable && trial.isUnavailable === true && trial.outcome === 'undecided') {
+    const { isSetAside: _, cause: __, ...facts } = trial;
+    return { ...facts, outcome: 'vacuous' };
+  }
+  return trial;
+}
+
+/** In the order of the turns. A program's pace is measured just before the first trial that needs it. */
+function neededBy(
+  accounts: readonly Account[],
+  { rubric, paceTests }: Paper,
+  findings: readonly Finding[],
+): readonly NeededTrial[] {
+  const measured = findings.filter(({ record }) => record.isMeasurement).map(({ source }) => source);
+  let unmeasured = rubric.items.filter((item) => paceTests.has(item.id) && !measured.includes(item));
+  const needed: NeededTrial[] = [];
+  for (const { item, turn, missing } of accounts.filter((account) => account.missing.length > 0)) {
+    const { crashes, isUnlocked, isUnavailable } = turn;
+    const source = needsPace(item) ? unmeasured.find(({ program }) => program === item.program) : undefined;
+    if (source !== undefined) {
+      const name = paceTests.get(source.id)!;
+      needed.push({ item: source.id, name, isMeasurement: true, crashes: true, isUnlocked, isUnavailable });
+      unmeasured = unmeasured.filter((other) => other !== source);
+    }
+    for (const name of missing)
+      needed.push({ item: item.id, name, isMeasurement: false, crashes, isUnlocked, isUnavailable });
+  }
+  return needed;
+}
+
+/** Rules 8 and 9. `accounts` are in the rubric's order. */
+function gradeOf(
+  account: Account,
+  accounts: readonly Account[],
+  rubric: Rubric,
+  findings: readonly Finding[],
+): ItemGrade {
+  const { item, standing } = account;
+  const ofProgram = accounts.filter((other) => other.item.program === item.program);
+  const standings = ofProgram.map((other) => other.standing);
+  const uncharged = findings
+    .filter(({ source, record, owners }) => source === item && (record.isMeasurement || owners.length > 0))
+    .map(({ trial }) => trial)
+    .filter((trial) => trial.outcome === 'violated' && !isPaidFor(trial, standings, rubric));
+  const evidence = { trials: standing.trials, ...(uncharged.length > 0 && { uncharged }) };
+
+  const doubt = doubtAbout(account, accounts, rubric);
+  if (doubt !== undefined) return { ...withheldItem(item, doubt.why, doubt.cause), ...evidence };
+  const blocker = blockersIn(standings).get(standing);
+  return { ...(blocker === undefined ? standing : obscuredItem(item, standing, blocker)), ...evidence };
+}
+
+/** The toolchain or the sandbox can cause any failure, even a wrong response, and may show itself in only one of them. */
+function doubtAbout(
+  { item, standing }: Account,
+  accounts: readonly Account[],
+  rubric: Rubric,
+): Doubt | undefined {
+  if (standing.status === 'passed') return undefined;
+  if (standing.trials.length === 0) {
+    // An item that was lost without a trial owes nothing to the machine, unless the item that blocks it does.
+    const blocker = accounts.find((other) => other.item.id === standing.blockedBy);
+    return blocker && doubtAbout(blocker, accounts, rubric);
+  }
+  return accounts
+    .filter((other) => other.item.program === item.program && other.standing.status !== 'passed')
+    .flatMap((other) => other.standing.trials.flatMap(({ doubts = [] }) => doubts))
+    .find((doubt) => !isDismissed(doubt, rubric));
+}
+
+/** A program that fails on the versions that the rubric states is at fault. */
+function isDismissed({ tool }: Doubt, { toolchain = {} }: Rubric): boolean {
+  if (tool === undefined) return false;
+  const stated = toolchain[tool.name];
+  return stated !== undefined && isReleaseOf(tool.version, stated);
+}

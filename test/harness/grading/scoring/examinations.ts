@@ -1,0 +1,124 @@
+/** Random rubrics, with random results for their trials. */
+import fc from 'fast-check';
+import type { GradedTrial, Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
+import type { Symptom } from '../../../../harness/contract/symptom.ts';
+import { renameAcrossMounts } from '../../../../harness/grading/blame/causes.ts';
+import type { ResultOf } from './marked.ts';
+
+export type Result = Partial<GradedTrial>;
+
+export interface Examination {
+  readonly rubric: Rubric;
+  /** By `slotOf` a trial. All others hold. */
+  readonly results: Readonly<Record<string, Result>>;
+}
+
+export const paceTest = 'one-node-down';
+
+/** Each plays another part in the rules. */
+const tests = [
+  'write-and-read',
+  'stale-read',
+  'read-goes-back',
+  'failed-but-stored',
+  'late-node-leads',
+  'missed-while-away',
+  'no-majority',
+  'effect-before-cause',
+  'forgets-after-kill',
+  'followers-forget',
+  'leader-down',
+  'leader-away',
+  paceTest,
+];
+
+export const symptoms: readonly Symptom[] = [
+  'lost-write',
+  'stale-read',
+  'unstable-read',
+  'aborted-read',
+  'misordered-read',
+  'diverged',
+  'not-refused',
+  'wrong-result',
+];
+
+/** Mostly absent, so that items often share their settings. */
+const rarely = <T>(...values: readonly T[]): fc.Arbitrary<T | undefined> =>
+  fc.oneof({ weight: 5, arbitrary: fc.constant(undefined) }, fc.constantFrom(...values));
+
+export const violation: fc.Arbitrary<Result> = fc
+  .oneof(
+    {
+      weight: 4,
+      arbitrary: fc.constantFrom(...symptoms).map((symptom): Result => ({ symptoms: [symptom] })),
+    },
+    fc
+      .subarray<Symptom>([...symptoms, 'incomplete'], { maxLength: 2 })
+      .map((some): Result => ({ symptoms: some })),
+    fc.constantFrom<Result>(
+      { brokenInvariant: 'election-safety' },
+      { brokenInvariant: 'durable-log' },
+      { isUnavailable: true, symptoms: ['incomplete'] },
+    ),
+  )
+  .map((facts) => ({ ...facts, outcome: 'violated' }));
+
+const otherResult = fc.constantFrom<Result>(
+  { outcome: 'vacuous' },
+  { outcome: 'vacuous', isUnavailable: true },
+  { outcome: 'undecided', isUnavailable: true },
+  { outcome: 'undecided', isSetAside: true },
+  { outcome: 'disturbed' },
+  { outcome: 'violated', doubts: [renameAcrossMounts] },
+);
+
+const result: fc.Arbitrary<Result> = fc.oneof(
+  { weight: 10, arbitrary: fc.constant({}) },
+  { weight: 5, arbitrary: violation },
+  otherResult,
+);
+
+/** `earlier` are the ids that it may require. */
+export function itemNamed(id: string, earlier: readonly string[]): fc.Arbitrary<RubricItem> {
+  const some = fc.subarray([...earlier], { maxLength: Math.min(1, earlier.length) });
+  const directed = fc
+    .shuffledSubarray(tests, { minLength: 1, maxLength: 3 })
+    .map((names) => ({ tests: names }));
+  const random = some.map((crashesRequire) => ({ random: { crashesRequire } }));
+  const both = fc.tuple(directed, random).map(([one, other]) => ({ ...one, ...other }));
+  const settings = fc.record({
+    points: fc.constantFrom(5, 1, 20, 0),
+    policy: rarely<RubricItem['policy']>('proportional', { atLeast: 1 }),
+    visibility: rarely<RubricItem['visibility']>('hidden', 'after-due-date'),
+    guarantee: rarely<RubricItem['guarantee']>(undefined, 'regular'),
+    requires: fc.oneof(fc.constant(undefined), some),
+  });
+  return fc
+    .tuple(fc.oneof({ weight: 5, arbitrary: directed }, { weight: 2, arbitrary: random }, both), settings)
+    .map(([trials, rest]) => JSON.parse(JSON.stringify({ id, title: id, ...trials, ...rest })) as RubricItem);
+}
+
+export function slotsOf({ id, tests: names = [], random }: RubricItem): readonly string[] {
+  return [...names, ...(random ? ['seed 1'] : [])].map((name) => `${id}/${name}`);
+}
+
+export function resultsFor(slots: readonly string[]): fc.Arbitrary<Examination['results']> {
+  return fc.record(Object.fromEntries(slots.map((slot) => [slot, result])));
+}
+
+const ids = ['a', 'b', 'c', 'd', 'e'];
+
+export const examination: fc.Arbitrary<Examination> = fc
+  .integer({ min: 2, max: ids.length })
+  .chain((count) => fc.tuple(...ids.slice(0, count).map((id, at) => itemNamed(id, ids.slice(0, at)))))
+  .chain((items) =>
+    fc.record({
+      rubric: fc.constant({ title: 'Lab', items }),
+      results: resultsFor(['pace', ...items.flatMap(slotsOf)]),
+    }),
+  );
+
+export function resultIn(results: Examination['results']): ResultOf {
+  return ({ item, name, isMeasurement }) => results[isMeasurement ? 'pace' : `${item}/${name}`];
+}
