@@ -75,10 +75,8 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const plan = paper.plans.get(item.id)!;
   const names = trialNamesOf(paper, item.id);
   const own = findings.filter(({ source, record }) => source === item && isOwnTrial(record, turn));
-  const charges = findings
-    .filter(({ trial, owners }) => owners.includes(item) && (turn.crashes || !killsNodes(trial)))
-    .map(({ trial }): GradedTrial => ({ ...trial, isCharged: true }));
   const entries = own.map((finding) => entryOf(finding, turn));
+  const charges = chargesAgainst(item, turn, findings, entries);
   const runs = own.flatMap(({ record }, at) => [...record.runs.slice(0, -1), entries[at]!]);
   const counted = [...entries, ...charges];
   const planned = names.length + charges.length;
@@ -101,6 +99,19 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const earned = gradeOfItem(item, counted, planned);
   const fault = earned.points > 0 ? stateFault(paper.rubric, item, runs) : undefined;
   return { ...account, standing: { ...earned, ...fault, trials: [...runs, ...charges] } };
+}
+
+/** By rules 2 and 4. The measurement of the pace adds nothing to an item that another violation has refuted. */
+function chargesAgainst(
+  item: RubricItem,
+  { crashes }: Turn,
+  findings: readonly Finding[],
+  entries: readonly GradedTrial[],
+): readonly GradedTrial[] {
+  const owned = findings.filter(({ trial, owners }) => owners.includes(item) && (crashes || !killsNodes(trial)));
+  const ofTests = owned.filter(({ record }) => !record.isMeasurement);
+  const isRefuted = ofTests.length > 0 || entries.some(({ outcome }) => outcome === 'violated');
+  return (isRefuted ? ofTests : owned).map(({ trial }) => ({ ...trial, isCharged: true }));
 }
 
 /** A random run is one only if it crashed nodes as the item now demands. */

@@ -22,8 +22,12 @@ export interface Finding {
   readonly owners: readonly RubricItem[];
 }
 
-/** What an item can own. `outage`: a request was not served while the pace was measured. */
-type Breach = Symptom | 'invariant' | 'outage';
+/**
+ * What an item can own.
+ * - `outage`: a request was not served while the pace was measured;
+ * - `lag`: replicas `diverged` in a test about losing writes, so the write has survived at one of them.
+ */
+type Breach = Symptom | 'invariant' | 'outage' | 'lag';
 
 /** A program that fails this test may go wrong in any way after a restart. */
 export const restartTest = 'forgets-after-kill';
@@ -118,7 +122,10 @@ function foreignBreachesIn({ source, record, trial }: Finding): readonly Breach[
     return test.invariants?.some((name) => name === brokenInvariant) === true ? [] : ['invariant'];
   if (record.isMeasurement && isUnavailable === true) return ['outage'];
   const symptoms = anomaliesIn(trial);
-  return symptoms.some((symptom) => isShownBy(test, symptom) || owns(source, symptom)) ? [] : symptoms;
+  if (symptoms.some((symptom) => isShownBy(test, symptom) || owns(source, symptom))) return [];
+  return symptoms.map((symptom) =>
+    symptom === 'diverged' && isShownBy(test, 'lost-write') ? 'lag' : symptom,
+  );
 }
 
 /** The best claim comes first. Later items with random runs claim what no directed test does. */
@@ -132,11 +139,17 @@ function claimantsOf(
   const later = source.random === undefined ? items.slice(items.indexOf(source) + 1) : [];
   const catchAlls = later.filter(({ random }) => random !== undefined);
   if (breach === 'invariant') return catchAlls;
-  const mistakes = ambiguous.get(breach);
-  if (mistakes === undefined) return [...items.filter((item) => owns(item, breach)), ...catchAlls];
+  const symptom = breach === 'lag' ? 'diverged' : breach;
+  const mistakes = ambiguous.get(symptom);
+  if (mistakes === undefined) return [...items.filter((item) => owns(item, symptom)), ...catchAlls];
   const proven = mistakes.flatMap((mistake) => items.filter((item) => proves(item, mistake, findings)));
   // Without such a proof, replicas differ by how they merge, which is what their tests are about.
-  return breach === 'diverged' ? proven : [...proven, ...catchAlls];
+  if (breach === 'diverged') return proven;
+  // If the tests of repair pass, a replica lags because of the restart. A cluster of two has no such tests.
+  const isTested = items.some(
+    (item) => canPay(item, source, breach) && mistakes.some((mistake) => owns(item, mistake)),
+  );
+  return breach === 'lag' && isTested ? proven : [...proven, ...catchAlls];
 }
 
 /** Whether the violation is sure to cost the item, was seen under its settings, and discloses no hidden test there. */

@@ -60,7 +60,10 @@ function symptomsOfResponses(
     return ['misordered-read'];
   const kinds = [...violated.values()].flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
   const mayBeLag = kinds.includes('diverged') && kinds.every((kind) => anomaliesOfLag.includes(kind));
-  return mayBeLag ? divergenceSymptoms(history) : ['wrong-result'];
+  if (!mayBeLag) return ['wrong-result'];
+  const symptoms = divergenceSymptoms(history);
+  // A test about losing writes has its answer even if the nodes shared nothing.
+  return looksAgain(test) ? symptoms.filter((symptom) => symptom !== 'incomplete') : symptoms;
 }
 
 interface Reading {

@@ -291,6 +291,13 @@ describe('a violation in a test that kills nodes', () => {
     assert.equal(statusesWith(items, { ...sendsOnce, ...stale }), 'passed, passed, failed');
     assert.equal(statusesWith(items, { 'forgets-after-kill': ['diverged'] }), 'passed, failed, passed');
   });
+
+  it('goes to random runs if the write has survived, and no item tests repair', () => {
+    const causes = item('causes', { tests: ['effect-before-cause'] });
+    const items = [causes, durable, item('faults', { random: { crashesRequire: ['durable'] } })];
+    assert.equal(statusesWith(items, { 'forgets-after-kill': ['diverged'] }), 'passed, passed, failed');
+    assert.equal(statusesWith(items, { 'effect-before-cause': ['diverged'] }), 'failed, passed, passed');
+  });
 });
 
 describe('each built-in rubric', () => {
