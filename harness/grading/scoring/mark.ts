@@ -108,7 +108,9 @@ function chargesAgainst(
   findings: readonly Finding[],
   entries: readonly GradedTrial[],
 ): readonly GradedTrial[] {
-  const owned = findings.filter(({ trial, owners }) => owners.includes(item) && (crashes || !killsNodes(trial)));
+  const owned = findings.filter(
+    ({ trial, owners }) => owners.includes(item) && (crashes || !killsNodes(trial)),
+  );
   const ofTests = owned.filter(({ record }) => !record.isMeasurement);
   const isRefuted = ofTests.length > 0 || entries.some(({ outcome }) => outcome === 'violated');
   return (isRefuted ? ofTests : owned).map(({ trial }) => ({ ...trial, isCharged: true }));
