@@ -33,6 +33,8 @@ export interface LogFact {
   readonly committed: number;
 }
 
+export type Logged = Fact & { readonly log: LogFact };
+
 /** Longer than an update takes, even if it syncs a file. */
 const apartNs = 50e6;
 /** How long a change may take to reach the disk. A real machine can stall. */

@@ -1,17 +1,18 @@
 /**
  * Raft's invariants on logs, as far as samples of their terms prove them.
  *
- * They depend on the index of each entry, which is wrong if a program has compacted its log without saying so. Such a
- * log stays shorter than the commit index, whereas one that has lost entries gets them again. So a finding counts only
- * if the logs in it have matched their commit indexes since, and no log is short at the end, or if the indexes are known.
+ * They depend on the index of each entry, so a finding counts only if the indexes in it are confirmed (alignments.ts).
  */
 import type { NodeId } from '../../base/ids.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
-import type { Fact, LogFact } from './facts.ts';
+import type { Fact, LogFact, Logged } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 import type { Terms } from './terms.ts';
 
-type Logged = Fact & { readonly log: LogFact };
+export interface CommittedPrefix {
+  readonly terms: Terms;
+  readonly fact: Fact;
+}
 
 /** Where the entries of a term start in some log, and how far they reach. */
 interface Start {
@@ -22,56 +23,33 @@ interface Start {
   readonly fact: Fact;
 }
 
-interface Alignment {
-  highestCommitted: number;
-  /** When the log last ended at the commit index. */
-  matchedNs: number;
-  /** It has been shorter than the commit index since. */
-  isShort: boolean;
-}
-
 /** A correct program has one start for each term. */
 const startsMax = 8;
 
 export class LogCheck implements Check {
   private readonly seen = new Set<InvariantName>();
   private readonly found = new Findings();
-  private readonly alignments = new Map<NodeId, Alignment>();
+  private highestCommitted = 0;
   private readonly latest = new Map<NodeId, Logged>();
   private readonly starts = new Map<number, Start[]>();
   /** Each node's longest committed prefix. */
-  private readonly prefixes = new Map<NodeId, { readonly terms: Terms; readonly fact: Fact }>();
+  private readonly prefixes = new Map<NodeId, CommittedPrefix>();
   /** By term: the last entry that a node in that term considered committed, and the first log of its leader. */
   private readonly commits = new Map<number, { index: number; term: number; fact: Fact }>();
   private readonly leaders = new Map<number, Logged>();
-  private readonly areIndexesKnown: boolean;
+  private readonly isConfirmed: (fact: Fact) => boolean;
 
-  constructor(areIndexesKnown: boolean) {
-    this.areIndexesKnown = areIndexesKnown;
+  constructor(isConfirmed: (fact: Fact) => boolean) {
+    this.isConfirmed = isConfirmed;
   }
 
   get checked(): ReadonlySet<InvariantName> {
-    if (this.endsShort) return new Set();
     const hasLaterLeader = Math.max(...this.leaders.keys()) > Math.min(...this.commits.keys());
     return hasLaterLeader ? new Set([...this.seen, 'leader-completeness']) : this.seen;
   }
 
-  /** Some log was shorter than its commit index at the end, as after a compaction. */
-  get endsShort(): boolean {
-    return !this.areIndexesKnown && [...this.alignments.values()].some(({ isShort }) => isShort);
-  }
-
-  /** Takes every fact, even those that are no longer checked. */
-  align({ node, timeNs, log }: Fact): void {
-    if (log === undefined) return;
-    const { end, committed } = log;
-    const alignment = this.alignments.get(node) ?? { highestCommitted: 0, matchedNs: -1, isShort: false };
-    this.alignments.set(node, alignment);
-    alignment.highestCommitted = Math.max(alignment.highestCommitted, committed);
-    if (end < committed) alignment.isShort = true;
-    // A leader under load is rarely seen with every entry committed.
-    else if (committed > 0 && committed === alignment.highestCommitted && end <= committed + 1)
-      Object.assign(alignment, { matchedNs: timeNs, isShort: false });
+  get confirmedPrefixes(): readonly CommittedPrefix[] {
+    return [...this.prefixes.values()].filter(({ fact }) => this.isConfirmed(fact));
   }
 
   add(given: Fact, stored: Fact | undefined): void {
@@ -80,6 +58,7 @@ export class LogCheck implements Check {
     const { node, life, log } = fact;
     const before = this.latest.get(node);
     this.latest.set(node, fact);
+    this.highestCommitted = Math.max(this.highestCommitted, log.committed);
     this.seen.add('monotonic-commit');
     if (log.end < log.committed)
       this.found.add(
@@ -101,11 +80,7 @@ export class LogCheck implements Check {
   }
 
   findings(): readonly Finding[] {
-    if (this.areIndexesKnown) return this.suspicions();
-    if (this.endsShort) return [];
-    const isAligned = ({ node, timeNs }: Fact): boolean =>
-      (this.alignments.get(node)?.matchedNs ?? -1) >= timeNs;
-    return this.suspicions().filter(({ facts }) => facts.every(isAligned));
+    return this.suspicions().filter(({ facts }) => facts.every(this.isConfirmed));
   }
 
   /** The findings, if every index is right. */
@@ -127,10 +102,7 @@ export class LogCheck implements Check {
 
   /** A leader that had replaced lost entries would also have brought the restarted node's commit index up to date. */
   private isUnrepaired(before: Logged, { log: { committed } }: Logged): boolean {
-    const isBehind = [...this.alignments.values()].some(
-      ({ highestCommitted }) => committed < highestCommitted,
-    );
-    return isBehind && committed <= before.log.committed;
+    return committed < this.highestCommitted && committed <= before.log.committed;
   }
 
   /** A later leader may have overwritten any entry that was not committed. */

@@ -6,11 +6,13 @@ import type { NodeId } from '../../base/ids.ts';
 import { withCoded } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { RaftReading, StateSource } from '../../contract/state.ts';
+import { Alignments } from './alignments.ts';
 import { ElectionCheck } from './electionCheck.ts';
-import { NodeFacts } from './facts.ts';
+import { NodeFacts, type Fact } from './facts.ts';
 import { invariantNames } from './finding.ts';
 import { LogCheck } from './logCheck.ts';
 import { paperReadings, read, readingsOf, type Reading, type Shown } from './readings.ts';
+import { ShortLogCheck } from './shortLogCheck.ts';
 import { Terms } from './terms.ts';
 
 export type RaftSample = RaftReading & Pick<Shown, 'node' | 'life' | 'askedNs' | 'timeNs' | 'isAtomic'>;
@@ -19,7 +21,7 @@ export interface RaftVerdict {
   /** The earliest violation. */
   readonly failure: InternalFailure | null;
   readonly invariants: readonly string[];
-  /** Logs were not checked, because one ended before its commit index. */
+  /** Some logs were checked only in part, because one ended before its commit index. */
   readonly mayBeCompacted: boolean;
   /** A commit index decreased without a restart. Raft's formal specification allows that. */
   readonly commitWentBack: boolean;
@@ -85,19 +87,26 @@ export class RaftCheck {
 
   private outcomeUnder(reading: Reading): Outcome {
     const nodes = new Map<NodeId, NodeFacts>();
-    const elections = new ElectionCheck();
-    const logs = new LogCheck(this.isExact);
+    const alignments = new Alignments();
+    const checkable: (readonly [fact: Fact, stored: Fact | undefined])[] = [];
     for (const [at, sample] of this.samples.entries()) {
       const facts = nodes.get(sample.node) ?? new NodeFacts(this.isExact);
       nodes.set(sample.node, facts);
       const fact = facts.add(read(sample, reading));
       if (fact === undefined) continue;
-      logs.align(fact);
-      if (at >= this.checkable) continue;
-      elections.add(fact, facts.stored);
-      logs.add(fact, facts.stored);
+      if (!this.isExact) alignments.add(fact);
+      if (at < this.checkable) checkable.push([fact, facts.stored]);
     }
-    const checks = [elections, logs];
+    const doubtful = alignments.doubtfulNodes();
+    const elections = new ElectionCheck();
+    const logs = new LogCheck((fact) => this.isExact || alignments.confirms(fact));
+    const shortLogs = new ShortLogCheck(() => logs.confirmedPrefixes);
+    for (const [fact, stored] of checkable) {
+      elections.add(fact, stored);
+      if (doubtful.has(fact.node)) shortLogs.add(fact);
+      else logs.add(fact, stored);
+    }
+    const checks = [elections, logs, shortLogs];
     const failures = checks
       .flatMap((check) => check.findings())
       .flatMap(({ kind, facts, explanation }) =>
@@ -108,7 +117,7 @@ export class RaftCheck {
       failures: failures.sort((one, other) => one.timeNs - other.timeNs),
       broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),
       invariants: invariantNames.filter((name) => checked.includes(name)),
-      mayBeCompacted: logs.endsShort,
+      mayBeCompacted: doubtful.size > 0,
       commitWentBack: [...nodes.values()].some(({ commitWentBack }) => commitWentBack),
       reading,
     };

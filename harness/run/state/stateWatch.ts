@@ -175,11 +175,14 @@ function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
 }
 
 function remarksOn(
-  { mayBeCompacted, commitWentBack, failure, reading }: RaftVerdict,
+  { mayBeCompacted, commitWentBack, failure, invariants, reading }: RaftVerdict,
   name: Phrase,
 ): Phrase[] {
   const remarks: Phrase[] = [];
-  if (mayBeCompacted) remarks.push(message('log-compacted', { name }));
+  if (mayBeCompacted && failure === null)
+    remarks.push(
+      message(invariants.includes('log-matching') ? 'some-logs-compacted' : 'log-compacted', { name }),
+    );
   if (commitWentBack) remarks.push(message('commit-decreased', { name }));
   if (failure !== null && (reading.commitOffset !== 0 || reading.logOffset !== 0))
     remarks.push(

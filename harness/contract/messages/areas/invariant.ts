@@ -46,6 +46,18 @@ export const invariantMessages = {
     es: ({ node, committed, end }) =>
       `${node} ha confirmado la entrada ${committed}, pero su log termina en el índice ${end}`,
   }),
+  'short-without-snapshot': entry<Texts<'node' | 'committed' | 'end' | 'otherNode'>>({
+    en: ({ node, committed, end, otherNode }) =>
+      `${node} has committed entry ${committed}, but its log ends at index ${end}. No snapshot explains that, because its terms fit no later part of ${otherNode}'s log`,
+    es: ({ node, committed, end, otherNode }) =>
+      `${node} ha confirmado la entrada ${committed}, pero su log termina en el índice ${end}. Ninguna instantánea lo explica, porque sus términos no encajan en ninguna parte posterior del log de ${otherNode}`,
+  }),
+  'own-term-lost': entry<Texts<'node' | 'term' | 'lastTerm'>>({
+    en: ({ node, term, lastTerm }) =>
+      `${node} lost its entries of term ${term} while in that term: its log then ended with one of term ${lastTerm}`,
+    es: ({ node, term, lastTerm }) =>
+      `${node} perdió sus entradas del término ${term} estando en ese término: después, su log terminaba con una del término ${lastTerm}`,
+  }),
   'raft-leader-overwrote': entry<Texts<'node' | 'term' | 'index'>>({
     en: ({ node, term, index }) =>
       `${node}, leader of term ${term}, overwrote or deleted its log entry at index ${index}`,

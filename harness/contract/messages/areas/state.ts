@@ -114,6 +114,12 @@ export const stateMessages = {
     es: ({ name }) =>
       `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit. Tras una instantánea, indica el índice de su primera entrada en "logFrom"`,
   }),
+  'some-logs-compacted': entry<Texts<'name'>>({
+    en: ({ name }) =>
+      `the invariants on logs were checked only at some nodes, because a "log" from ${name} ended before its commit index. After a snapshot, give the index of its first entry as "logFrom"`,
+    es: ({ name }) =>
+      `los invariantes de los logs solo se comprobaron en algunos nodos, porque un "log" de ${name} terminaba antes de su índice de commit. Tras una instantánea, indica el índice de su primera entrada en "logFrom"`,
+  }),
   'record-incomplete': entry({
     en: () =>
       "the invariants were checked on every change only until a node's record was full. Several shorter runs check more",

@@ -304,7 +304,39 @@ describe('the limits of what samples prove', () => {
     ],
     'a truncation, if nothing is ever committed': [[leader(1, 2, logOf(0, 2, 2)), leader(1, 2, logOf(0, 2))]],
     'a truncation in the last sample': [[truncates[0]!, leader(1, 2, logOf(1, 1))], 'at index 2'],
-    'a truncation, if another log ends short': [[...truncates, ...later, follower(4, 9, logOf(20, 9))]],
+    'a truncation, if another log ends short': [
+      [...truncates, ...later, follower(4, 9, logOf(20, 9))],
+      'at index 4',
+    ],
+    'a truncation, if its own log ends short': [[...truncates, ...later, follower(1, 9, logOf(21, 9))]],
+    'a short log that is the start of the others': [
+      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1))],
+      "n3 has committed entry 5, but its log ends at index 1. No snapshot .* of n1's log",
+    ],
+    'a short log that lacks the end of its last term': [
+      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1, 1, 2))],
+      'ends at index 3',
+    ],
+    'a short log that is the end of the others': [
+      [...healed(3, 1, 1, 2, 2, 2), follower(3, 3, logOf(5, 1, 2, 2, 2))],
+    ],
+    'a short log with one term, like the others': [[...healed(1, 1, 1, 1, 1), follower(3, 1, logOf(4, 1))]],
+    'a short log without a committed entry': [[...healed(4, 1, 2, 2, 2), follower(3, 4, logOf(4, 3, 3))]],
+    'an empty log after a commit': [[...healed(2, 1, 2), follower(3, 2, logOf(2))]],
+    'logs of which only the first entries are shown': [
+      [
+        follower(1, 2, logOf(3, 1, 1, 2)),
+        follower(2, 2, logOf(3, 1, 1, 2)),
+        follower(2, 2, logOf(6, 1, 1, 2)),
+      ],
+    ],
+    'a short log that loses its current term': [
+      [follower(3, 2, logOf(28, 1, 2, 2)), follower(3, 2, logOf(28, 1))],
+      'n3 lost its entries of term 2 while in that term',
+    ],
+    'a short log whose last term a later leader overwrites': [
+      [follower(3, 2, logOf(28, 1, 2, 2)), follower(3, 3, logOf(28, 1, 1))],
+    ],
     'a truncation, beside a node that committed nothing': [
       [...truncates, ...later, follower(4, 9, logOf(0))],
       'at index 4',
