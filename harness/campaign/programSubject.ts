@@ -1,5 +1,5 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
-import { joined, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { distinct, joined, phraseOf, withCoded } from '../contract/messages/index.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
 import { runPaths } from '../store/runFolder.ts';
@@ -98,7 +98,10 @@ async function requireWorking(
     throw new ProgramError(
       withCoded({
         kind: 'start',
-        explanation: joined([phraseOf(failure, failure.explanation), ...warnings, ...caveats], '\n  '),
+        explanation: joined(
+          [phraseOf(failure, failure.explanation), ...distinct([...warnings, ...caveats])],
+          '\n  ',
+        ),
         failure: { ending: { kind: 'unknown' }, output: failure.explanation },
       }),
     );

@@ -97,7 +97,7 @@ export async function execute(
     const interrupted = driven.interrupted && abandoned === undefined;
     const ofNodes = invariantCheck?.findings(startedNs);
     const ofLinks = await linkWatch?.stop();
-    const ended = { run, system, history, interrupted, durationMs, ofNodes, ofLinks, printedBy: output.by };
+    const ended = { run, system, history, interrupted, durationMs, ofNodes, ofLinks, output };
     const recorded = await recordedOf(plan, ended);
     writes.attempt(() => writer.close());
     writes.attempt(() => folder.writeStates(recorded.sampled?.states ?? []));

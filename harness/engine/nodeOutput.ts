@@ -6,7 +6,9 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeFiles, PrintedLines } from '../../reports/data/view.ts';
 import { orElse } from '../base/orElse.ts';
+import type { Phrase } from '../contract/messages/index.ts';
 import { textBefore } from '../runtime/process/tailOf.ts';
+import { uncaughtIn, uncaughtWarnings } from '../text/uncaught.ts';
 
 const streams = ['stdout', 'stderr'] as const;
 /** Output up to this long after the requested time is included. */
@@ -16,6 +18,8 @@ const linesMax = 20;
 const bytesMax = 8 * 1024;
 /** Enough for a traceback, and for the access log that follows it until a test ends. */
 const tailBytesMax = 64 * 1024;
+/** How much of a node's stderr is searched for exceptions. */
+const searchedBytesMax = 4 * 2 ** 20;
 
 interface SizeSample {
   readonly timeNs: number;
@@ -49,6 +53,14 @@ export class NodeOutput {
     const [stdout, stderr] = streams.map((stream) => this.lastLines(this.fileOf(node, stream), timeNs));
     return stdout?.length || stderr?.length ? { stdout: stdout ?? [], stderr: stderr ?? [] } : undefined;
   };
+
+  /** Lists the exceptions that ended a thread or a callback of some node. */
+  exceptionWarnings(): readonly Phrase[] {
+    const printed = foldersIn(this.folder).map((node) =>
+      textBefore(this.fileOf(node, 'stderr'), searchedBytesMax, searchedBytesMax),
+    );
+    return uncaughtWarnings(printed.flatMap(uncaughtIn));
+  }
 
   private fileOf(node: string, stream: string): string {
     return join(this.folder, node, `${stream}.log`);

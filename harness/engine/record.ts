@@ -5,11 +5,12 @@ import type { BypassObservations } from '../contract/evidence.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { InvariantFindings, StateFindings } from '../contract/state.ts';
-import { failureWarnings, type PrintedBy } from '../results/failureWarnings.ts';
+import { failureWarnings } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { Runner } from '../run/runner.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import type { RunningSystem } from '../targets/systemUnderTest.ts';
+import type { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 
 /** A run on real processes that has just ended. Its system is still up. */
@@ -21,7 +22,7 @@ interface EndedRun {
   readonly durationMs: number;
   /** What the nodes' own record of their state shows. */
   readonly ofNodes?: InvariantFindings | undefined;
-  readonly printedBy?: PrintedBy;
+  readonly output?: NodeOutput;
   readonly ofLinks?: BypassObservations | undefined;
 }
 
@@ -31,7 +32,7 @@ export interface RecordedOnProcesses extends Recorded {
 
 export async function recordedOf(
   { target, config, workload, profile, defaultFaults }: Plan,
-  { run, system, history, interrupted, durationMs, ofNodes, printedBy, ofLinks }: EndedRun,
+  { run, system, history, interrupted, durationMs, ofNodes, output, ofLinks }: EndedRun,
 ): Promise<RecordedOnProcesses> {
   const view = run.view(durationMs * nsPerMs);
   const systemWarnings = (await system.warnings?.()) ?? [];
@@ -59,7 +60,8 @@ export async function recordedOf(
       ...(target.warnings?.(config) ?? []),
       ...phrasesOf(view, view.warnings),
       ...systemWarnings,
-      ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), printedBy),
+      ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output?.by),
+      ...(output?.exceptionWarnings() ?? []),
       ...unreadWarnings(history, profile),
     ],
   };

@@ -134,7 +134,7 @@ export class ProgramSimulator {
       .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
     const { calls } = simulation;
-    const result = { ...ended, statements: executed.finish(), calls, ...(isNative && { isNative }) };
+    const result = { ...withNotes(ended, executed), calls, ...(isNative && { isNative }) };
     if (simulation.isOver) return withSamples(result, setup);
     const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
     return { ...result, abandoned, ...(exceedsCallLimit(simulation, setup) && { isOverCallLimit: true }) };
@@ -192,6 +192,14 @@ function samplerOf(
   const ask = isAtomic ? transport.inspect : client?.ask;
   const processes = all.filter(({ node }) => states.nodes().includes(node));
   return ask && new StateSampler({ simulation, processes, request, ask, isAtomic });
+}
+
+/** A run's report shows its warnings, and a campaign's summary its caveats. */
+function withNotes(result: Simulated, executed: Executed): Simulated {
+  const { warnings = [], caveats = [] } = result;
+  const statements = executed.finish();
+  const noted = executed.warnings;
+  return { ...result, statements, warnings: [...warnings, ...noted], caveats: [...caveats, ...noted] };
 }
 
 /** A broken invariant is known only at the end of the run. */

@@ -44,7 +44,8 @@ export function guestOf(
   const uncaught: Guest['uncaught'] = (error, origin) => {
     try {
       const isHandled = origin === 'unhandledRejection' && process.emit(origin, error);
-      if (!isHandled && !process.emit('uncaughtException', error, origin)) crash(error);
+      if (isHandled || process.emit('uncaughtException', error, origin)) tracer.uncaught(error);
+      else crash(error);
     } catch (fromHandler) {
       crash(fromHandler);
     }

@@ -16,6 +16,7 @@ import { Kernel } from './kernel/kernel.ts';
 import { SI, signals } from './kernel/signals.ts';
 import { ThreadScheduler } from './kernel/threadScheduler.ts';
 import { LastWords } from './lastWords.ts';
+import { PrintedExceptions } from './printedExceptions.ts';
 import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped, type Start } from './spawn.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
@@ -43,6 +44,7 @@ export class NativeGuest implements Guest {
   private readonly alarm: Alarm;
   private readonly stdin = new PipeReader();
   private readonly lastWords = new LastWords();
+  private readonly exceptions = new PrintedExceptions((note) => this.machine.note(note));
   private isTerminating = false;
   private hasEnded = false;
 
@@ -98,6 +100,7 @@ export class NativeGuest implements Guest {
   ended(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
+    this.exceptions.scan();
     this.kernel.shutDown();
     this.kernel.page.release();
     releaseCpu();
@@ -180,7 +183,10 @@ export class NativeGuest implements Guest {
     const decoder = new StringDecoder();
     return new Output((bytes) => {
       const text = decoder.write(bytes);
-      if (stream === 'stderr') this.lastWords.add(text);
+      if (stream === 'stderr') {
+        this.lastWords.add(text);
+        this.exceptions.add(text);
+      }
       if (this.machine.isRead(stream)) this.machine.write(stream, text);
     });
   }

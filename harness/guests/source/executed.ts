@@ -1,13 +1,16 @@
 /** Collects the guests' notes of one run. It keeps only what refers to lines that exist in the program's own files. */
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { FileStatements, Place } from '../../contract/source.ts';
 import type { SourceRecorder } from '../../simulator/sourceTrace.ts';
 import { StatementTally } from '../../simulator/statements.ts';
+import { uncaughtWarnings, type Uncaught } from '../../text/uncaught.ts';
 import { framesMax, isSourceNote, type Frame } from './notes.ts';
 import type { OwnFiles } from './ownFiles.ts';
 
 const nameLengthMax = 80;
 /** In all files of all nodes. */
 const statementsMax = 500_000;
+const uncaughtMax = 100;
 
 export class Executed {
   private readonly files: OwnFiles;
@@ -15,6 +18,7 @@ export class Executed {
   private readonly tally = new StatementTally();
   /** What the latest life of a node has run of a file. */
   private readonly latest = new Map<string, FileStatements>();
+  private readonly uncaught = new Map<string, Uncaught>();
   private statementsLeft = statementsMax;
 
   constructor(files: OwnFiles, recorder: SourceRecorder | undefined) {
@@ -29,6 +33,8 @@ export class Executed {
         return this.load(node, note[1], note[2]);
       case 'ran':
         return this.update(node, note[1], note[2]);
+      case 'uncaught':
+        return this.addUncaught(note[1], note[2], note[3]);
       case 'site':
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
       default: {
@@ -48,6 +54,17 @@ export class Executed {
     this.recorder?.quote((places) => this.files.excerptsOf(places));
     for (const statements of this.latest.values()) this.tally.add(statements);
     return this.tally.all();
+  }
+
+  get warnings(): readonly Phrase[] {
+    return uncaughtWarnings([...this.uncaught.values()]);
+  }
+
+  private addUncaught(error: string, frames: readonly Frame[], elsewhere: string): void {
+    const [own] = this.placesOf(frames);
+    const foreign = /^[\w$.-]+:\d+$/.test(elsewhere) ? elsewhere : '';
+    const place = own === undefined ? foreign : `${own.file}:${own.line}`;
+    if (this.uncaught.size < uncaughtMax) this.uncaught.set(`${error} ${place}`, { error, place });
   }
 
   /** Each life starts again with nothing run. */

@@ -7,6 +7,8 @@ export type Frame = readonly [path: string, line: number, name: string];
 export type SourceNote =
   | readonly ['site', calls: readonly Frame[], before: readonly Frame[]]
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
+  /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
+  | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string]
   | readonly ['statements', path: string, lines: readonly number[]]
   | readonly ['ran', path: string, ran: string];
 
@@ -15,13 +17,15 @@ export const framesMax = 10;
 
 export function isSourceNote(note: unknown): note is SourceNote {
   if (!Array.isArray(note)) return false;
-  const [kind, first, second] = note as unknown[];
+  const [kind, first, second, third] = note as unknown[];
   switch (kind) {
     case 'site':
       return areFrames(first) && areFrames(second);
     case 'caught':
     case 'crashed':
       return isName(first) && areFrames(second);
+    case 'uncaught':
+      return isName(first) && areFrames(second) && isName(third);
     case 'statements':
       return isName(first) && Array.isArray(second) && second.every(isLine);
     case 'ran':

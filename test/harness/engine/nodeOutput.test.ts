@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { NodeOutput } from '../../../harness/engine/nodeOutput.ts';
 
 describe('node output', () => {
@@ -14,6 +15,16 @@ describe('node output', () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   const print = (text: string): void => appendFileSync(join(folder, 'n1', 'stdout.log'), text);
+
+  it('lists an exception that ended a thread, however much followed it', () => {
+    const report =
+      'Exception in thread T:\nTraceback (most recent call last):\n  File "node.py", line 3, in f\nKeyError: 1\n';
+    writeFileSync(join(folder, 'n1', 'stderr.log'), report + 'served\n'.repeat(20_000));
+    assert.match(
+      new NodeOutput(folder).exceptionWarnings().map(inEnglish).join(),
+      /^an uncaught KeyError at node.py:3 /,
+    );
+  });
 
   it('returns the lines printed up to a given time', () => {
     const printed = new NodeOutput(folder);

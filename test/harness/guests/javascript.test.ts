@@ -13,6 +13,7 @@ import { runInNewContext } from 'node:vm';
 import { nodeId } from '../../../harness/base/ids.ts';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { SharedObjects } from '../../../harness/guests/javascript/sharedObjects.ts';
 import { SocketTransport } from '../../../harness/guests/sockets/socketTransport.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
@@ -27,6 +28,7 @@ interface Observed {
   readonly printed: string;
   readonly failure: string | undefined;
   readonly hash: unknown;
+  readonly warnings: readonly string[];
 }
 
 /** Runs one node for each script. Their own ports never open, so the run ends after `readyMs`. */
@@ -55,12 +57,12 @@ async function simulated(
     trace,
   };
   const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
-  const { failure, hash } = await simulator.simulate(config, nodes, setup);
+  const { failure, hash, warnings = [] } = await simulator.simulate(config, nodes, setup);
   const printed = trace
     .recorded()
     .logs.map(({ text }) => text)
     .join('');
-  return { printed, failure: failure?.explanation, hash };
+  return { printed, failure: failure?.explanation, hash, warnings: warnings.map(inEnglish) };
 }
 
 async function printedInSimulator(...scripts: string[]): Promise<string> {
@@ -361,4 +363,14 @@ describe('a JavaScript guest', () => {
       const script = written('rejected.js', source);
       await assert.rejects(simulated([script]), { name: 'Unsupported', message: feature });
     });
+});
+
+describe('a JavaScript program that outlives its errors', () => {
+  it('gets one warning for each type and line', async () => {
+    const { warnings } = await simulated(['survivor.mjs']);
+    assert.deepEqual(
+      warnings.map((text) => /uncaught (.*) ended/.exec(text)?.[1]),
+      ['RangeError at survivor.mjs:5', 'SyntaxError at survivor.mjs:4'],
+    );
+  });
 });

@@ -98,6 +98,12 @@ export const warningMessages = {
     en: ({ count }) => `${count} times`,
     es: ({ count }) => `${count} veces`,
   }),
+  'uncaught-exception': entry<Texts<'error' | 'place'>>({
+    en: ({ error, place }) =>
+      `an uncaught ${error}${place === '' ? '' : ` at ${place}`} ended a thread or a callback of a node`,
+    es: ({ error, place }) =>
+      `un ${error} sin capturar${place === '' ? '' : ` en ${place}`} terminó un hilo o un callback de un nodo`,
+  }),
   'node-printed': entry<Texts<'node' | 'output'>>({
     en: ({ node, output }) => `${node} printed: ${output}`,
     es: ({ node, output }) => `${node} escribió: ${output}`,

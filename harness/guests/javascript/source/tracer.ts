@@ -97,11 +97,14 @@ export class Tracer {
   }
 
   crashed(name: string, stack: string): void {
-    if (!this.machine.tracesLines) return;
-    const frames = [...stack.matchAll(framePattern)].map(([, line, column]) =>
-      this.code.frameAt(Number(line), Number(column)),
-    );
-    this.machine.note(['crashed', name, frames.filter((frame) => frame !== undefined)]);
+    if (this.machine.tracesLines) this.machine.note(['crashed', name, this.framesIn(stack)]);
+  }
+
+  /** The program's own listener has kept the process alive. */
+  uncaught(error: unknown): void {
+    const { name, stack } = orElse(() => nameAndStackOf(error), { name: undefined, stack: undefined });
+    const frames = typeof stack === 'string' ? this.framesIn(stack).slice(0, framesMax) : [];
+    this.machine.note(['uncaught', typeof name === 'string' ? name : typeof error, frames, '']);
   }
 
   /** Reports the statements that ran. */
@@ -111,6 +114,12 @@ export class Tracer {
       this.machine.note(['statements', path, ids.map((id) => this.code.lineOf(id))]);
       this.machine.note(['ran', path, ids.map((id) => this.marks[id]).join('')]);
     }
+  }
+
+  private framesIn(stack: string): readonly Frame[] {
+    return [...stack.matchAll(framePattern)]
+      .map(([, line, column]) => this.code.frameAt(Number(line), Number(column)))
+      .filter((frame) => frame !== undefined);
   }
 
   private define(name: string, value: unknown): void {
@@ -176,6 +185,12 @@ export class Tracer {
       return frame === undefined ? [] : [{ frame, functionLine }];
     });
   }
+}
+
+/** Anything can be thrown, and a getter may throw in turn. */
+function nameAndStackOf(error: unknown): { readonly name?: unknown; readonly stack?: unknown } {
+  const { name, stack } = error as Error;
+  return { name, stack };
 }
 
 function callSites(): readonly NodeJS.CallSite[] {

@@ -48,6 +48,10 @@ def note_crash(error: BaseException) -> None:
         host.emit("note", ["crashed", type(error).__name__, sites.frames_of(_raised_at(error))])
 
 
+def is_failed_call(error: BaseException) -> bool:
+    return any(map(_is_failure, (error, error.__cause__, error.__context__)))
+
+
 def _on_except() -> None:
     if sites.is_on:
         _note_caught(sys._getframe(1), sys.exc_info()[1])
@@ -55,7 +59,7 @@ def _on_except() -> None:
 
 def _note_caught(frame: FrameType, error: BaseException | None) -> None:
     handler = sites.frames_of([(frame.f_code, frame.f_lineno)])
-    if error is None or not handler or not any(map(_is_failure, (error, error.__cause__, error.__context__))):
+    if error is None or not handler or not is_failed_call(error):
         return
     places = _raised_at(error)
     # A server that times out in `accept` has called nobody.

@@ -93,6 +93,8 @@ _timers: list[tuple[int, int, Strand, int]] = []
 _idle: list[_Carrier] = []
 _steps = 0
 
+# They run between strands, so they must not wait.
+before_step_ends: list[Callable[[], None]] = []
 current = main = Strand(None)
 main.carrier = _Carrier(is_started=True)
 # A woken thread must not take the GIL before its predecessor has gone to sleep.
@@ -223,6 +225,8 @@ def _next_step() -> None:
     if _steps % STEPS_PER_THREAD_COUNT == 1 and watchdog.count_threads() > _Carrier.count:
         host.end_life("unsupported", "C code that starts a thread")
     statements.report()
+    for look in before_step_ends:
+        look()
     now_us, wall_offset_us, events = host.end_step(_timers[0][0] if _timers else None)
     for kind, *details in events:
         host.handlers[kind](*details)

@@ -11,7 +11,7 @@ import traceback
 import weakref
 from typing import Any, Callable
 
-from . import kernel, preemption, sites
+from . import kernel, preemption, sites, uncaught
 from .patching import replace, replace_existing
 from .refusals import refusing
 
@@ -49,6 +49,7 @@ def _start(thread: Any) -> None:
         except BaseException as error:
             own_frames = error.__traceback__ and error.__traceback__.tb_next
             error.__traceback__ = own_frames
+            uncaught.note(error)
             with contextlib.suppress(BaseException):
                 threading.excepthook(threading.ExceptHookArgs([type(error), error, own_frames, thread]))
         finally:
@@ -94,7 +95,8 @@ def _start_new_thread(function: Callable[..., object], args: Any, kwargs: Any = 
             function(*args, **(kwargs or {}))
         except SystemExit:
             pass
-        except BaseException:
+        except BaseException as error:
+            uncaught.note(error)
             print(f"Exception ignored in thread started by: {function!r}", file=sys.stderr)
             traceback.print_exc()
 

@@ -41,6 +41,37 @@ describe('a failing Python program', function () {
     assert.match(outcome.stderr, /^Exception in thread Thread-1[^]*node.py", line 2[^]*ZeroDivisionError/);
   });
 
+  it('gets one warning for each type and line of an exception that nothing catches', async () => {
+    const [outcome] = await simulatedSource(`import _thread, asyncio, sys, threading, time
+from concurrent.futures import ThreadPoolExecutor
+def fail(kind): raise kind()
+async def fail_later(kind): raise kind()
+for _ in range(2): threading.Thread(target=fail, args=[KeyError]).start()
+threading.Thread(target=lambda: {}[1]).start()
+threading.Thread(target=sys.exit).start()
+threading.Timer(0.1, fail, [IndexError]).start()
+_thread.start_new_thread(fail, (TypeError,))
+pool = ThreadPoolExecutor()
+pool.submit(fail, ValueError)
+pool.submit(fail, ConnectionRefusedError)
+pool.submit(fail, NameError).exception()
+async def main():
+    asyncio.get_running_loop().call_soon(fail, EOFError)
+    asyncio.create_task(fail_later(OSError))
+    kept = asyncio.create_task(fail_later(AttributeError))
+    await asyncio.gather(fail_later(NameError), return_exceptions=True)
+    asyncio.create_task(asyncio.sleep(9)).cancel()
+    for _ in range(100): await asyncio.sleep(1)
+asyncio.run(main())`);
+    const listed = outcome!.warnings.map((text) => /uncaught (.*) ended/.exec(text)?.[1]);
+    const ofFail = ['EOFError', 'IndexError', 'KeyError', 'TypeError', 'ValueError'].map(
+      (kind) => `${kind} at node.py:3`,
+    );
+    const others = ['AttributeError at node.py:4', 'OSError at node.py:4', 'KeyError at node.py:6'];
+    assert.deepEqual(new Set(listed), new Set([...ofFail, ...others]));
+    assert.equal(listed.length, 8);
+  });
+
   it('is not started if it does not compile', async () => {
     await assert.rejects(
       failureOf('\nprint(('),

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
+import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../../../harness/contract/results.ts';
 import { closeForkServers } from '../../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../../harness/guests/simulateProgram.ts';
@@ -25,6 +26,7 @@ export interface Outcome {
   readonly stderr: string;
   readonly failure: InternalFailure | null;
   readonly hash: string;
+  readonly warnings: readonly string[];
 }
 
 const node = nodeId(1);
@@ -69,14 +71,24 @@ export async function simulated(program: Program, seeds: readonly number[] = [1]
       const personality = { ...quietPersonality, preempts: seed % 3 === 0 };
       const setup = { run: { on: () => [] }, personality, limitMs: 1000, trace };
       const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
-      const { failure, hash } = await simulator.simulate(config, [node], {
+      const {
+        failure,
+        hash,
+        warnings = [],
+      } = await simulator.simulate(config, [node], {
         ...setup,
         prng: createPrng(seed),
       });
       const { logs } = trace.recorded();
       const textOf = (name: string): string =>
         logs.flatMap(({ stream, text }) => (stream === name ? [text] : [])).join('');
-      outcomes.push({ stdout: textOf('stdout'), stderr: textOf('stderr'), failure, hash });
+      outcomes.push({
+        stdout: textOf('stdout'),
+        stderr: textOf('stderr'),
+        failure,
+        hash,
+        warnings: warnings.map(inEnglish),
+      });
     }
   } finally {
     await closeForkServers();

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import Executor
 from typing import Any, NoReturn
 
+from .. import uncaught
 from ..refusals import refuse
 from . import _wire
 from ._serving import BaseServer, Context, Exchange, ServerState
@@ -76,6 +77,7 @@ def _outcome(exchange: Exchange, handler: RpcMethodHandler) -> tuple[StatusCode,
         except Exception as error:
             details = f"Exception calling application: {error}"
             if not exchange.is_aborted:
+                uncaught.note(error)
                 _LOGGER.exception(details)
             return StatusCode.UNKNOWN, details, None
         message = _wire.converted(response, handler.response_serializer, "Failed to serialize response!")

@@ -10,6 +10,8 @@ import time
 from collections import deque
 from collections.abc import Callable
 
+from .. import uncaught
+
 # Guards all state of this package. One is enough, because a simulated write never blocks.
 LOCK = threading.RLock()
 
@@ -82,7 +84,8 @@ class Callbacks:
         while True:
             try:
                 self._queue[0]()
-            except Exception:
+            except Exception as error:
+                uncaught.note(error)
                 logging.getLogger("grpc").exception("Exception in callback")
             with LOCK:
                 self._queue.popleft()

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import Executor
 from typing import Any, Generic, NoReturn, TypeVar
 
+from ... import uncaught
 from .. import _server, _wire
 from .._serving import BaseServer, Context, Exchange, ServerState
 from .._settings import GivenOptions
@@ -76,6 +77,7 @@ async def _handle(exchange: Exchange, handler: RpcMethodHandler, pool: Executor 
         exchange.respond(failure.code, failure.details)
     except Exception as error:
         if not exchange.is_aborted:
+            uncaught.note(error)
             logging.getLogger("grpc._cython.cygrpc").exception(
                 "Unexpected [%s] raised by servicer method [%s]", type(error).__name__, exchange.path
             )

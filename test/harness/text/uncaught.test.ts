@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
+import { uncaughtIn, uncaughtWarnings } from '../../../harness/text/uncaught.ts';
+
+const traceback = (error: string, line = 12): string => `Traceback (most recent call last):
+  File "/usr/lib/python3.11/threading.py", line 1038, in _bootstrap_inner
+    self.run()
+  File "/home/ana/node.py", line ${line}, in beat
+    send(peer)
+  File "/usr/lib/python3/dist-packages/requests/api.py", line 59, in request
+    raise error
+${error}
+`;
+const thread = 'Exception in thread Thread-1 (beat):\n';
+const handler = "Exception occurred during processing of request from ('127.0.0.1', 5)\n";
+
+describe('the uncaught exceptions in what a node printed', () => {
+  const rows: Record<string, readonly [output: string, ...expected: string[]]> = {
+    "a Python thread's": [thread + traceback("KeyError: 'x'"), 'KeyError node.py:12'],
+    'the last of a chain': [
+      `${thread}${traceback('OSError: 1')}\nDuring handling of the above exception, another exception occurred:\n\n${traceback('requests.exceptions.Timeout', 14)}`,
+      'Timeout node.py:14',
+    ],
+    "a task's": [
+      `ERROR:asyncio:Task exception was never retrieved\nfuture: <Task finished>\n${traceback('TypeError: a')}`,
+      'TypeError node.py:12',
+    ],
+    "a handler's": [handler + traceback('IndexError: 3'), 'IndexError node.py:12'],
+    'one between lines of a log': [
+      thread + traceback('KeyError: 1').replace('    self.run()\n', '    self.run()\nINFO: served\n'),
+      'KeyError node.py:12',
+    ],
+    'none for a client that hung up': [handler + traceback('BrokenPipeError: [Errno 32]')],
+    'none that the program caught': [traceback('KeyError: 1')],
+    'none that is cut short': [thread + traceback('')],
+    "a Java thread's": [
+      'Exception in thread "pool-1" java.lang.IllegalStateException: no\n\tat java.base/java.util.List.get(List.java:3)\n\tat kv.Node.run(Node.java:40)\n',
+      'IllegalStateException Node.java:40',
+    ],
+    "a Rust thread's": [
+      "thread '<unnamed>' panicked at src/raft.rs:7:5:\nthread 'tokio' panicked at 'no', src/log.rs:9:1\n",
+      'panic raft.rs:7',
+      'panic log.rs:9',
+    ],
+    "a Go handler's": [
+      '2025/01/01 http: panic serving 127.0.0.1:5: no\nnet/http.(*conn).serve.func1()\n\t/go/src/net/http/server.go:1850 +0xbf\npanic({0x1})\n\t/go/src/runtime/panic.go:890 +0x262\nmain.vote()\n\t/app/main.go:31 +0x27\n',
+      'panic main.go:31',
+    ],
+    'none of a main thread': [
+      'Exception in thread "main" java.lang.Error\nthread \'main\' panicked at src/main.rs:1:1:\n',
+    ],
+  };
+  for (const [name, [output, ...expected]] of Object.entries(rows))
+    it(`are ${name}`, () => {
+      assert.deepEqual(
+        uncaughtIn(output).map(({ error, place }) => `${error} ${place}`),
+        expected,
+      );
+    });
+
+  it('are listed once for each type and line', () => {
+    const output = [traceback('KeyError: 1'), traceback('KeyError: 2'), traceback('KeyError: 1', 20)];
+    assert.deepEqual(uncaughtWarnings(uncaughtIn(thread + output.join(thread))).map(inEnglish), [
+      'an uncaught KeyError at node.py:12 ended a thread or a callback of a node',
+      'an uncaught KeyError at node.py:20 ended a thread or a callback of a node',
+    ]);
+  });
+});
