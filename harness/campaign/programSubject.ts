@@ -83,7 +83,11 @@ async function requireWorking(
   const { target } = campaign;
   const profiles = [...campaign.profiles, ...timedProfiles].filter((one) => timedProfiles.includes(one));
   const settings = { ...campaign.settings, ...firstRun };
-  const plan = { ...planTrial({ target, profiles, settings }, 0), personality: quietPersonality };
+  const plan = {
+    ...planTrial({ target, profiles, settings }, 0),
+    personality: quietPersonality,
+    awaitsCatchUp: false,
+  };
   const setup = runSetupOf(plan);
   const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
   const {

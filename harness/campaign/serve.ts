@@ -169,7 +169,8 @@ export async function shrinkRun<Model extends System>(
 ): Promise<Scenario> {
   const { campaign } = subject;
   const ownCheckers = ownCheckersOf(plan);
-  const wanted = signatureOf(trialOf(plan, original), original.history, ownCheckers);
+  const trial = trialOf(plan, original);
+  const wanted = signatureOf(trial, original.history, ownCheckers);
   const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
     const planned = planScenario(campaign, scenario);
     const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
@@ -186,7 +187,9 @@ export async function shrinkRun<Model extends System>(
   const isStall = wanted === stallKind;
   const scripted = {
     ...scenarioOf(original.history),
-    ...(isStall && !plan.script && { demandsProgress: true }),
+    ...(endsInEpilogue(trial, original)
+      ? { demandsCatchUp: true }
+      : isStall && !plan.script && { demandsProgress: true }),
   };
   if (campaign.test !== undefined) return scripted;
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
@@ -194,6 +197,12 @@ export async function shrinkRun<Model extends System>(
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
   const failing = { scenario, history: original.history, failedNs: original.failure?.timeNs };
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
+}
+
+/** Whether what is wrong with a seed happened while it waited for nodes to catch up. */
+function endsInEpilogue({ kind, isAbandoned }: Trial, { failure, epilogueFromNs }: Simulated): boolean {
+  if (epilogueFromNs === undefined) return false;
+  return isAbandoned === true || (failure?.kind === kind && failure.timeNs >= epilogueFromNs);
 }
 
 /** A smaller run may reach code that needs the native guest. The failure that was found without it stands. */

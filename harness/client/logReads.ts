@@ -14,6 +14,14 @@ const leader = nodeId(1);
 const noRouteStatuses: ReadonlySet<number> = new Set([404, 405, 501]);
 const notLeaderStatuses: ReadonlySet<number> = new Set([403, 421]);
 
+interface Read {
+  readonly node: NodeId;
+  readonly key: string;
+  /** A write of the key had succeeded when the read was sent. */
+  readonly isAcknowledged: boolean;
+  readonly isOfOwnCopy: boolean | undefined;
+}
+
 /** Follows the requests of one run. */
 export class LogReads {
   private readonly logOf: (node: NodeId) => string;
@@ -24,19 +32,19 @@ export class LogReads {
   /** `/leer` has succeeded, so its 404 means that the key is missing. */
   private hasRoute = false;
 
-  /** `logOf` is empty for a node without a log. Unless `followersServe`, only the first node's log is read. */
+  /** `logOf` is empty for a node without a log. Unless `followersServe`, clients read only the first node's log. */
   constructor(logOf: (node: NodeId) => string, followersServe: boolean) {
     this.logOf = logOf;
     this.followersServe = followersServe;
   }
 
   /** Call it as a request is sent. The result turns the request's outcome into the one to record. */
-  onRequest(node: NodeId, { path, body }: WireRequest): (outcome: WireOutcome) => WireOutcome {
+  onRequest(node: NodeId, { path, body, isOfOwnCopy }: WireRequest): (outcome: WireOutcome) => WireOutcome {
     if (path === '/escribir') return (outcome) => this.afterWrite(node, Object.keys(fieldsOf(body)), outcome);
     if (!path.startsWith(readPrefix)) return (outcome) => outcome;
     const key = decodeURIComponent(path.slice(readPrefix.length));
     const isAcknowledged = this.acknowledgedKeys.has(key);
-    return (outcome) => this.afterRead(node, key, isAcknowledged, outcome);
+    return (outcome) => this.afterRead({ node, key, isAcknowledged, isOfOwnCopy }, outcome);
   }
 
   private afterWrite(node: NodeId, keys: readonly string[], outcome: WireOutcome): WireOutcome {
@@ -48,18 +56,26 @@ export class LogReads {
     return outcome;
   }
 
-  private afterRead(node: NodeId, key: string, isAcknowledged: boolean, outcome: WireOutcome): WireOutcome {
+  private afterRead({ node, key, isAcknowledged, isOfOwnCopy }: Read, outcome: WireOutcome): WireOutcome {
     if (outcome.kind !== 'answer') return outcome;
     this.hasRoute ||= successStatuses.has(outcome.status);
     const mayLackRoute = !this.hasRoute && noRouteStatuses.has(outcome.status);
-    const isRefused = this.followersServe && notLeaderStatuses.has(outcome.status);
+    const readsAnyLog = this.followersServe || (isOfOwnCopy === true && this.logsLikeLeader(node, key));
+    const isRefused = readsAnyLog && notLeaderStatuses.has(outcome.status);
     if (!this.hasLog || !(mayLackRoute || isRefused)) return outcome;
-    if (!this.followersServe && node !== leader)
+    if (!readsAnyLog && node !== leader)
       return { kind: 'answer', status: 403, body: { error: "only the leader's log is read", leader } };
     // A route that has not succeeded yet may be hiding a first write that is logged, but not confirmed.
     const valor = isAcknowledged ? lastValueIn(this.logOf(node), key) : undefined;
     if (valor === undefined) return { kind: 'answer', status: 404, body: { error: 'key not found' } };
     return { kind: 'answer', status: 200, body: { valor } };
+  }
+
+  /** Whether the node's log would show the key. A follower may log in another format, and a snapshot may have replaced the line. */
+  private logsLikeLeader(node: NodeId, key: string): boolean {
+    if (lastValueIn(this.logOf(leader), key) === undefined) return false;
+    const log = this.logOf(node);
+    return log === '' || [...this.acknowledgedKeys].some((one) => lastValueIn(log, one) !== undefined);
   }
 }
 

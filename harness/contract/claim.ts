@@ -13,6 +13,8 @@ export interface Claim extends Coded {
   readonly sessions?: Sessions;
   /** How soon replicas converge after writes stop. Absent if reads return the same result at every node. */
   readonly converges?: ConvergenceTiming;
+  /** Once the faults are over, every member gets every committed write, whether or not it serves reads. */
+  readonly catchesUp?: true;
   /** A node's responses always reflect the writes that it has acknowledged, whatever the state of other nodes. */
   readonly showsOwn?: true;
   /**

@@ -102,6 +102,8 @@ export interface InternalFailure extends Coded {
   readonly node: string;
   readonly timeNs: number;
   readonly explanation: string;
+  /** Set for a stall in which writes succeed, but `node` does not catch up. */
+  readonly isLeftBehind?: true;
 }
 
 /**

@@ -236,6 +236,8 @@ export interface Run {
   readonly followUpsMs?: number;
   /** True while it sends requests that the nodes need not understand. A node that exits then is not at fault. */
   readonly isProbing?: boolean;
+  /** True once it only waits for nodes to catch up. Unless that fails, nothing that happens from then on is part of the run. */
+  readonly isInEpilogue?: boolean;
   /** Set if it will be judged. */
   readonly observed?: RunObservations;
   /** Set if it takes samples of the nodes' state. */

@@ -17,6 +17,8 @@ export interface StateSource {
   readonly isExact?: true;
   /** Set if the nodes may compact a log. Returns undefined for a state that does not show that. */
   readonly logExtent?: (state: Json, raft: RaftState | undefined) => LogExtent | undefined;
+  /** The commit index, for a replicated log that is not Raft's. */
+  readonly commitOf?: (state: Json) => number | undefined;
   /** Set if the system implements Raft. */
   readonly raft?: {
     read(state: Json): RaftReading;

@@ -12,6 +12,8 @@ export interface NodeView {
   /** False also if its state does not tell. */
   readonly isLeader: boolean;
   readonly term: number;
+  /** Its commit index, in the program's own numbers. */
+  readonly commit?: number | undefined;
   readonly log?: LogExtent | undefined;
   /** Its state on one line. */
   readonly describe: () => string;

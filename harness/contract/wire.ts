@@ -14,6 +14,8 @@ export interface WireRequest {
   readonly path: string;
   /** `<client>/<n>`. All attempts of an operation carry the same id. */
   readonly requestId?: string;
+  /** A read that asks what the node itself holds, so that a follower's log file may answer it. The mark is not sent. */
+  readonly isOfOwnCopy?: true;
   readonly body?: Json;
 }
 

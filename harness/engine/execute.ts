@@ -5,6 +5,7 @@ import type { Recorded } from '../contract/recorded.ts';
 import type { Problem } from '../contract/results.ts';
 import type { RunView } from '../contract/runView.ts';
 import { onlySampledVariable } from '../contract/state.ts';
+import { claimsToSurviveAll } from '../faults/survival.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
 import type { Runner } from '../run/runner.ts';
 import type { RunFolder } from '../store/runFolder.ts';
@@ -67,7 +68,7 @@ export async function execute(
   try {
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
-    const run = runnerOf(plan, { sampling: 'polled', overtimeMs: overtimeMaxMs });
+    const run = runnerOf(withCatchUp(plan, isGraded), { sampling: 'polled', overtimeMs: overtimeMaxMs });
     const preflight = target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     let nextViewNs = 0;
@@ -129,6 +130,11 @@ class FolderWrites {
       this.onError();
     }
   }
+}
+
+/** On real processes, waiting for nodes to catch up can only add a warning, which no mark depends on. */
+function withCatchUp(plan: Plan, isGraded: boolean): Plan {
+  return { ...plan, awaitsCatchUp: !isGraded && plan.config.test === undefined && claimsToSurviveAll(plan) };
 }
 
 /** What a run that is still going on has recorded. */

@@ -29,7 +29,7 @@ function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number
 
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
-  { target, config, model, workload, profile, hasLiteralFaults = false, stalls, script }: Plan,
+  { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp, script }: Plan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
 ): Runner {
   const { state } = target;
@@ -41,6 +41,7 @@ export function runnerOf(
     state,
     hasLiteralFaults,
     stalls,
+    awaitsCatchUp,
     ...target.runnerOptions?.(config),
     ...clients,
   };

@@ -42,6 +42,8 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   /** See `RunnerOptions`. */
   readonly hasLiteralFaults?: boolean;
   readonly stalls?: StallSearch | undefined;
+  /** As in `RunnerOptions`. */
+  readonly awaitsCatchUp?: boolean | undefined;
   /** Set if rounds drive the run, instead of the schedule. */
   readonly script?: RoundsScript;
 }

@@ -18,6 +18,11 @@ export function claimsToSurvive({ config, model }: Claimant, fault: string): boo
   return isCoveredBy(faultsOf(...maelstromSurvives(config.maelstrom.isDurable === true)), fault);
 }
 
+/** Whether the system has to recover from the run's faults. */
+export function claimsToSurviveAll(run: Claimant & { readonly config: Pick<RunConfig, 'faults'> }): boolean {
+  return run.config.faults.every((fault) => claimsToSurvive(run, fault));
+}
+
 /** What a Maelstrom program claims to survive. */
 export function maelstromSurvives(isDurable: boolean): readonly FaultKind[] {
   return ['partitions', 'poor-links', 'pauses', ...(isDurable ? (['crashes'] as const) : [])];

@@ -13,6 +13,7 @@ import type { Next } from './director.ts';
 import type { ProgressCheck, StallSearch } from './progress/progressCheck.ts';
 import type { RunTimings } from './runnerOptions.ts';
 import type { RuntimePort } from './runtimePort.ts';
+import type { Waits } from './waits.ts';
 
 /** A run whose faults are healed and whose final reads are over. */
 export interface FinishedRun {
@@ -21,6 +22,8 @@ export interface FinishedRun {
   readonly requests: BackgroundRequests;
   readonly progress: ProgressCheck;
   readonly stalls: StallSearch | undefined;
+  /** How long to wait for every node to catch up. 0 if that is not demanded. */
+  readonly catchUpMs: number;
   readonly workload: Workload;
   readonly profile: ApiProfile;
   readonly roster: Roster;
@@ -55,6 +58,8 @@ export interface Step {
   onExited?(node: NodeId, why: string): void;
   /** See `Run`. */
   readonly isProbing?: true;
+  /** See `Run`. */
+  readonly isEpilogue?: true;
 }
 
 /** Is resumed whenever the step that it yielded is over. */
@@ -62,4 +67,14 @@ export type FollowUp = (run: FinishedRun) => Iterable<Step>;
 
 export function pauseUntil(endNs: number): Step {
   return { endNs, dispatch: () => ({ untilNs: null }) };
+}
+
+export function scriptStep(script: Waits<unknown>, endNs: number): Step {
+  return {
+    endNs,
+    dispatch() {
+      const next = script.next();
+      return next.done === true ? 'done' : next.value;
+    },
+  };
 }

@@ -7,6 +7,7 @@ import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { Next } from './director.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
+import { catchUp } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { replicaReads } from './replicaReads.ts';
@@ -15,7 +16,14 @@ import { recoveryWriteMs, type RunTimings } from './runnerOptions.ts';
 import { viewProbe } from './viewProbe.ts';
 
 /** The writes come last, because they could repair what the reads should show. */
-const followUps: readonly FollowUp[] = [lateWrites, replicaReads, recoveryWrite, finalDemand, viewProbe];
+const followUps: readonly FollowUp[] = [
+  lateWrites,
+  replicaReads,
+  recoveryWrite,
+  finalDemand,
+  viewProbe,
+  catchUp,
+];
 
 /** The longest that all of them can take. `behindProxy` is the timing of replicas that may be read directly. */
 export function followUpsMs(timings: RunTimings, behindProxy: ConvergenceTiming | undefined): number {
@@ -36,6 +44,10 @@ export class FollowUps {
 
   get isProbing(): boolean {
     return this.step?.isProbing === true;
+  }
+
+  get isInEpilogue(): boolean {
+    return this.step?.isEpilogue === true;
   }
 
   dispatch(nowNs: number): Next {

@@ -38,6 +38,7 @@ import { firstWriteOf } from './firstWrite.ts';
 import { FollowUps, followUpsMs } from './followUps.ts';
 import { writeOrderOf } from './lossChecker.ts';
 import { Overtime } from './overtime.ts';
+import { catchUpMs } from './progress/catchUp.ts';
 import { ProgressCheck } from './progress/progressCheck.ts';
 import { probeOf, Recovery } from './recovery.ts';
 import { RouteCheck } from './routeCheck.ts';
@@ -54,6 +55,7 @@ export class Runner implements Run {
   readonly states: StateWatch | undefined;
   readonly watcher: Run['watcher'];
   private readonly progress: ProgressCheck;
+  private readonly catchUpMs: number;
   private readonly statePolls: StatePolls | undefined;
   private readonly options: RunnerOptions;
   private readonly config: RunConfig;
@@ -107,8 +109,8 @@ export class Runner implements Run {
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
     this.firstWrite = this.progress.observing(firstWrite);
     this.watcher = options.stalls && this.progress.watch;
-    const demandMs = options.stalls?.atEnd === undefined ? 0 : 2 * this.progress.limitMs;
-    this.followUpsMs = followUpsMs(this.timings, isProxied ? this.settling : undefined) + demandMs;
+    this.catchUpMs = catchUpMs(this.progress, options, claim);
+    this.followUpsMs = this.longestFollowUpsMs(isProxied);
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
       config,
@@ -159,6 +161,11 @@ export class Runner implements Run {
       options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
   }
 
+  private longestFollowUpsMs(isProxied: boolean): number {
+    const demandMs = this.options.stalls?.atEnd === undefined ? 0 : 2 * this.progress.limitMs;
+    return followUpsMs(this.timings, isProxied ? this.settling : undefined) + demandMs + this.catchUpMs;
+  }
+
   private createRecovery(fronts: readonly NodeId[], entrances: readonly NodeId[]): Recovery {
     const { config, workload, profile = keyValueProfile } = this.options;
     return new Recovery({
@@ -181,6 +188,7 @@ export class Runner implements Run {
   }
 
   private onResponse(response: NodeResponse): void {
+    if (this.isInEpilogue) return;
     const { toClient, toProbe } = this.lastResponses;
     const latest = this.clients.isRecorded ? toClient : toProbe;
     latest[response.node] = this.history.length;
@@ -189,6 +197,7 @@ export class Runner implements Run {
   }
 
   private recordOperation(op: Op): void {
+    if (this.isInEpilogue) return;
     this.port.record(op);
     this.history.push(op);
     this.states?.onOperation(op, this.port.nowNs);
@@ -203,6 +212,7 @@ export class Runner implements Run {
     return new StateWatch({
       source,
       nodes: () => entrances ?? this.faults.nodes.filter((node) => !fronts.includes(node)),
+      isChecking: () => !this.isInEpilogue,
       onRaft: (node, raft) => this.faults.leaderWatch.onSample(node, raft),
       onView: (node, view) => this.progress.watch.onView(node, view),
     });
@@ -246,6 +256,10 @@ export class Runner implements Run {
 
   get isProbing(): boolean {
     return this.followUps?.isProbing === true;
+  }
+
+  get isInEpilogue(): boolean {
+    return this.followUps?.isInEpilogue === true;
   }
 
   /** A snapshot of the run. */
@@ -445,6 +459,7 @@ export class Runner implements Run {
       stalls: this.options.stalls,
       rejectedKinds: this.rejectedKinds,
       isDirected: this.director !== undefined,
+      catchUpMs: this.catchUpMs,
       levels:
         config.guarantee === null ? (model.claim?.(config.options).guarantees ?? []) : [config.guarantee],
       writeOrder: writeOrderOf(model.claim?.(config.options), config, faults.leaderWatch.observed),

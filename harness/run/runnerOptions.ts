@@ -42,6 +42,8 @@ export interface RunnerOptions {
   readonly sampling?: 'polled' | 'reported';
   /** Drives the run until healing, in place of the workload's generator and the schedule. */
   readonly lead?: (run: DirectedRun) => Director;
+  /** Whether every node has to catch up at the end, if the claim promises that. */
+  readonly awaitsCatchUp?: boolean | undefined;
   /** Set only in virtual time. */
   readonly stalls?: StallSearch | undefined;
 }

@@ -71,6 +71,8 @@ export interface Simulated extends Recorded {
   readonly isOverCallLimit?: true;
   /** What the user should know whatever the verdict. */
   readonly caveats?: readonly Phrase[];
+  /** When its epilogue began, if it failed or was abandoned after that. */
+  readonly epilogueFromNs?: number;
   /** How much virtual time it took. */
   readonly timeNs: number;
 }
@@ -97,6 +99,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   private readonly run: Run;
   private readonly limitMs: number;
   private readonly driver: SimDriver;
+  private beforeEpilogue: Simulated | undefined;
 
   constructor(setup: RunSetup, createCluster: (simulation: Simulation) => Cluster) {
     const { run, limitMs, trace, isUnmonitored } = setup;
@@ -135,6 +138,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   /** Handles the next event. Throws StuckRun. */
   step(): void {
     const { scheduler, limitMs } = this;
+    if (this.run.isInEpilogue === true) this.beforeEpilogue ??= this.result();
     if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
     if (scheduler.count > limitMs * eventsPerMsMax)
       throw new StuckRun(`the run has not finished after ${limitMs * eventsPerMsMax} events`);
@@ -150,8 +154,9 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   result(): Simulated {
-    const { driver, steps } = this;
+    const { driver, steps, beforeEpilogue } = this;
     const failure = this.failure ?? this.run.stall ?? null;
+    if (beforeEpilogue !== undefined && failure === null && driver.isFinished) return beforeEpilogue;
     const { history, nowNs: timeNs } = driver;
     const probes = Object.fromEntries(this.probes);
     const { applied, network } = this.cluster;
@@ -161,7 +166,8 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
       applied: applied.counts,
       linkMessages: network.sentCount,
     };
-    return { history, failure, observed, probes, steps, hash: this.hash.digest(), timeNs };
+    const result = { history, failure, observed, probes, steps, hash: this.hash.digest(), timeNs };
+    return beforeEpilogue === undefined ? result : { ...result, epilogueFromNs: beforeEpilogue.timeNs };
   }
 }
 
@@ -181,10 +187,12 @@ export function simulate(setup: SimulationSetup): Simulated {
 }
 
 function viewOf(model: NodeModel, node: NodeId, status: unknown): NodeView {
+  const { commitField } = model;
   const known = model.leader(status);
   return {
     isLeader: known?.leader === node,
     term: known?.term ?? 0,
+    commit: commitField === undefined ? undefined : (status as Record<string, number>)[commitField],
     describe: () => model.describe?.status(status) ?? JSON.stringify(status),
   };
 }

@@ -109,6 +109,8 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
   toWireResponse(response: P['response']): WireResponse;
   /** The leader according to this status, or null for leaderless models. Served as `GET /leader`. */
   leader(status: P['status']): { readonly leader: NodeId | null; readonly term: number } | null;
+  /** The field of a status that holds the index up to which the node knows the log to be committed. */
+  readonly commitField?: string;
   /** Loads the dependencies that these options need. Completes before the process creates its first core. */
   prepare?(options: OptionValues): Promise<void>;
   create(init: CoreInit<P>): ProtocolCore<P>;

@@ -103,7 +103,11 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   routes,
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),
-  claim: (options) => ({ ...claim(options), writeOrder: 'log' }),
+  claim: (options) => ({
+    ...claim(options),
+    writeOrder: 'log',
+    ...(!mayLoseWrites(options) && { catchesUp: true }),
+  }),
   redundancy,
   failoverTimeoutMs: (values) => {
     const { failover, heartbeatTimeout } = parseOptions(values);
@@ -114,5 +118,6 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   toWireResponse,
   firstLeads: true,
   leader: ({ leader, epoch }) => ({ leader, term: epoch }),
+  commitField: 'safeIndex',
   create: (init) => new LeaderFollowerCore(init),
 };

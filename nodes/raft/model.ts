@@ -112,7 +112,11 @@ export const raft: NodeModel<RaftProtocol> = {
   messageSchemas,
   servedRoutes: (options) => servedRoutes(parseOptions(options).machine),
   membership,
-  claim: (options) => ({ ...claim(options), writeOrder: 'log' }),
+  claim: (options) => ({
+    ...claim(options),
+    writeOrder: 'log',
+    ...(whyUnsafe(parseOptions(options)) === null && { catchesUp: true }),
+  }),
   redundancy,
   hasSpecialQuorums: (options) => hasFixedQuorums(parseOptions(options)),
   failoverTimeoutMs: (options) => parseOptions(options).electionTimeoutMs,
@@ -120,5 +124,6 @@ export const raft: NodeModel<RaftProtocol> = {
     message.type === 'install-snapshot' || (message.type === 'append-entries' && message.entries.length > 0),
   toWireResponse,
   leader: ({ leader, term }) => ({ leader, term }),
+  commitField: 'commitIndex',
   create: (init) => new RaftCore(init),
 };

@@ -21,3 +21,12 @@ export const stallAdvice: Required<Pick<GradedTrial, 'why' | 'advice'>> = {
     ],
   },
 };
+
+/** For a stall in which only one node makes no progress. */
+export const leftBehindAdvice: typeof stallAdvice = {
+  ...stallAdvice,
+  why: {
+    en: 'a node never caught up with the others, although all were running and connected to each other',
+    es: 'un nodo nunca se puso al día con los demás, aunque todos estaban en marcha y conectados entre sí',
+  },
+};

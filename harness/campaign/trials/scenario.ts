@@ -51,6 +51,8 @@ export interface Scenario {
   readonly rounds?: readonly Round[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
   readonly demandsProgress?: boolean;
+  /** Whether every node has to catch up at the end. That can take long, so it is set only if the failure needs it. */
+  readonly demandsCatchUp?: boolean;
   /** What a person did in the playground. They replace the schedule and the operations. */
   readonly moves?: readonly TimedMove[];
 }
@@ -146,6 +148,7 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     ...plan,
     ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
     ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
+    awaitsCatchUp: scenario.demandsCatchUp === true && plan.awaitsCatchUp,
     workload: {
       ...workload,
       keepsKeys: workload.keepsKeys === true || scenario.sparesKeys !== true,

@@ -19,7 +19,7 @@ import type { SimProfile } from './simProfile.ts';
 import { faultsOfSeed } from './ownFaults.ts';
 import { randomRounds } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
-import { claimsToSurvive } from '../../faults/survival.ts';
+import { claimsToSurviveAll } from '../../faults/survival.ts';
 import { faultyPhase } from '../../faults/schedule.ts';
 import { isTrap } from '../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../generator/bursts.ts';
@@ -93,8 +93,7 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
   if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
   if (profileOf(campaign, seed) === roundsProfile) return planRounds(campaign, seed);
   const plan = planProfile(campaign, seed);
-  const mustRecover = plan.config.faults.every((fault) => claimsToSurvive(plan, fault));
-  return mustRecover ? { ...plan, stalls: { atEnd: 'if-stuck' } } : plan;
+  return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
 
 function planRounds<Model extends System>(
@@ -120,6 +119,7 @@ function planRounds<Model extends System>(
     ...plan,
     personality: { ...personality, network },
     stalls: {},
+    awaitsCatchUp: claimsToSurviveAll(plan),
     script: { rounds, hasEnding: true },
   };
 }

@@ -1,5 +1,5 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
-import { stallAdvice } from '../../../reports/grade/stall.ts';
+import { leftBehindAdvice, stallAdvice } from '../../../reports/grade/stall.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
@@ -86,7 +86,12 @@ export function simulatedOutcomeOf(
   if (standing === 'held') return { outcome: 'held' };
   const why = whyOf(results);
   // It costs the item's points (scoring/seedList.ts), but breaks none of its guarantees.
-  if (failure?.kind === stallKind) return { outcome: 'vacuous', ...stallAdvice, isUnavailable: true };
+  if (failure?.kind === stallKind)
+    return {
+      outcome: 'vacuous',
+      ...(failure.isLeftBehind ? leftBehindAdvice : stallAdvice),
+      isUnavailable: true,
+    };
   if (standing === 'violated') return { outcome: 'violated', why };
   // A seed is too short to be held to the minimum of a real run. It counts against a program that did not recover.
   return standing === 'stuck'

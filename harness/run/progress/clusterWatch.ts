@@ -10,6 +10,8 @@ export class ClusterWatch implements Watcher {
   isWatching = false;
   /** Whether the nodes say which of them leads. */
   hasRoles = false;
+  /** Whether a commit index has risen at a node that did not lead. Some programs keep one only at the leader. */
+  showsFollowersCommit = false;
   /** Receives the messages while it is set. */
   repeated: RepeatedMessages | undefined;
   readonly traffic = new TrafficLeader();
@@ -78,6 +80,7 @@ export class ClusterWatch implements Watcher {
 
   onView(node: NodeId, view: NodeView): boolean {
     this.hasRoles ||= view.isLeader === true;
+    this.showsFollowersCommit ||= commitsAsFollower(this.views.get(node), view);
     this.views.set(node, view);
     return this.isDue;
   }
@@ -85,4 +88,9 @@ export class ClusterWatch implements Watcher {
   private get isDue(): boolean {
     return this.awaited?.() === true;
   }
+}
+
+function commitsAsFollower(before: NodeView | undefined, now: NodeView): boolean {
+  if (before?.commit === undefined || now.commit === undefined) return false;
+  return !before.isLeader && !now.isLeader && before.term === now.term && now.commit > before.commit;
 }

@@ -1,22 +1,20 @@
-/** The last follow-up of a simulated run: a healed cluster that has not recovered gets the time that proves a stall. */
+/** A follow-up of a simulated run: a healed cluster that has not recovered gets the time that proves a stall. */
+import type { Op } from '../../contract/event.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
-import type { FinishedRun, Step } from '../followUp.ts';
+import { roundEvents } from '../../contract/round.ts';
+import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 
 export function* finalDemand({ history, port, roster, progress, stalls }: FinishedRun): Iterable<Step> {
-  if (stalls?.atEnd === undefined || !progress.isDemandedOf(roster.nodes)) return;
-  const events = faultEventsIn(history);
-  const isStuck = events.some((event) => event.kind === 'recovery-write' && !event.ok);
-  // The roster no longer names the members, or one of them is down, which the verdict reports by itself.
-  const isIncomplete = events.some(
+  if (stalls?.atEnd === undefined || !progress.isDemandedOf(roster.nodes) || !hasWholeRoster(history)) return;
+  const isStuck = faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok);
+  if (stalls.atEnd === 'if-stuck' && !isStuck) return;
+  yield scriptStep(progress.demand(roster.nodes), port.inMs(2 * progress.limitMs));
+}
+
+/** False if the roster may no longer name the members, or if one of them is down, which the verdict reports by itself. */
+export function hasWholeRoster(history: readonly Op[]): boolean {
+  if (history.some(({ process, f }) => process === 'nemesis' && f === roundEvents.change)) return false;
+  return !faultEventsIn(history).some(
     ({ kind, problems }) => kind === 'members-changed' || kind === 'members-given-up' || problems.length > 0,
   );
-  if (isIncomplete || (stalls.atEnd === 'if-stuck' && !isStuck)) return;
-  const waits = progress.demand(roster.nodes);
-  yield {
-    endNs: port.inMs(2 * progress.limitMs),
-    dispatch() {
-      const next = waits.next();
-      return next.done === true ? 'done' : next.value;
-    },
-  };
 }

@@ -132,8 +132,19 @@ export class ProgressCheck {
     watch.repeated = repeated;
     yield* this.probe(probes, group, limitMs - usualPaces * this.paceMs);
     watch.repeated = undefined;
-    if (probes.servedBy === undefined) this.stall = this.stallOf(group, probes, repeated);
-    return probes.servedBy;
+    if (probes.servedBy !== undefined) return probes.servedBy;
+    const seconds = Math.round(this.limitMs / 1000);
+    const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
+    const finding = message('stall', { group: listOf(group, 'and'), seconds, although });
+    const lines = [finding, ...this.stateLines(group, probes.errors), ...messageLines(repeated)];
+    this.stall = this.stallAt(watch.leaderOf(group) ?? group[0]!, lines);
+    return undefined;
+  }
+
+  /** Sets `stall`, because the node does not catch up with the others. */
+  onLeftBehind(node: NodeId, finding: Phrase, repeated: RepeatedMessages): void {
+    const lines = [finding, ...this.stateLines(this.roster.nodes, new Map()), ...messageLines(repeated)];
+    this.stall = { ...this.stallAt(node, lines), isLeftBehind: true };
   }
 
   private newProbes(): Probes {
@@ -165,10 +176,8 @@ export class ProgressCheck {
     return isProxied ? entrances : group;
   }
 
-  private stallOf(group: readonly NodeId[], { errors }: Probes, repeated: RepeatedMessages): InternalFailure {
-    const seconds = Math.round(this.limitMs / 1000);
-    const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
-    const lines: Phrase[] = [message('stall', { group: listOf(group, 'and'), seconds, although })];
+  private stateLines(group: readonly NodeId[], errors: Probes['errors']): readonly Phrase[] {
+    const lines: Phrase[] = [];
     for (const node of this.roster.all) {
       const facts = [
         this.roster.nodes.includes(node) && !group.includes(node) && message('outside-group'),
@@ -177,15 +186,17 @@ export class ProgressCheck {
       ].flatMap((fact) => fact || []);
       if (facts.length > 0) lines.push(phrase`${node}: ${joined(facts, '; ')}`);
     }
-    const repeats = repeated.lines();
-    if (repeated.isEmpty) lines.push(message('no-more-messages'));
-    else if (repeats.length > 0) lines.push(message('repeating-messages'), ...repeats);
-    const node = this.watch.leaderOf(group) ?? group[0]!;
-    return withCoded({
-      kind: stallKind,
-      node,
-      timeNs: this.options.port.nowNs,
-      explanation: joined(lines, '\n'),
-    });
+    return lines;
   }
+
+  private stallAt(node: NodeId, lines: readonly Phrase[]): InternalFailure {
+    const timeNs = this.options.port.nowNs;
+    return withCoded({ kind: stallKind, node, timeNs, explanation: joined(lines, '\n') });
+  }
+}
+
+function messageLines(repeated: RepeatedMessages): readonly Phrase[] {
+  if (repeated.isEmpty) return [message('no-more-messages')];
+  const repeats = repeated.lines();
+  return repeats.length === 0 ? [] : [message('repeating-messages'), ...repeats];
 }

@@ -8,12 +8,19 @@ const repeatsMin = 3;
 
 export class RepeatedMessages {
   private readonly shapes = new Map<string, { readonly latest: string; readonly count: number }>();
+  private readonly node: NodeId | undefined;
+
+  /** With a `node`, only its links count. */
+  constructor(node?: NodeId) {
+    this.node = node;
+  }
 
   get isEmpty(): boolean {
     return this.shapes.size === 0;
   }
 
   add(from: NodeId, to: NodeId, text: string): void {
+    if (this.node !== undefined && from !== this.node && to !== this.node) return;
     const link = `${from} → ${to}`;
     const shown = text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
     // Longer numbers push the end of a long message out of view.

@@ -25,6 +25,8 @@ import { StateLog } from './stateLog.ts';
 export interface StateWatchOptions {
   readonly source: StateSource;
   readonly nodes: () => readonly NodeId[];
+  /** While it is false, samples are only kept and shown. */
+  readonly isChecking?: () => boolean;
   readonly onRaft: (node: NodeId, raft: RaftState) => void;
   readonly onView?: Watcher['onView'];
 }
@@ -36,6 +38,7 @@ const unavailable = 503;
 export class StateWatch implements SampledStates {
   readonly source: StateSource;
   readonly nodes: () => readonly NodeId[];
+  private readonly isChecking: () => boolean;
   private readonly onRaft: StateWatchOptions['onRaft'];
   private readonly onView: StateWatchOptions['onView'];
   private readonly log = new StateLog();
@@ -43,14 +46,16 @@ export class StateWatch implements SampledStates {
   private readonly progress = new Progress();
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
+  private hasRoles = false;
   private readonly problems = new Map<string, Phrase>();
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
   private failure: Phrase = message('no-request-completed');
 
-  constructor({ source, nodes, onRaft, onView }: StateWatchOptions) {
+  constructor({ source, nodes, isChecking = () => true, onRaft, onView }: StateWatchOptions) {
     this.source = source;
     this.check = new RaftCheck(source);
     this.nodes = nodes;
+    this.isChecking = isChecking;
     this.onRaft = onRaft;
     this.onView = onView;
   }
@@ -65,9 +70,10 @@ export class StateWatch implements SampledStates {
     this.log.add(timeNs, node, life, state, reading?.raft);
     this.onView?.(node, {
       ...viewOf(state, reading?.raft),
+      commit: this.commitIn(state, reading?.raft),
       log: this.source.logExtent?.(state, reading?.raft),
     });
-    if (reading === undefined) return;
+    if (reading === undefined || !this.isChecking()) return;
     for (const problem of reading.problems ?? []) this.note(problem);
     this.check.add({ ...sample, ...reading, timeNs });
     this.progress.onSample(node, reading.raft, sample.askedNs);
@@ -143,6 +149,13 @@ export class StateWatch implements SampledStates {
     if (this.check.hasNoFields) return message('no-raft-fields', { name });
     const why = this.progress.whyNoEvidence();
     return why && message('state-from', { name, why });
+  }
+
+  /** Undefined for a node whose role is none of Raft's, since it may have left the cluster. */
+  private commitIn(state: JsonObject, raft: RaftState | undefined): number | undefined {
+    if (raft === undefined) return this.source.commitOf?.(state);
+    this.hasRoles ||= raft.role !== undefined;
+    return this.hasRoles && raft.role === undefined ? undefined : raft.commit;
   }
 
   private stateIn(outcome: WireOutcome): JsonObject | undefined {

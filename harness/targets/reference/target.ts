@@ -76,13 +76,16 @@ async function startRecording(
   }
 }
 
-function stateOf({ describe, leaderless }: NodeModel): StateSource {
+function stateOf({ describe, leaderless, commitField }: NodeModel): StateSource {
   return {
     request: { method: 'GET', path: '/status' },
     name: 'GET /status',
     within: 'status',
     isExact: true,
     ...(leaderless !== true && { logExtent: logExtentOf }),
+    ...(commitField !== undefined && {
+      commitOf: (status) => fieldsOf(status)[commitField] as number | undefined,
+    }),
     ...(describe?.raft && {
       raft: { read: (status) => ({ raft: describe.raft?.(status) ?? {} }), isDurable: true },
     }),

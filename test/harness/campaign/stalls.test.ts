@@ -5,6 +5,8 @@ import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts
 import { above, replace, type Edit } from '../../../harness/grading/catalogue/edits.ts';
 import { families } from '../../../harness/grading/catalogue/index.ts';
 import { writeVariant } from '../../../harness/grading/catalogue/variant.ts';
+import { unitPrograms, writeUnitProgram } from '../../../harness/grading/catalogue/unitPrograms.ts';
+import { builtInUnitFolder } from '../../../harness/grading/units/index.ts';
 import { runPaths } from '../../../harness/store/runFolder.ts';
 import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
@@ -89,6 +91,33 @@ describe('a Python Raft in virtual time', function () {
     const replayed = await simulate({ replay: failures[0]!.folder!, store: false });
     assert.equal(replayed.failures[0]?.kind, 'stall');
   });
+});
+
+describe('a storage node that has only a log', function () {
+  before(function () {
+    needs(this, missingPython());
+  });
+  const folder = temporaryFolder();
+  const unit = builtInUnitFolder('storage-node');
+  const items = ['minimum', 'available', 'durable', 'catches-up'];
+
+  for (const [name, kind] of [
+    ['solution', undefined],
+    ['sends-once', 'stall'],
+  ] as const)
+    it(`${kind === undefined ? 'leaves no' : 'leaves a'} follower behind as the unit's ${name}`, async () => {
+      const program = unitPrograms(unit, items).find((one) => one.name === name)!;
+      const submission = writeUnitProgram(unit, program, folder());
+      const { failures } = await simulate({
+        submission,
+        profile: 'partition',
+        seed: 9,
+        seeds: 1,
+        jobs: 1,
+        store: false,
+      });
+      assert.equal(failures[0]?.kind, kind);
+    });
 });
 
 describe('the probes of rounds', () => {

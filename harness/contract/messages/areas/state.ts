@@ -20,6 +20,33 @@ export const stateMessages = {
     es: ({ group, seconds, although }) =>
       `no se aceptó ninguna escritura en ${group} durante ${seconds} s, aunque ${although}`,
   }),
+  'left-behind': entry<Texts<'node' | 'seconds' | 'detail'>>({
+    en: ({ node, seconds, detail }) =>
+      `${node} did not catch up for ${seconds} s, although all nodes were connected and writes succeeded: ${detail}`,
+    es: ({ node, seconds, detail }) =>
+      `${node} no se puso al día durante ${seconds} s, aunque todos los nodos estaban conectados y se aceptaban escrituras: ${detail}`,
+  }),
+  'commit-behind': entry<Texts<'commit' | 'otherNode' | 'target'>>({
+    en: ({ commit, otherNode, target }) =>
+      `its commit index stayed at ${commit}, and ${otherNode} had reached ${target}`,
+    es: ({ commit, otherNode, target }) =>
+      `su índice de commit se quedó en ${commit}, y ${otherNode} había llegado a ${target}`,
+  }),
+  'copy-behind': entry<Texts<'key' | 'value' | 'otherNode' | 'otherValue'>>({
+    en: ({ key, value, otherNode, otherValue }) =>
+      `it still has ${key} = ${value}, and ${otherNode} has ${otherValue}`,
+    es: ({ key, value, otherNode, otherValue }) =>
+      `todavía tiene ${key} = ${value}, y ${otherNode} tiene ${otherValue}`,
+  }),
+  'copy-not-served': entry<Texts<'key' | 'others'>>({
+    en: ({ key, others }) => `it no longer serves a read of ${key}, and ${others} do`,
+    es: ({ key, others }) => `ya no atiende una lectura de ${key}, y ${others} sí`,
+  }),
+  'may-be-left-behind': entry<Texts<'finding'>>({
+    en: ({ finding }) => `${finding}. It may only be slow: \`ordeal sim\` waits long enough to tell`,
+    es: ({ finding }) =>
+      `${finding}. Puede que solo sea lento: \`ordeal sim\` espera lo suficiente para saberlo`,
+  }),
   'outside-group': entry({
     en: () => 'outside the group',
     es: () => 'fuera del grupo',

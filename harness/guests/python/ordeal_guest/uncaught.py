@@ -1,4 +1,4 @@
-"""Names the exceptions that end a thread, a task or a callback while the node goes on (../../source/README.md).
+"""Names the exceptions that end a thread, a task or a callback, but not the node (../../source/README.md).
 
 Nothing here keeps an exception or schedules anything: a socket would close later, and change the run.
 """
@@ -15,7 +15,7 @@ from .patching import replace, when_imported
 # The exception's type, the program's innermost frame if it has one, and the innermost line of a library.
 Description = Tuple[str, Tuple[sites.Frame, ...], str]
 
-# A task or a job holds its exception for whoever asks for its result. It counts once nobody has for this long.
+# A task or a job holds its exception for whoever asks. It counts once nobody has asked for this long.
 UNASKED_US = 500_000
 # A client has given up on its request.
 _HANG_UPS = BrokenPipeError, ConnectionResetError, ConnectionAbortedError

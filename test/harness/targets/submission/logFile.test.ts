@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
+import type { WireRequest } from '../../../../harness/contract/wire.ts';
 import { logReadsOf, readLogFile } from '../../../../harness/targets/submission/logFile.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -21,9 +22,11 @@ function readerOf(files: Record<string, string>, reads = 'leader', env = {}) {
   )!;
   const write = { method: 'POST', path: '/escribir', body: { x: 1 } } as const;
   logReads.onRequest(nodeId(1), write)({ kind: 'answer', status: 200, body: {} });
-  return (node: number, status: number, key = 'x'): unknown => {
+  return (node: number, status: number, key = 'x', marks: Pick<WireRequest, 'isOfOwnCopy'> = {}): unknown => {
     const given = { kind: 'answer', status, body: {} } as const;
-    const outcome = logReads.onRequest(nodeId(node), { method: 'GET', path: `/leer/${key}` })(given);
+    const outcome = logReads.onRequest(nodeId(node), { method: 'GET', path: `/leer/${key}`, ...marks })(
+      given,
+    );
     assert(outcome.kind === 'answer');
     return outcome === given ? 'unchanged' : (fieldsOf(outcome.body)['valor'] ?? outcome.status);
   };
@@ -46,6 +49,13 @@ describe("a storage node's log", () => {
     assert.equal(readerOf(logs)(2, 404), 403);
     const read = readerOf(logs, 'any');
     assert.deepEqual([read(2, 404), read(2, 403), read(3, 404)], [1, 1, 404]);
+  });
+
+  it("shows a follower's own copy, unless it has another format than the leader's", () => {
+    const own = (files: Record<string, string>, node: number): unknown =>
+      readerOf(files)(node, 404, 'x', { isOfOwnCopy: true });
+    assert.deepEqual([own(logs, 2), own(logs, 3)], [1, 404]);
+    assert.equal(own({ ...logs, 'log_n2.txt': '{"entry":{"x":1}}\n' }, 2), 403);
   });
 
   it('does not hide that a read route has lost a key', () => {

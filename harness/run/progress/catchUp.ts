@@ -1,0 +1,99 @@
+/**
+ * The last follow-up, for a system that claims that every node catches up. The others can serve without a node that never
+ * does, so no history need show it. It is a stall in virtual time. A real run only warns, since its machine may be busy.
+ *
+ * It is an *epilogue*: unless it finds something, the run has the history, the samples and the hash that it had before.
+ */
+import type { Claim } from '../../contract/claim.ts';
+import { faultEventsIn } from '../../contract/faultEvent.ts';
+import { message } from '../../contract/messages/index.ts';
+import { exitWarning } from '../../faults/faultReports.ts';
+import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
+import type { RunnerOptions } from '../runnerOptions.ts';
+import type { Waits } from '../waits.ts';
+import { commitGauge } from './commitGauge.ts';
+import { copyGauge } from './copyGauge.ts';
+import { hasWholeRoster } from './finalDemand.ts';
+import type { Gauge, Lag } from './lag.ts';
+import type { ProgressCheck } from './progressCheck.ts';
+import { RepeatedMessages } from './repeatedMessages.ts';
+
+type Paced = Pick<FinishedRun, 'progress' | 'stalls'>;
+
+/**
+ * A leader may search backwards by one entry with each heartbeat, which shows nowhere. So in virtual time, a node that
+ * lacks this many entries gets the limit of a stall once more, up to `limitsMax` limits in all.
+ */
+const entriesPerLimit = 60;
+const limitsMax = 5;
+const realLimit = { leastMs: 10_000, paces: 5 };
+/** Some programs repair a follower, or tell it the commit index, only along with a write. These come on top of one for each entry. */
+const extraWrites = 3;
+const pacesPerWrite = 4;
+
+/** The longest that it takes, or 0 if it is not demanded. A node that is still getting further by then is not accused. */
+export function catchUpMs(
+  progress: ProgressCheck,
+  { awaitsCatchUp, stalls }: RunnerOptions,
+  claim?: Claim,
+): number {
+  if (awaitsCatchUp !== true || claim?.catchesUp !== true) return 0;
+  return 2 * patienceMs({ progress, stalls }, Infinity);
+}
+
+export function* catchUp(run: FinishedRun): Iterable<Step> {
+  const { history, port, roster, progress } = run;
+  if (run.catchUpMs === 0 || progress.stall !== undefined) return;
+  if (!progress.isDemandedOf(roster.nodes) || !hasWholeRoster(history)) return;
+  if (faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok)) return;
+  const gauge = commitGauge(progress.watch, roster.nodes) ?? copyGauge(run);
+  if (gauge === undefined) return;
+  yield {
+    ...scriptStep(awaitEveryNode(run, gauge), port.inMs(run.catchUpMs)),
+    onExited: (node, why) => run.warn(exitWarning(node, why)),
+    isEpilogue: true,
+  };
+}
+
+function* awaitEveryNode(run: FinishedRun, gauge: Gauge): Waits {
+  // The pause keeps the first request out of the event with which the run would have ended.
+  let lag = yield* gauge(1);
+  while (lag !== undefined) lag = yield* awaitProgress(run, gauge, lag);
+}
+
+/** Returns the lag that remains once a node has got further. If none does, it reports the node. */
+function* awaitProgress(run: FinishedRun, gauge: Gauge, first: Lag): Waits<Lag | undefined> {
+  const { port, progress, roster } = run;
+  const { watch, paceMs } = progress;
+  const limitMs = patienceMs(run, first.entries);
+  const endMs = port.elapsedMs() + limitMs;
+  const repeated = new RepeatedMessages(first.node);
+  let pauseMs = paceMs;
+  for (let writes = 0, round = 1; ; round++) {
+    const lag = yield* gauge(Math.max(paceMs, Math.min(pauseMs, endMs - port.elapsedMs())));
+    if (lag?.position !== first.position) {
+      watch.repeated = undefined;
+      return lag;
+    }
+    if (port.elapsedMs() >= endMs) {
+      if (lag.isProven && writes >= extraWrites) report(run, lag, limitMs, repeated);
+      return undefined;
+    }
+    watch.isWatching = true;
+    watch.repeated = repeated;
+    if ((yield* progress.awaitService(roster.nodes, pacesPerWrite * paceMs)) !== undefined) writes++;
+    if (round >= first.entries + extraWrites) pauseMs *= 2;
+  }
+}
+
+/** How long a node that lacks this many entries may stay where it is. */
+function patienceMs({ progress, stalls }: Paced, entries: number): number {
+  if (stalls === undefined) return Math.max(realLimit.leastMs, realLimit.paces * progress.paceMs);
+  return Math.ceil(progress.limitMs * Math.min(limitsMax, 1 + entries / entriesPerLimit));
+}
+
+function report(run: FinishedRun, { node, detail }: Lag, limitMs: number, repeated: RepeatedMessages): void {
+  const finding = message('left-behind', { node, seconds: Math.round(limitMs / 1000), detail });
+  if (run.stalls === undefined) run.warn(message('may-be-left-behind', { finding }));
+  else run.progress.onLeftBehind(node, finding, repeated);
+}

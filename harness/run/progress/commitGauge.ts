@@ -1,0 +1,34 @@
+/** Finds a node that is behind by its commit index. Nodes are compared only with each other, so it may count from anywhere. */
+import type { NodeId } from '../../base/ids.ts';
+import { message } from '../../contract/messages/index.ts';
+import type { ClusterWatch } from './clusterWatch.ts';
+import type { Gauge } from './lag.ts';
+
+/** Each node has to reach the highest commit index of now. Undefined unless the followers' states follow it. */
+export function commitGauge(watch: ClusterWatch, nodes: readonly NodeId[]): Gauge | undefined {
+  const commitOf = (node: NodeId): number | undefined => watch.views.get(node)?.commit;
+  const shown = nodes.filter((node) => commitOf(node) !== undefined);
+  if (!watch.showsFollowersCommit || shown.length < 2) return undefined;
+  const target = Math.max(...shown.map((node) => commitOf(node)!));
+  const otherNode = shown.find((node) => commitOf(node) === target)!;
+  let behind = shown;
+  // A commit index may fall again.
+  const isLevel = (): boolean => {
+    behind = behind.filter((node) => (commitOf(node) ?? Infinity) < target);
+    return behind.length === 0;
+  };
+  return function* (pauseMs) {
+    yield* watch.until(isLevel, pauseMs);
+    if (isLevel()) return undefined;
+    const node = behind[0]!;
+    const commit = commitOf(node)!;
+    return {
+      node,
+      position: behind.map(commitOf).join(),
+      entries: target - commit,
+      // A majority holds every committed entry. If it does not show that, its commit indexes mean something else.
+      isProven: 2 * behind.length < nodes.length,
+      detail: message('commit-behind', { commit, otherNode, target }),
+    };
+  };
+}

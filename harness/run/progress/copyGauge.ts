@@ -1,0 +1,90 @@
+/**
+ * Finds a node that is behind by what it serves or logs, for a system that shows no commit index. Each register is read at
+ * every node, outside the history. A node is behind if it has an overwritten value and another has not, or if it no longer
+ * serves the reads that other followers serve. Where only the leader serves them, nothing can be told.
+ */
+import type { NodeId } from '../../base/ids.ts';
+import type { Json } from '../../base/json.ts';
+import { attemptOutcome } from '../../client/outcome.ts';
+import { toWire } from '../../client/profile.ts';
+import { listOf, message } from '../../contract/messages/index.ts';
+import type { WireOutcome } from '../../contract/runtime.ts';
+import { describeValue, nameOfValue } from '../../specs/describe.ts';
+import { casRegister } from '../../specs/register.ts';
+import type { FinishedRun } from '../followUp.ts';
+import type { Waits } from '../waits.ts';
+import type { Gauge, Lag } from './lag.ts';
+import { overwrittenValues } from './overwrittenValues.ts';
+
+/** The values of the nodes that served a read. */
+type Copies = ReadonlyMap<NodeId, Json>;
+type Finding = Pick<Lag, 'node' | 'position' | 'detail'>;
+
+const keysMax = 100;
+/** A follower may have to wait for its leader's next message. */
+const pacesPerRead = 4;
+
+/** Undefined if it does not apply. A check of convergence has compared the replicas already. */
+export function copyGauge(run: FinishedRun): Gauge | undefined {
+  const { history, workload, roster, levels, progress } = run;
+  if (workload.spec !== casRegister.name || roster.isProxied || levels.includes('convergence'))
+    return undefined;
+  const unchecked = [...overwrittenValues(history)].slice(-keysMax);
+  const successes = history.filter(({ type }) => type === 'ok');
+  const readers = roster.nodes.filter((one) => successes.some(({ f, node }) => f === 'read' && node === one));
+  let { nodes } = roster;
+  return function* (pauseMs) {
+    yield* progress.watch.until(() => false, pauseMs);
+    for (; unchecked.length > 0; unchecked.pop()) {
+      const [key, overwritten] = unchecked.at(-1)!;
+      const copies = yield* copiesOf(run, nodes, key);
+      if (copies.size < 2) return undefined;
+      // A node that has never served a read need not.
+      nodes = nodes.filter((node) => copies.has(node) || readers.includes(node));
+      const finding = staleCopy(key, copies, overwritten) ?? missingCopy(key, copies, nodes);
+      // Reads may go through the log too.
+      if (finding !== undefined) return { ...finding, entries: successes.length, isProven: true };
+    }
+    return undefined;
+  };
+}
+
+function* copiesOf(run: FinishedRun, nodes: readonly NodeId[], key: string): Waits<Copies> {
+  const { profile, requests, port, progress, timings } = run;
+  const action = { kind: 'read', key } as const;
+  const request = { ...toWire(profile, action), isOfOwnCopy: true } as const;
+  const timeoutMs = Math.max(timings.attemptTimeoutMs, pacesPerRead * progress.paceMs);
+  const outcomes = new Map<NodeId, WireOutcome>();
+  for (const node of nodes) {
+    const onOutcome = (outcome: WireOutcome): void => void outcomes.set(node, outcome);
+    requests.request({ purpose: `copy ${node}`, node, request, timeoutMs, onOutcome }, port.nowNs);
+  }
+  yield* progress.watch.until(() => outcomes.size === nodes.length, 2 * timeoutMs);
+  const copies = new Map<NodeId, Json>();
+  for (const node of nodes) {
+    const attempt = attemptOutcome(profile, action, outcomes.get(node) ?? { kind: 'timeout' });
+    if (attempt.kind === 'ok') copies.set(node, attempt.result);
+  }
+  return copies;
+}
+
+function staleCopy(key: string, copies: Copies, overwritten: ReadonlySet<string>): Finding | undefined {
+  const stale = [...copies].find(([, value]) => overwritten.has(nameOfValue(value)));
+  const current = [...copies].find(([, value]) => !overwritten.has(nameOfValue(value)));
+  if (stale === undefined || current === undefined) return undefined;
+  const [node, value] = [stale[0], describeValue(stale[1])];
+  const detail = message('copy-behind', {
+    key,
+    value,
+    otherNode: current[0],
+    otherValue: describeValue(current[1]),
+  });
+  return { node, position: `${key} ${node} ${value}`, detail };
+}
+
+function missingCopy(key: string, copies: Copies, nodes: readonly NodeId[]): Finding | undefined {
+  const node = nodes.find((one) => !copies.has(one));
+  if (node === undefined) return undefined;
+  const detail = message('copy-not-served', { key, others: listOf([...copies.keys()], 'and') });
+  return { node, position: `${key} ${node}`, detail };
+}

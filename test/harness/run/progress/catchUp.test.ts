@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { nodeId } from '../../../../harness/base/ids.ts';
+import { referenceSubject, shrinkSeed } from '../../../../harness/campaign/serve.ts';
+import { planScenario } from '../../../../harness/campaign/trials/scenario.ts';
+import { simulatePlan, trialOf } from '../../../../harness/campaign/trials/trial.ts';
+import { planTrial, type TrialPlan } from '../../../../harness/campaign/trials/trialPlan.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
+import { overwrittenValues } from '../../../../harness/run/progress/overwrittenValues.ts';
+import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
+import { nameOfValue } from '../../../../harness/specs/describe.ts';
+import { modelNamed } from '../../../../nodes/index.ts';
+import type { NodeModel } from '../../../../nodes/kernel/model.ts';
+import { register } from '../../../../workloads/register.ts';
+import { timedCampaignOf } from '../../../timedCampaign.ts';
+import { alteredRun, type AlteredRun, type Exchange } from '../alteredRun.ts';
+
+describe('a node whose commit index is behind', () => {
+  const options = { model: 'leader-follower', set: [], nodes: 3, timeLimit: 1, faults: 'none', rate: 20 };
+  const nothing = { journal: [], sends: [], replies: [], timers: [], probes: [] };
+
+  /** Its third node hears nothing from half a second after its start. */
+  function deafUntil(plan: TrialPlan<NodeModel>, untilMs: number): TrialPlan<NodeModel> {
+    const create: NodeModel['create'] = (init) => {
+      const core = plan.model.create(init);
+      let startMs: number | undefined;
+      return {
+        status: () => core.status(),
+        step(event, now) {
+          const ageMs = now.monotonicMs - (startMs ??= now.monotonicMs);
+          const isDeaf =
+            init.self === nodeId(3) && event.kind === 'message' && ageMs > 500 && ageMs < untilMs;
+          return isDeaf ? nothing : core.step(event, now);
+        },
+      };
+    };
+    return { ...plan, model: { ...plan.model, create } };
+  }
+  const planOf = (untilMs: number, set: string[] = []): TrialPlan<NodeModel> =>
+    deafUntil(planTrial(timedCampaignOf({ ...options, set }), 1), untilMs);
+
+  it('is a stall if it never catches up, although the others serve', () => {
+    const plan = planOf(Infinity);
+    const simulated = simulatePlan(plan);
+    assert.deepEqual([simulated.failure?.node, simulated.failure?.isLeftBehind], ['n3', true]);
+    const { kind, explanation } = trialOf(plan, simulated);
+    assert.equal(kind, 'stall');
+    assert.match(
+      explanation,
+      /^n3 did not catch up for \d+ s.*: its commit index stayed at \d+, and n1 had reached \d+/,
+    );
+  });
+
+  it('leaves the run as it was if it catches up late', () => {
+    const plan = planOf(15_000);
+    assert.deepEqual(simulatePlan(plan), simulatePlan({ ...plan, awaitsCatchUp: false }));
+  });
+
+  it('is no stall if the claim does not promise that it catches up', () => {
+    assert.equal(simulatePlan(planOf(Infinity, ['failover=highest-log', 'ack=none'])).failure, null);
+  });
+
+  it('stalls again in its scenario, but not in one from before that was demanded', async () => {
+    const reference = await referenceSubject(options);
+    const simulate = (plan: TrialPlan<NodeModel>) => simulatePlan(deafUntil(plan, Infinity));
+    const campaign = timedCampaignOf(options);
+    const scenario = await shrinkSeed({ ...reference, campaign, simulate }, 1, { attempts: 0, steps: 0 });
+    assert.equal(simulate(planScenario(campaign, scenario)).failure?.isLeftBehind, true);
+    const { demandsCatchUp: _, ...earlier } = scenario;
+    assert.equal(simulate(planScenario(campaign, earlier)).failure, null);
+  });
+});
+
+describe('a node whose copy is behind', () => {
+  const model = modelNamed('leader-follower') as NodeModel;
+  const missing: WireOutcome = { kind: 'answer', status: 404, body: { error: 'not found' } };
+  const current: WireOutcome = { kind: 'answer', status: 200, body: { value: 12_345 } };
+  const inVirtualTime = { stalls: {} };
+
+  /** The second node's copy is current. The runner sees no state, and `third` gets the number of probes so far. */
+  function runWith(
+    third: (exchange: Exchange, probes: number) => WireOutcome | undefined,
+    more: Partial<RunnerOptions> = inVirtualTime,
+  ): AlteredRun {
+    let probes = 0;
+    const alter = (exchange: Exchange): WireOutcome | undefined => {
+      const { node, request } = exchange;
+      if (node === nodeId(1) && JSON.stringify(request).includes('probe999999')) probes++;
+      if (request.isOfOwnCopy !== true || node === nodeId(1)) return undefined;
+      return node === nodeId(2) ? current : third(exchange, probes);
+    };
+    return alteredRun(model, register, { timeLimitSeconds: 1, rate: 20 }, alter, {
+      ...more,
+      awaitsCatchUp: true,
+    });
+  }
+
+  it('is a stall if it never gets an acknowledged write', () => {
+    assert.match(
+      runWith(() => missing).runner.stall?.explanation ?? '',
+      /^n3 did not .* has k\d+ = null, and n1 has \d+/,
+    );
+  });
+
+  it('is only a warning outside virtual time', () => {
+    const { runner, endMs } = runWith(() => missing, {});
+    assert.equal(runner.stall, undefined);
+    assert.match(runner.view(0).warnings.join(), /^n3 did not catch up for 10 s/);
+    assert.ok(endMs < 15_000, `${endMs} ms`);
+  });
+
+  const correct: Record<string, Parameters<typeof runWith>[0]> = {
+    'catches up after a long back-off': ({ nowMs }) => (nowMs < 20_000 ? missing : current),
+    'gets one entry with each write': (_, probes) => (probes < 12 ? missing : current),
+    'has never served a read': () => undefined,
+  };
+  for (const [name, third] of Object.entries(correct))
+    it(`is not accused if it ${name}`, () => {
+      const { runner, commands } = runWith(third);
+      assert.ok(commands.some((one) => one.kind === 'send' && one.request.isOfOwnCopy === true));
+      assert.deepEqual([runner.stall, runner.view(0).warnings], [undefined, []]);
+    });
+
+  it('is judged only by values that an acknowledged write has certainly replaced', () => {
+    const events = [
+      [0, 'invoke', 'write', 1],
+      [0, 'ok', 'write', 1],
+      [0, 'invoke', 'write', 2],
+      [0, 'info', 'write', 2],
+      [1, 'invoke', 'write', 3],
+      [2, 'invoke', 'cas', [1, 4]],
+      [1, 'ok', 'write', 3],
+      [2, 'ok', 'cas', [1, 4]],
+      [1, 'invoke', 'write', 5],
+      [1, 'fail', 'write', 5],
+    ] as const;
+    const history = events.map(([process, type, f, value], index): Op => ({
+      index,
+      timeNs: index,
+      process,
+      type,
+      f,
+      key: 'x',
+      value,
+    }));
+    assert.deepEqual(overwrittenValues(history), new Map([['x', new Set([null, 1].map(nameOfValue))]]));
+    assert.equal(overwrittenValues(history.slice(2, 4)).size, 0);
+  });
+});
