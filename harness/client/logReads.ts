@@ -71,11 +71,14 @@ export class LogReads {
     return { kind: 'answer', status: 200, body: { valor } };
   }
 
-  /** Whether the node's log would show the key. A follower may log in another format, and a snapshot may have replaced the line. */
+  /**
+   * Whether the node's log would show the key. A follower may log in another format or not at all, and a snapshot may have
+   * replaced the line.
+   */
   private logsLikeLeader(node: NodeId, key: string): boolean {
     if (lastValueIn(this.logOf(leader), key) === undefined) return false;
     const log = this.logOf(node);
-    return log === '' || [...this.acknowledgedKeys].some((one) => lastValueIn(log, one) !== undefined);
+    return [...this.acknowledgedKeys].some((one) => lastValueIn(log, one) !== undefined);
   }
 }
 

@@ -51,10 +51,10 @@ describe("a storage node's log", () => {
     assert.deepEqual([read(2, 404), read(2, 403), read(3, 404)], [1, 1, 404]);
   });
 
-  it("shows a follower's own copy, unless it has another format than the leader's", () => {
+  it("shows a follower's own copy, unless it keeps no log in the leader's format", () => {
     const own = (files: Record<string, string>, node: number): unknown =>
       readerOf(files)(node, 404, 'x', { isOfOwnCopy: true });
-    assert.deepEqual([own(logs, 2), own(logs, 3)], [1, 404]);
+    assert.deepEqual([own(logs, 2), own(logs, 3)], [1, 403]);
     assert.equal(own({ ...logs, 'log_n2.txt': '{"entry":{"x":1}}\n' }, 2), 403);
   });
 
