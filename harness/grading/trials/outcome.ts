@@ -194,5 +194,3 @@ function hasOnlyMissedDeadlines(results: Results): boolean {
     .flatMap(([, { anomalies }]) => anomalies.map(({ kind }) => kind));
   return kinds.length > 0 && kinds.every((kind) => timingAnomalies.includes(kind));
 }
-
-export { showsUpdate as sawWritten };

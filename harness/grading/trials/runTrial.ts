@@ -21,6 +21,7 @@ import { messageLogVariable } from '../../engine/messageCapture.ts';
 import { settingsOf } from '../../engine/options.ts';
 import { runInWorker } from '../../engine/worker.ts';
 import { History } from '../../history/columns/history.ts';
+import { showsUpdate } from '../../results/evidence/updates.ts';
 import { readHistory } from '../../check/library.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type { Problem } from '../../contract/results.ts';
@@ -37,7 +38,7 @@ import { machineFaultAfter } from '../blame/probe.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
 import type { EquippedProgram } from '../toolchain/tools.ts';
 import { explanations } from './explanations.ts';
-import { outcomeOf, paceEvidence, sawWritten, stateEvidence } from './outcome.ts';
+import { outcomeOf, paceEvidence, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
@@ -108,7 +109,7 @@ export async function runTrial(
   const isDisturbed = machine.loopDelayMs > loopDelayMaxMs || machine.stealShare > stealMax;
   const failure = failureOf(results);
   const { outcome, why, ...details } = outcomeOf(trial, results, {
-    sawWritten: sawWritten(History.of(history)),
+    sawWritten: showsUpdate(History.of(history)),
     isDisturbed,
     isCrowded: context.wasCrowded?.() === true,
     fullFolder,

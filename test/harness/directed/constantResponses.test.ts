@@ -5,7 +5,7 @@ import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { stepsIn } from '../../../harness/directed/directedTest.ts';
 import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
-import { sawWritten } from '../../../harness/grading/trials/outcome.ts';
+import { showsUpdate } from '../../../harness/results/evidence/updates.ts';
 import { History } from '../../../harness/history/columns/history.ts';
 import { play } from './simulated.ts';
 
@@ -35,7 +35,7 @@ describe('a program that always returns the same value', () => {
       assert(model !== undefined);
       const passing = constantsFor(test).filter((value) => {
         const { results, history } = play(test, alwaysReturning(model, value));
-        return results.valid === true && sawWritten(History.of(history)) !== false;
+        return results.valid === true && showsUpdate(History.of(history)) !== false;
       });
       assert.deepEqual(passing, []);
     });

@@ -6,11 +6,11 @@ import type { Problem } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import {
   outcomeOf,
-  sawWritten,
   simulatedOutcomeOf,
   type Observations,
   type TrialFinding,
 } from '../../../../harness/grading/trials/outcome.ts';
+import { showsUpdate } from '../../../../harness/results/evidence/updates.ts';
 import { textIn, type TrialOutcome } from '../../../../harness/contract/grading.ts';
 import type { Ending } from '../../../../harness/contract/processFailure.ts';
 import type { Recorded } from '../../../../harness/contract/recorded.ts';
@@ -232,7 +232,7 @@ describe('the outcome of a trial', () => {
 
 describe('whether a read saw a written value', () => {
   const reading = (value: unknown, f = 'read'): boolean | null =>
-    sawWritten(
+    showsUpdate(
       History.of([
         { index: 0, timeNs: 0, type: 'invoke', process: 0, f, value: null },
         { index: 1, timeNs: 1, type: 'ok', process: 0, f, value: value as null },
