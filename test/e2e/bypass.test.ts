@@ -1,11 +1,14 @@
 /** A partition counts only if the nodes do not reach each other around it. */
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { nodeId, nodeNumber } from '../../harness/base/ids.ts';
 import type { Results } from '../../harness/contract/results.ts';
+import { BypassWatch, type WatchedCluster } from '../../harness/runtime/process/bypass/bypassWatch.ts';
 import { runCommand } from '../command.ts';
 import { itLong } from '../depth.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
@@ -88,6 +91,33 @@ describe('nodes that connect around their links', () => {
     assert.match(gaps[0]!.text, /\(partition\) do not count: n\d connected to n\d/);
     assert.match(repro, /--network links/);
   }
+
+  it('are reported if they had connected before the watch began', async () => {
+    const script = `const server = net.createServer((socket) => socket.on('error', () => {})).listen(0, '127.0.0.1', () => {
+      const ready = () => console.log('%d', server.address().port);
+      process.argv[1] ? net.connect(Number(process.argv[1]), '127.0.0.1', ready).on('error', () => {}) : ready();
+    })`;
+    const start = async (...args: readonly string[]) => {
+      const child = spawn(process.execPath, ['-e', script, ...args], { env: {} });
+      return { child, port: Number(String((await once(child.stdout, 'data'))[0])) };
+    };
+    const first = await start();
+    const started = [first, await start(String(first.port))];
+    try {
+      const cluster = {
+        nodes: [nodeId(1), nodeId(2)],
+        place: (node) => ({ node, port: started[nodeNumber(node) - 1]!.port, peers: [] }),
+        processOf: (node) => started[nodeNumber(node) - 1]!.child.pid!,
+        takeLinkConnections: () => Promise.resolve([]),
+        traffic: () => Promise.resolve([]),
+      } satisfies WatchedCluster;
+      let reports = 0;
+      const observed = await new BypassWatch(cluster, () => reports++).stop();
+      assert.deepEqual([observed, reports], [{ bypass: { from: 'n2', to: 'n1' } }, 1]);
+    } finally {
+      for (const { child } of started) child.kill();
+    }
+  });
 
   it('are moved into namespaces, where the partition cuts', async () => {
     const { valid, reasons, warnings, repro, probes } = await resultsOf(['announced']);

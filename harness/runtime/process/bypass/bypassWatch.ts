@@ -18,7 +18,7 @@ import { socketRows, type SocketRow } from './socketRows.ts';
 
 export interface WatchedCluster {
   readonly nodes: readonly NodeId[];
-  place(node: NodeId): NodePlace;
+  place(node: NodeId): Pick<NodePlace, 'node' | 'port' | 'peers'>;
   /** The first process of the node's latest start. */
   processOf(node: NodeId): number;
   /** The connections that the links have opened since the last call. */
@@ -89,7 +89,7 @@ export class BypassWatch {
       await this.sample(({ local, remote }) => earlier.push(portPair(local.port, remote.port)));
       sockets.settle(earlier);
       this.eagerUntilMs = 0;
-      for (let isLast = false; !isLast && sockets.bypass === undefined;) {
+      for (let isLast = false; !isLast;) {
         await this.rest(this.pace.betweenSamplesMs);
         isLast = this.stopping.signal.aborted;
         await this.sample((row) => row.state === 'closed' && sockets.onClosed(row));
@@ -97,6 +97,7 @@ export class BypassWatch {
         if (sockets.settle([...ofLinks, ...own.take()])) this.eagerUntilMs = performance.now() + eagerMs;
         const isBypassed = sockets.bypass !== undefined || (await this.isBypassLikely());
         if (isBypassed && sockets.fitsNamespaces) onBypass();
+        if (sockets.bypass !== undefined) break;
       }
     } finally {
       own.close();
