@@ -52,15 +52,19 @@ function firstSightings({ history, spec }: Scene): readonly Sighting[] {
   const isBuiltIn = spec !== undefined && specs.includes(spec);
   /** By key, the ends of the acknowledged updates that no read has followed yet. */
   const unread = new Map<string, number[]>();
+  /** The keys to which 0 was written, so that a read of it is no empty result. */
+  const zeroed = new Set<string>();
   let missed = 0;
   let areAllIgnored = true;
-  for (const { row, key, role, outcome, result } of accessesIn(history, spec)) {
+  for (const { row, key, role, outcome, argument, result } of accessesIn(history, spec)) {
+    if (role === 'update' && argument === 0) zeroed.add(key);
+    const isData = hasData(result) || (result === 0 && zeroed.has(key));
     const ends = unread.get(key) ?? [];
     unread.set(key, ends);
     if (role === 'removal') unread.delete(key);
     else if (role === 'update' && outcome === 'ok' && result !== false) ends.push(end[row]!);
     else if (role === 'read' && outcome !== 'other') {
-      if (outcome === 'ok' && (!isBuiltIn || hasData(result))) return [{ subject: 'first', seen: 1, due: 1 }];
+      if (outcome === 'ok' && (!isBuiltIn || isData)) return [{ subject: 'first', seen: 1, due: 1 }];
       areAllIgnored &&= outcome === 'ignored';
       const concurrent = ends.filter((index) => index > start[row]!);
       missed += ends.length - concurrent.length;

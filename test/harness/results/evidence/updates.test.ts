@@ -20,6 +20,7 @@ describe('a recorded history whose reads show no update', () => {
     ['may not miss three', false, writes(3), nothing],
     ['may be read before them', true, nothing, writes(3)],
     ['may be read at another key', true, writes(3, { key: 'y' }), nothing],
+    ['may have written 0', true, writes(3), write(0), read(0)],
     ['needs only one read with data', true, writes(3), nothing, read(4)],
   ];
   for (const [title, passes, ...steps] of rows)
