@@ -16,6 +16,8 @@ const titleRowsMax = 20;
 const identifier = /@|\d{4}/;
 const nameHeading =
   /^\s*((first|last|full|given|family|student) ?)?(name|surname|nombres?|apellidos?( [mp]aterno)?|e-?mail|correo|id)\s*$/i;
+/** The labels that are also people's names. */
+const namelikeLabel = /^(suma?|mean|media)$/i;
 const summaryLabel =
   /^((class|grand) )?(totals?|totales|sum|suma|average|avg|mean|median|count|promedio|media|mediana)( (general|del grupo))?\s*:?$/i;
 
@@ -37,6 +39,8 @@ function continuesHeader(row: Row, students: readonly Row[]): boolean {
   const identifying = columnsWhere(students, (cell) => identifier.test(cell));
   if (identifying.some((at) => identifier.test(row[at] ?? ''))) return false;
   if (row.some((cell) => nameHeading.test(cell))) return true;
+  // GitHub Classroom knows only the identifier of a student who has not joined yet.
+  if (isFilled(row[0])) return false;
   const worded = columnsWhere(students, hasLetters).filter((at) => !isUniform(students, at));
   const personal = [...identifying, ...worded];
   return personal.length > 0 && !personal.some((at) => isFilled(row[at]));
@@ -81,14 +85,19 @@ export function withoutTotals(rows: readonly Row[]): readonly Row[] {
 /** A summary says so, or else it leaves out what every student has, and its numbers are computed from theirs. */
 function isSummary(row: Row, students: readonly Row[]): boolean {
   const identifying = columnsWhere(students, (cell) => identifier.test(cell));
-  if (identifying.some((at) => identifier.test(row[at] ?? '') && !isComputed(row, at, students)))
-    return false;
+  // An id can easily be the mean of the others.
+  const isOwnId = (at: number): boolean =>
+    identifier.test(row[at] ?? '') && !isFormula(row[at]!) && !isSum(row, at, students);
+  if (identifying.some(isOwnId)) return false;
   const words = row.map((cell) => cell.trim()).filter((cell) => hasLetters(cell) && !isFormula(cell));
-  if (words.length > 0 && words.every((cell) => summaryLabel.test(cell))) return true;
   const figures = [...row.keys()].filter((at) => isFormula(row[at]!) || numberIn(row[at]!) !== undefined);
   const lacksIdentity = [...identifying, ...columnsWhere(students, hasLetters)].some(
     (at) => !isFilled(row[at]),
   );
+  if (words.length > 0 && words.every((cell) => summaryLabel.test(cell))) {
+    const mayBeName = words.every((cell) => namelikeLabel.test(cell));
+    return !mayBeName || lacksIdentity || figures.some((at) => isComputed(row, at, students));
+  }
   // One student's grade can equal the mean, but hardly the sum of several.
   const isProven = words.length === 0 || figures.some((at) => isSum(row, at, students));
   return (
@@ -135,6 +144,7 @@ function hasLetters(cell: string): boolean {
   return /\p{L}/u.test(cell);
 }
 
+/** Not `="0123"`, which only keeps the zeros of an id. */
 function isFormula(cell: string): boolean {
-  return cell.startsWith('=');
+  return /^=(?!")/.test(cell);
 }

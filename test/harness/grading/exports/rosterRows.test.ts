@@ -34,6 +34,7 @@ describe('a class list', () => {
     [',Promedio:,,7.0,'],
     ['Total,,3,21,0', 'Average,,,7,'],
     ['Gesamt,,,21,'],
+    ['Suma,,,21,'],
     [',,,7.00,'],
     ['Alle,,,21,', ',,,7,'],
   ])
@@ -69,5 +70,15 @@ describe('a class list', () => {
         [...students, odd],
       ])
         assert.equal(readRoster([header, ...rows].join('\n'), 'class.csv').rows.length, 4);
+    });
+
+  for (const lines of [
+    ['identifier,github_username,github_id', '101,,', '102,bo,123456', '103,eva,234567'],
+    ['Name,ID,Grade', 'Ana,101,', 'Bo,102,', 'Suma,107,'],
+    ['Name,ID', 'Ana,20241', 'Bo,20243', ',20242'],
+    ['Name,ID', 'Ana,="0123"', 'Bo,="0124"', ',="0129"'],
+  ])
+    it(`keeps every student of ${lines.join(' / ')}`, () => {
+      assert.equal(readRoster(lines.join('\n'), 'class.csv').rows.length, 3);
     });
 });
