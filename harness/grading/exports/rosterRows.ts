@@ -144,7 +144,7 @@ function hasLetters(cell: string): boolean {
   return /\p{L}/u.test(cell);
 }
 
-/** Not `="0123"`, which only keeps the zeros of an id. */
+/** Also what the average of an empty column shows. Not `="0123"`, which only keeps the zeros of an id. */
 function isFormula(cell: string): boolean {
-  return /^=(?!")/.test(cell);
+  return /^(=(?!")|#¡?DIV\/0!)/.test(cell);
 }

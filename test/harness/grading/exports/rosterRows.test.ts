@@ -35,6 +35,7 @@ describe('a class list', () => {
     ['Total,,3,21,0', 'Average,,,7,'],
     ['Gesamt,,,21,'],
     ['Suma,,,21,'],
+    ['Average,,,7,#DIV/0!'],
     [',,,7.00,'],
     ['Alle,,,21,', ',,,7,'],
   ])
