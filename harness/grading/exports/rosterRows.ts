@@ -50,9 +50,12 @@ function continuesHeader(row: Row, students: readonly Row[]): boolean {
 function completesHeader(upper: Row, lower: Row, students: readonly Row[]): boolean {
   const headsColumn = (at: number): boolean =>
     isFilled(upper[at]) && !isFilled(lower[at]) && students.some((row) => isFilled(row[at]));
-  const headings = lower.filter(isFilled);
-  const hasGroups = upper.slice(1).some(isFilled) && new Set(headings).size < headings.length;
-  return hasGroups || [...upper.keys()].some(headsColumn);
+  // A title starts in the first column, where the numbers of the rows often have no heading.
+  const isNumbered = students[0]?.[0]?.trim() === '1';
+  if ([...upper.keys()].slice(isNumbered ? 1 : 0).some(headsColumn)) return true;
+  const joined = namesUnder([upper, lower], lower.length).filter((_, at) => isFilled(lower[at]));
+  const tellsApart = new Set(joined).size > new Set(lower.filter(isFilled)).size;
+  return upper.slice(1).some(isFilled) && tellsApart;
 }
 
 /**

@@ -82,4 +82,12 @@ describe('a class list', () => {
     it(`keeps every student of ${lines.join(' / ')}`, () => {
       assert.equal(readRoster(lines.join('\n'), 'class.csv').rows.length, 3);
     });
+
+  for (const lines of [
+    ['Course:,Systems,,,,', 'Name,ID,Lab 1,Max,Lab 2,Max', 'Ana,20241,7,10,,50', 'Bo,20242,9,10,,50'],
+    ['Students of 2024,,,', ',Name,ID,Grade', '1,Ana,20241,', '2,Bo,20242,'],
+  ])
+    it(`leaves the title ${lines[0]} out of its header`, () => {
+      assert.deepEqual(readRoster(lines.join('\n'), 'class.csv').columns, lines[1].split(','));
+    });
 });
