@@ -121,7 +121,15 @@ function positive(cell = ''): number | undefined {
   return numberIn(cell) || undefined;
 }
 
-/** Under a header of two rows, either of a column's headings also names it. */
+/** Under a header of two rows, either heading also names a column. One that spans several names the first, if that is for grades. */
+function headingsOf([upper = [], lower = []]: readonly Row[], at: number): Row {
+  const cellIn = (row: Row, column: number): string => row[column]?.trim() ?? '';
+  const own = cellIn(lower, at);
+  const spansSeveral = own !== '' && cellIn(upper, at + 1) === '' && cellIn(lower, at + 1) !== '';
+  const isForGrades = gradeName.test(own.replace(trailingScale, ''));
+  return spansSeveral && !isForGrades ? [own] : [cellIn(upper, at), own];
+}
+
 function chooseColumn(
   headings: readonly Row[],
   names: readonly string[],
@@ -131,8 +139,7 @@ function chooseColumn(
   const wanted = chosen?.trim().toLowerCase();
   const matches = (name: string): boolean =>
     [name, name.replace(assignmentId, '')].some((form) => form.toLowerCase() === wanted);
-  const hasHeading = (name: string): boolean =>
-    headings.some((row) => matches(row[names.indexOf(name)]?.trim() ?? ''));
+  const hasHeading = (name: string): boolean => headingsOf(headings, names.indexOf(name)).some(matches);
   const named = candidates.filter(candidates.some(matches) ? matches : hasHeading);
   const [only, other] = chosen === undefined ? candidates : named;
   if (only !== undefined && other === undefined) return names.indexOf(only);

@@ -90,4 +90,13 @@ describe('a class list', () => {
     it(`leaves the title ${lines[0]} out of its header`, () => {
       assert.deepEqual(readRoster(lines.join('\n'), 'class.csv').columns, lines[1].split(','));
     });
+
+  it('takes a heading over several columns for the first only if that is for grades', () => {
+    const columnUnder = (lower: string) => {
+      const lines = ['Last name,First name,ID,Lab 2,', lower, ...students];
+      return gradeColumns(readRoster(lines.join('\n'), 'class.csv'), { column: 'Lab 2' }).grade;
+    };
+    assert.equal(columnUnder(',,,Score,Max'), 3);
+    assert.throws(() => columnUnder(',,,Days late,Score'), /Days late; Score/);
+  });
 });
