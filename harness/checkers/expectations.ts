@@ -45,11 +45,16 @@ export const expectations: Checker = {
   name: 'expectations',
   ...withCoded({ meaning: message('checks-expectations') }),
   evidence: storedData,
-  check,
+  check: (history) => check(history),
 };
 
+/** For a run whose cuts may not have separated the nodes. An operation that was not refused then leaves it unknown, for this reason. */
+export function doubtingRefusals(reason: Phrase): Checker {
+  return { ...expectations, check: (history) => check(history, reason) };
+}
+
 /** O(events). */
-function check(history: History): Verdict {
+function check(history: History, doubt?: Phrase): Verdict {
   const expected = expectedIn(history.ops());
   const { size } = expected;
   const anomalies: Anomaly[] = [];
@@ -68,6 +73,7 @@ function check(history: History): Verdict {
       reasons.push(
         message('inconclusive', { operation: operationPhrase(operation), end: describeEnd(operation) }),
       );
+    else if (outcome === 'refusal' && doubt !== undefined) reasons.push(doubt);
     else if (outcome === 'refusal')
       anomalies.push(anomalyOf(operation, 'not-refused', message('was-acknowledged'), since));
     else anomalies.push(anomalyOf(operation, 'unanswered', describeEnd(operation), since));

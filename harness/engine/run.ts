@@ -1,6 +1,7 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
 import { rmSync } from 'node:fs';
 import { languages } from '../../reports/story/languages.ts';
+import { expectations } from '../checkers/expectations.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import type { Language } from '../contract/language.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
@@ -73,8 +74,9 @@ async function runIn(
 
   if (execution && !isMoving) onProgress({ kind: 'checking' });
   const checked = resultsOf(plan, outcome);
-  // A violation stands on any network.
-  if (isMoving && checked.valid !== false && !signal.aborted) {
+  // A violation stands on any network, but what a directed test expects depends on its cuts.
+  const stands = checked.valid === false && checked.checkers[expectations.name]?.valid !== false;
+  if (isMoving && !stands && !signal.aborted) {
     await execution?.system.removeData?.();
     rmSync(folder.paths.folder, { recursive: true, force: true });
     throw new LinksBypassed();

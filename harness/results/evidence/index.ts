@@ -3,6 +3,8 @@
  * Every command and the library therefore pass their plan through `requiringEvidence`. The gaps depend only on the
  * history and on what is stored with it, so checking a run folder again gives the run's verdict.
  */
+import type { Checker } from '../../checkers/checker.ts';
+import { doubtingRefusals, expectations } from '../../checkers/expectations.ts';
 import { witnessesOf, type Witness } from '../../contract/evidence.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { message, phraseOf } from '../../contract/messages/index.ts';
@@ -44,10 +46,17 @@ export function requiringEvidence(
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps, ledger };
   const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
-  const always = plan.always.map((checker) => (checker === stats ? statsExcusing(scene.rejected) : checker));
-  const excusing = { ...plan, always };
+  const excusing = { ...plan, always: plan.always.map((checker) => withExcuses(checker, scene)) };
   const settled = unfinished === undefined ? excusing : withoutFinalReads(excusing, unfinished);
   return { ...settled, checkerOf: (level) => weakened(settled, level, scene).checkerOf(level), gaps, ledger };
+}
+
+/** The checker, without the accusations that the scene explains. A node that gets around a cut may rightly find a majority. */
+function withExcuses(checker: Checker, { rejected, run }: Scene): Checker {
+  if (checker === stats) return statsExcusing(rejected);
+  const bypass = run?.observed?.bypass;
+  if (checker !== expectations || bypass === undefined) return checker;
+  return doubtingRefusals(message('links-avoided', { faults: 'partition', ...bypass }));
 }
 
 function sceneOf(plan: CheckPlan, history: History, spec: Scene['spec'], run: Scene['run']): Scene {

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
+import { expectations } from '../../../../harness/checkers/expectations.ts';
 import type { Observed } from '../../../../harness/contract/evidence.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
 import type { CheckRunInput } from '../../../../harness/results/checkRun.ts';
+import { register } from '../../../../workloads/register.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
-import { fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
+import { event, fault, gapsIn, heal, read, resultsOf, write, type Step } from './runs.ts';
 
 const effects = { 'link-cut': 2, 'node-paused': 1 };
 const silent: Observed = { ordered: effects, applied: effects, linkMessages: 0 };
@@ -85,6 +87,14 @@ describe('a partition of links that carried messages', () => {
 
   it('does not excuse a violation', () =>
     assert.equal(resultsOf([cut, write(1), heal, read(null, { node: 'n2' })], bypassed).valid, false));
+
+  it('proves nothing by a write that a minority acknowledged', () => {
+    const refusal = event('expected', { op: 1, outcome: 'refusal', since: 'a majority was out of reach' });
+    const acknowledged = [fault('partition', {}, [...write(1), ...refusal]), heal, read(1, { node: 'n2' })];
+    const workload = { ...register, always: [expectations] };
+    assert.equal(resultsOf(acknowledged, { ...bypassed, workload, observed: used }).valid, false);
+    assert.equal(resultsOf(acknowledged, { ...bypassed, workload }).valid, 'unknown');
+  });
 
   it('counts with a warning if such a connection could have been missed', () => {
     const run = { config, linkCounts, observed: { ...used, mayBypassLinks: true } } as const;
