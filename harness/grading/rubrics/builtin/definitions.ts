@@ -14,7 +14,7 @@ export interface Definition {
 /** By the id of an item, which means the same in every model's rubric. Random runs define their own item. */
 export const definitions: Readonly<Record<string, Definition>> = {
   starts: { tests: ['write-and-read', 'count-and-read'] },
-  durable: { tests: ['forgets-after-kill', 'counter-forgotten', 'added-after-restart'] },
+  durable: { tests: ['forgets-after-kill', 'hint-forgotten', 'counter-forgotten', 'added-after-restart'] },
   'catches-up': { tests: ['missed-while-away', 'missed-additions', 'never-repaired', 'missed-write'] },
 
   'fresh-reads': { tests: ['stale-read'] },
