@@ -18,6 +18,7 @@ export async function bundlePlayground(
       entryPoints: [entry],
       bundle: true,
       minify: true,
+      charset: 'utf8',
       target: 'es2022',
       write: false,
       metafile: true,
@@ -38,7 +39,8 @@ export async function bundlePlayground(
 const withoutOtherCommands: Plugin = {
   name: 'without-other-commands',
   setup(setup) {
-    const filter = /messages.areas.(bench\w+|calibration|doctor|init\w*|rubric|selfCheck)\.ts$/;
+    const filter =
+      /messages.areas.(bench\w+|calibration|check|doctor|init\w*|machine|ownTest|rubric|selfCheck|system)\.ts$/;
     setup.onLoad({ filter }, ({ path }) => ({
       contents: `export const ${basename(path, '.ts')}Messages = {};`,
     }));
