@@ -39,6 +39,8 @@ export class DurableFiles {
   private readonly smallestSizes = new Map<string, number>();
   private readonly syncedByProgram = new Set<string>();
   private readonly alwaysSynced = new Set<string>();
+  /** What `beginFsync` has returned, until it is called. */
+  private readonly runningSyncs = new Set<() => void>();
 
   /** The files under `root` start out durable. */
   constructor(root: string, pins: string, endOfData: EndOfData = (_, size) => size) {
@@ -64,6 +66,20 @@ export class DurableFiles {
     if (wanted !== null && this.isPinned(wanted)) this.syncedByProgram.add(wanted);
   }
 
+  /** For a sync that takes time. Returns the function that ends it. */
+  beginFsync(wanted: string | null): () => void {
+    const end = (): void => {
+      if (this.runningSyncs.delete(end)) this.fsync(wanted);
+    };
+    this.runningSyncs.add(end);
+    return end;
+  }
+
+  /** Precedes a restart. A disk finishes its work even if the process that asked for it is killed. */
+  finishSyncs(): void {
+    for (const end of this.runningSyncs) end();
+  }
+
   /** Reports the size that a file has after a call that may have shrunk it. */
   resized(inode: string, size: number): void {
     const smallest = this.smallestSizes.get(inode) ?? this.synced.get(inode)?.size ?? 0;
@@ -81,6 +97,7 @@ export class DurableFiles {
   }
 
   losePower(cut: PowerCut): DiskLoss {
+    this.runningSyncs.clear();
     return cutPower(this.filesAtRisk(), cut);
   }
 

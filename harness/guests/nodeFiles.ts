@@ -71,6 +71,7 @@ export class NodeFiles {
       disks.set(root, losesPower ? new DurableFiles(root, `${root}-synced`, endOfData) : undefined);
     }
     this.durable = disks.get(root);
+    this.durable?.finishSyncs();
     for (const [path, entry] of machine.prepared ?? []) {
       if (this.isPlainFolder(dirname(path))) this.put(this.data + path, entry);
       // Otherwise the entry is gone with its folder, unless the hook followed a link.

@@ -24,7 +24,7 @@ import {
   type Caller,
   type Calls,
 } from './call.ts';
-import { awaitLock } from './files.ts';
+import { awaitLock, isSink } from './files.ts';
 
 const F = {
   DUPFD: 0,
@@ -99,12 +99,13 @@ function createCounter(caller: Caller, count: number, flags = 0): Outcome {
 function fcntl(caller: Caller, file: OpenFile, command: number, value: number): Outcome {
   if (command === F.DUPFD || command === F.DUPFD_CLOEXEC) return duplicate(caller, file);
   if (command === F.GETFD || command === F.SETFD) return 'proceed';
-  if (command === F.SETFL) requireFlags('fcntl', value, ~(O.ASYNC | O.DIRECT));
-  if (file instanceof DiskFile) return fcntlOnDisk(caller, command);
+  if (command === F.SETFL) requireFlags('fcntl', value, ~O.ASYNC);
+  if (file instanceof DiskFile) return fcntlOnDisk(caller, file, command, value);
   switch (command) {
     case F.GETFL:
       return file.access | (file.isNonBlocking ? O.NONBLOCK : 0);
     case F.SETFL:
+      requireFlags('fcntl', value, ~O.DIRECT);
       file.isNonBlocking = has(value, O.NONBLOCK);
       return 0;
     // etcd asks this of stdin, to learn whether Linux has such locks.
@@ -119,11 +120,17 @@ function fcntl(caller: Caller, file: OpenFile, command: number, value: number): 
   }
 }
 
-function fcntlOnDisk(caller: Caller, command: number): Outcome {
+function fcntlOnDisk(caller: Caller, file: DiskFile, command: number, value: number): Outcome {
   const { kernel, tracee, memory } = caller;
   switch (command) {
     case F.GETFL:
-    case F.SETFL:
+      return file.isDirect ? tracee.perform() | O.DIRECT : 'proceed';
+    case F.SETFL: {
+      const isDirect = has(value, O.DIRECT);
+      if (isDirect && (file.listing !== undefined || isSink(file.location))) return -errno.EINVAL;
+      file.isDirect = isDirect;
+      return isDirect ? tracee.perform([undefined, undefined, value & ~O.DIRECT]) : 'proceed';
+    }
     case F.SETLK:
     case F.OFD_SETLK:
       return 'proceed';

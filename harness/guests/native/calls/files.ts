@@ -38,13 +38,13 @@ import {
   untilPowerFails,
 } from './locations.ts';
 
-const RWF = { DSYNC: 2, SYNC: 4, APPEND: 16 } as const;
+export const RWF = { HIPRI: 1, DSYNC: 2, SYNC: 4, NOWAIT: 8, APPEND: 16 } as const;
 const MS_SYNC = 4;
 const LOCK_NB = 4;
 const FALLOC_FL_KEEP_SIZE = 1;
 const changingFlags = O.WRONLY | O.RDWR | O.CREAT | O.TRUNC;
 
-const syncNs = { shortest: 100_000, longest: 2_000_000 } as const;
+const usualSyncNs = { shortest: 100_000, longest: 2_000_000 } as const;
 const lockRetryNs = 1_000_000;
 
 export const diskFile = fileOfKind(DiskFile, errno.EINVAL);
@@ -70,7 +70,8 @@ function open(caller: Caller, folder: number, path: string, flags: number, mode:
 function reopen(caller: Caller, fd: number, { location, inode, listing }: DiskFile, flags: number): Outcome {
   if (has(flags, changingFlags) && !isSink(location)) requireOwn(location);
   const file = new DiskFile(location, inode);
-  file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  file.isSynchronous = has(flags, O.DSYNC);
+  file.isDirect = has(flags, O.DIRECT);
   file.listing = listing && { entries: [], position: 0 };
   const result = performWithPaths(caller, 'openat', AT.FDCWD, `/proc/self/fd/${fd}`, flags & ~O.DIRECT, 0);
   if (result >= 0 && has(flags, O.TRUNC)) noteSize(caller, file, 0);
@@ -78,7 +79,7 @@ function reopen(caller: Caller, fd: number, { location, inode, listing }: DiskFi
 }
 
 /** The only real devices that a node may open. */
-function isSink({ path }: Location): boolean {
+export function isSink({ path }: Location): boolean {
   return path === '/dev/null' || path === '/dev/zero';
 }
 
@@ -98,7 +99,8 @@ function openOnDisk(caller: Caller, location: Location, flags: number, mode: num
   if (before === undefined) noteCreated(caller, location);
   else if (has(flags, O.TRUNC)) noteModified(caller, real);
   const file = new DiskFile(location, kernel.disk.inodeOf(before ?? statsOfDescriptor(process.pid, fd)));
-  file.isSynchronous = has(flags, O.DSYNC | O.DIRECT);
+  file.isSynchronous = has(flags, O.DSYNC);
+  file.isDirect = has(flags, O.DIRECT);
   if (has(flags, O.TRUNC)) noteSize(caller, file, 0);
   if (before?.isDirectory() === true) file.listing = { entries: [], position: 0 };
   return process.descriptors.set(fd, file);
@@ -108,11 +110,17 @@ function noteSize({ kernel }: Caller, { location, inode }: DiskFile, size: numbe
   if (location.origin === 'own') kernel.disk.files.durable?.resized(inode.realNumber, size);
 }
 
+/** Draws the time that a sync takes. */
+export function syncNs({ kernel }: Caller): number {
+  return kernel.machine.prng.int(usualSyncNs.shortest, usualSyncNs.longest);
+}
+
 /** Takes time, so that other threads run and the power can fail before it is done. Null stands for all files. */
-function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
+function sync(caller: Caller, file: DiskFile | null, result = 0): Outcome {
+  const { kernel } = caller;
   if (file !== null && isSink(file.location)) return -errno.EINVAL;
   if (kernel.machine.losesPowerAtCall()) return untilPowerFails;
-  return kernel.after(kernel.machine.prng.int(syncNs.shortest, syncNs.longest), () => {
+  return kernel.after(syncNs(caller), () => {
     // The entries of a folder are durable already.
     if (file?.listing === undefined) kernel.disk.files.durable?.fsync(file && file.inode.realNumber);
     return result;
@@ -132,11 +140,18 @@ function requireRoom({ kernel, process }: Caller, bytes: number): void {
 /** Has Linux perform the current call, which changes the file. */
 export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
   const result = unlessFull(caller, caller.tracee.perform(args));
-  if (result < 0 || file.location.origin !== 'own') return result;
+  return noteChange(caller, file, result) && (syncs || file.syncsWrites)
+    ? sync(caller, file, result)
+    : result;
+}
+
+/** Follows a call with this result. Returns whether it has changed one of the node's own files. */
+export function noteChange(caller: Caller, file: DiskFile, result: number): boolean {
+  if (result < 0 || file.location.origin !== 'own') return false;
   requireRoom(caller, result);
   caller.thread.progressed();
   file.inode.modified = caller.kernel.clock.wallTime(timespec);
-  return syncs || file.isSynchronous ? sync(caller, file, result) : result;
+  return true;
 }
 
 /** Reserving only the last byte gives the same size, content and errors, and saves the memory of the rest. */
@@ -223,8 +238,6 @@ export const fileCalls: Calls = {
   }),
   // It makes no data durable.
   sync_file_range: call([seekableFile], () => 0),
-  io_setup: absent,
-  io_uring_setup: absent,
 
   flock: call([anyFile, int], (caller, file, operation) => {
     if (!(file instanceof DiskFile)) refuseCall('flock', 'S_IFIFO, S_IFSOCK');

@@ -3,6 +3,7 @@ import { refuseCall } from '../errors.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Outcome, Thread } from '../kernel/tasks.ts';
 import { callNumbers, nameOfCall, type CallName } from '../x64/callNumbers.ts';
+import { asyncIoCalls } from './asyncIo.ts';
 import type { Calls } from './call.ts';
 import { descriptorCalls } from './descriptors.ts';
 import { fileCalls } from './files.ts';
@@ -23,6 +24,7 @@ import { timerCalls } from './timers.ts';
 import { transferCalls } from './transfer.ts';
 
 export const families: readonly Calls[] = [
+  asyncIoCalls,
   descriptorCalls,
   fileCalls,
   folderCalls,

@@ -107,6 +107,7 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
   process.hasExeced = true;
   process.spins = [];
   process.deleteTimers();
+  process.ioContexts.clear();
   thread.exitFutex = 0;
   thread.robustList = 0;
   return 'proceed';

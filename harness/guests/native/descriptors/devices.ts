@@ -39,6 +39,12 @@ export class EventCounter extends OpenFile {
     this.notify(readable);
     return 8;
   }
+
+  /** Linux itself adds one, which never blocks. */
+  signal(): void {
+    if (this.count < countMax) this.count++;
+    this.notify(readable);
+  }
 }
 
 export class TimerFile extends OpenFile {

@@ -111,8 +111,10 @@ export class DiskFile extends OpenFile {
   /** Where it was when it was opened. */
   readonly location: Location;
   readonly inode: Inode;
-  /** Each write syncs it. */
+  /** It has O_DSYNC. */
   isSynchronous = false;
+  /** It has O_DIRECT. The real file has not, since that would depend on the file system of the scratch folder. */
+  isDirect = false;
   /** For a folder: its entries when the first was read, and how many have been read. */
   listing: { entries: readonly Buffer[]; position: number } | undefined;
 
@@ -120,6 +122,11 @@ export class DiskFile extends OpenFile {
     super();
     this.location = location;
     this.inode = inode;
+  }
+
+  /** As in a real run, a direct write survives a power loss. */
+  get syncsWrites(): boolean {
+    return this.isSynchronous || this.isDirect;
   }
 
   events(): number {

@@ -47,6 +47,15 @@ export interface SignalTimer {
   overruns(): number;
 }
 
+/** One of `io_setup`. */
+export interface IoContext {
+  readonly id: number;
+  /** A `struct io_event` for each request that has ended and has not been collected. */
+  readonly events: Buffer[];
+  /** How many requests have not ended. */
+  running: number;
+}
+
 /** Stands for Ordeal, as the parent of a node's first process. With 1, a program would take itself for an orphan. */
 export const supervisorId = 2;
 
@@ -61,6 +70,7 @@ export class Process {
   readonly actions: Map<number, SignalAction>;
   readonly pending: Signal[] = [];
   readonly timers = new Map<number, SignalTimer>();
+  readonly ioContexts = new Map<number, IoContext>();
   threads: Thread[] = [];
   parent: Process | undefined;
   group: number;

@@ -17,7 +17,10 @@ import { missingFor, withMain } from './running.ts';
 const ignore = (): void => undefined;
 
 /** What two nodes print, if the first one gets the fault after a second. */
-function printedWith(body: string, fault: (node: VirtualProcess) => void): Promise<readonly string[]> {
+function printedWith(
+  body: string,
+  fault: (node: VirtualProcess, scheduler: Scheduler) => void,
+): Promise<readonly string[]> {
   return withMain(body, async ({ folder, command }) => {
     const [language, launch] = launchOf({ command, folder });
     const create = await language.load(launch.script, { command, folder, env: {} });
@@ -58,7 +61,7 @@ function printedWith(body: string, fault: (node: VirtualProcess) => void): Promi
       });
     });
     for (const node of nodes) node.start(ignore);
-    scheduler.after(1e6, () => fault(nodes[0]!));
+    scheduler.after(1e6, () => fault(nodes[0]!, scheduler));
     await turns.run(() => scheduler.step()).finally(() => nodes.forEach((node) => node.discard()));
     return printed;
   });
@@ -130,6 +133,36 @@ describe('a Linux program under faults', () => {
   });
 
   const mapped = 'ftruncate(fd, 1); char *page = mmap(0, 1, PROT_WRITE, MAP_SHARED, fd, 0); *page = 1;';
+  const asyncIo = `
+    #define WRITE .aio_lio_opcode = IOCB_CMD_PWRITE, .aio_buf = (long)"x", .aio_nbytes = 1
+    #define SUBMIT(...) syscall(SYS_io_submit, context, 1L, &(struct iocb *){&(struct iocb){.aio_fildes = fd, __VA_ARGS__}})
+    #define COLLECT() syscall(SYS_io_getevents, context, 1L, 1L, &(struct io_event){0}, NULL)
+    aio_context_t context = 0;
+    syscall(SYS_io_setup, 1, &context);`;
+
+  for (const [fate, damage, event] of [
+    ['lost', 'cut', 'the power failed'],
+    ['kept', undefined, 'it was killed'],
+  ] as const)
+    it(`has ${fate} an asynchronous write that was under way when ${event}`, async () => {
+      const body = `${asyncIo}
+        char byte = 0;
+        int fd = open("/data/log", O_RDWR | O_CREAT | O_DIRECT | O_DSYNC, 0600);
+        if (mkdir("/data/started", 0700) != 0) return read(fd, &byte, 1), printf(byte ? "kept " : "lost ");
+        clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &(struct timespec){1000, 999900000}, 0);
+        SUBMIT(WRITE);
+        pause();`;
+      const [printed] = await printedWith(body, (node, scheduler) => {
+        node.kill(damage);
+        node.start(ignore);
+        scheduler.after(1e6, () => {
+          node.kill('cut');
+          node.start(ignore);
+        });
+      });
+      assert.equal(printed, `${fate} ${fate} `);
+    });
+
   const ways = [
     ['lost', '0', 'write(fd, "x", 1);'],
     [
@@ -144,10 +177,16 @@ describe('a Linux program under faults', () => {
     ['kept', '0', 'pwritev2(fd, &(struct iovec){"x", 1}, 1, 0, RWF_DSYNC);'],
     ['kept', 'O_SYNC', 'write(dup(fd), "x", 1);'],
     ['kept', 'O_DSYNC', 'pwrite(fd, "x", 1, 0);'],
+    ['kept', '0', 'fcntl(fd, F_SETFL, O_DIRECT); write(fd, "x", 1);'],
+    ['lost', 'O_DIRECT', 'fcntl(fd, F_SETFL, 0); write(fd, "x", 1);'],
+    ['lost', '0', 'SUBMIT(WRITE); COLLECT();'],
+    ['kept', '0', 'SUBMIT(WRITE, .aio_rw_flags = RWF_DSYNC); COLLECT();'],
+    ['kept', 'O_DIRECT | O_DSYNC', 'SUBMIT(WRITE, .aio_rw_flags = RWF_NOWAIT); COLLECT();'],
+    ['kept', '0', 'write(fd, "x", 1); SUBMIT(.aio_lio_opcode = IOCB_CMD_FDSYNC); COLLECT();'],
   ] as const;
   for (const [fate, flags, save] of ways)
     it(`has ${fate} its data in a power loss after open(${flags}); ${save}`, async () => {
-      const body = `
+      const body = `${asyncIo}
         char byte = 0;
         if (read(open("/data/saved", O_RDONLY), &byte, 1) >= 0) return printf(byte ? "kept" : "lost");
         int fd = open("/data/new", O_RDWR | O_CREAT | ${flags}, 0600);

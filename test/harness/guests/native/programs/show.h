@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <ifaddrs.h>
+#include <linux/aio_abi.h>
 #include <netdb.h>
 #include <netinet/tcp.h>
 #include <poll.h>
