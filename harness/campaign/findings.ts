@@ -22,6 +22,7 @@ import { replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
 import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
 import { stepsOf } from './steps.ts';
+import { scriptedProfileOf } from './trials/scenario.ts';
 import type { Workers } from './workers.ts';
 
 export interface FindingOptions extends Storage {
@@ -125,10 +126,11 @@ export async function storeRun(
   const results = resultsIn(folder);
   const diagnosis = diagnosisOf(run, folder, results, storage.describeIn);
   const lines = keyLinesOf(run, results, storage.describeIn);
-  const steps = run.config.system === undefined || run.scenario.rounds ? [] : stepsOf(run.history);
+  const hasRounds = scriptedProfileOf(run.scenario) !== undefined;
+  const steps = run.config.system === undefined || hasRounds ? [] : stepsOf(run.history);
   const stored: ShrunkFailure = withCoded({
     ...sizeOf(run),
-    ...(run.scenario.rounds && {
+    ...(hasRounds && {
       roundSteps: roundSentences(run.history, run.failure?.timeNs, storage.describeIn),
     }),
     ...(steps.length > 0 && { steps }),
@@ -145,7 +147,8 @@ function sizeOf({
   trial,
   history,
 }: RecordedRun): Pick<ShrunkFailure, 'nodes' | 'faults' | 'rounds' | 'operations' | 'finalOperations'> {
-  const { nodes, schedule, rounds } = scenario;
+  const { nodes, schedule, lapses } = scenario;
+  const rounds = lapses === undefined ? scenario.rounds?.length : 2 * lapses.length;
   const events = faultEventsIn(history);
   const healed = events.find(({ kind }) => kind === 'heal')?.index ?? Infinity;
   const finalOperations = history.filter(({ type, index }) => type === 'invoke' && index > healed).length;
@@ -154,7 +157,7 @@ function sizeOf({
   return {
     nodes,
     faults: isScheduled ? schedule.length : events.filter(({ kind }) => kind === 'start').length,
-    ...(rounds && { rounds: rounds.length }),
+    ...(rounds !== undefined && { rounds }),
     operations: trial.operations,
     ...(finalOperations > 0 && { finalOperations }),
   };

@@ -26,7 +26,7 @@ export interface SimFailure extends Coded, Pick<Trial, 'seed' | 'profile' | 'kin
 export interface ShrunkFailure extends Coded {
   readonly nodes: number;
   readonly faults: number;
-  /** In the profile `rounds`, the faults come from these. */
+  /** In the profiles `rounds` and `laggards`, the faults come from these. */
   readonly rounds?: number;
   /** What happened in each round, including a last one that reconnects all nodes. */
   readonly roundSteps?: readonly string[];

@@ -5,8 +5,9 @@ import { ordinaryPace } from '../contract/pace.ts';
 import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
+import { laggardsProfile } from './laggards/profile.ts';
 import { suits } from './trials/ownFaults.ts';
-import { conflicts, failover, simProfiles, timedProfiles } from './trials/profiles.ts';
+import { conflicts, failover, scriptedProfiles, simProfiles, timedProfiles } from './trials/profiles.ts';
 import { roundsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 
@@ -26,9 +27,16 @@ const timingFlags = [
 /** The other seeds remain for the bugs that need a long history or another fault. */
 const conflictsPerOtherSeed = 2;
 
+/**
+ * Which turns of rounds go to `laggards`. Its seed costs as much as three of rounds in a reference model, and one and a half in a
+ * program. With more turns, the other bugs would take over a fifth longer to find.
+ */
+const laggardsTurns = { model: [4], program: [4, 13] };
+
 interface Flags extends Partial<Record<(typeof timingFlags)[number], string | number>> {
   readonly profile?: string;
   readonly isSlow?: true;
+  readonly hasDefaultTimeLimit?: true;
 }
 
 /** The profiles that consecutive seeds use in turn. Throws UsageError. */
@@ -36,16 +44,18 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   const timing = flagArgs(flags, timingFlags);
   if (flags.profile !== undefined) {
     const profile = choose('profile', simProfiles, flags.profile);
-    if (profile === roundsProfile && timing.length > 0)
+    const isScripted = scriptedProfiles.includes(profile);
+    if (isScripted && timing.length > 0)
       throw new UsageError(
-        `the profile rounds times its own operations and faults: omit ${timing.join(' ')}, or choose another profile`,
+        `the profile ${profile.name} times its own operations and faults: omit ${timing.join(' ')}, or choose another profile`,
       );
-    if (profile === roundsProfile && !suits(profile, planned)) throw new UsageError(message('own.no-rounds'));
+    if (isScripted && !suits(profile, planned)) throw new UsageError(message('own.no-rounds'));
     return [profile];
   }
   const timed = timedRotationOf(planned, flags).filter((profile) => suits(profile, planned));
   const hasRounds = timing.length === 0 && planned.config.nodes > 1 && suits(roundsProfile, planned);
   let profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
+  if (suitsLaggards(planned, flags)) profiles = withLaggards(profiles, planned);
   if (timing.length === 0 && mergesConflicts(planned))
     profiles = profiles.flatMap((profile) => [
       profile,
@@ -81,6 +91,18 @@ function withRounds(timed: readonly SimProfile[], planned: Planned, flags: Flags
   // It finds late votes several times sooner than any other profile, so rounds must not crowd it out.
   const messages = choose('profile', timed, 'messages');
   return [...turns, ...Array<SimProfile>(count).fill(messages)];
+}
+
+/** A backlog takes as long as it takes, so a given time limit leaves it out. That also keeps the seeds of grading. */
+function suitsLaggards(planned: Planned, { hasDefaultTimeLimit }: Flags): boolean {
+  return hasDefaultTimeLimit === true && planned.config.nodes >= 3 && hasElections(planned);
+}
+
+/** They take turns of rounds, so that all other seeds keep their profiles. */
+function withLaggards(profiles: readonly SimProfile[], { target }: Planned): readonly SimProfile[] {
+  const taken = target.isSimulatable ? laggardsTurns.model : laggardsTurns.program;
+  let turn = 0;
+  return profiles.map((one) => (one === roundsProfile && taken.includes(turn++) ? laggardsProfile : one));
 }
 
 function hasElections({ model, config }: Planned): boolean {

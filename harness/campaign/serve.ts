@@ -8,12 +8,18 @@ import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { sessionsFor } from '../run/sessions.ts';
 import type { Constraints } from './trials/reductions.ts';
-import { planScenario, recordSeed, type RecordedSeed, type Scenario } from './trials/scenario.ts';
+import {
+  planScenario,
+  recordSeed,
+  scriptedProfileOf,
+  type RecordedSeed,
+  type Scenario,
+} from './trials/scenario.ts';
 import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials/shrink.ts';
 import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
-import { planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
+import { isScripted, planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
 import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/trial.ts';
 import { resultsOf } from '../engine/results.ts';
 import { serveTasks } from '../engine/workerPool.ts';
@@ -59,10 +65,11 @@ const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 const serverAttemptsMin = 60;
 
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
-function costOf({ campaign, options }: SimSubject, { steps }: Simulated, { rounds }: Scenario): number {
+function costOf({ campaign, options }: SimSubject, { steps }: Simulated, scenario: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
   // Rounds spend most of their steps on timers, which cost far less than requests.
-  if (rounds !== undefined) return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
+  if (scriptedProfileOf(scenario) !== undefined)
+    return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
   if (options.isSlow === true) return 6000 + 30 * steps;
   // Every run of a user's test loads its drivers or libraries again, which is most of the cost of a small one.
   return options.system === undefined ? 10 * steps : 3000 + 5 * steps;
@@ -189,7 +196,7 @@ export async function shrinkRun<Model extends System>(
     ...scenarioOf(original.history),
     ...(endsInEpilogue(trial, original)
       ? { demandsCatchUp: true }
-      : isStall && !plan.script && { demandsProgress: true }),
+      : isStall && !isScripted(plan) && { demandsProgress: true }),
   };
   if (campaign.test !== undefined) return scripted;
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.

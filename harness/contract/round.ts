@@ -45,7 +45,13 @@ export interface Round {
 }
 
 /** The names of the nemesis events that tell the rounds of a history. */
-export const roundEvents = { start: 'round', leader: 'round-leader', change: 'round-change' } as const;
+export const roundEvents = {
+  start: 'round',
+  leader: 'round-leader',
+  change: 'round-change',
+  tail: 'round-tail',
+  backlog: 'round-backlog',
+} as const;
 
 /** The value of a round's first event. */
 export interface RoundStart {

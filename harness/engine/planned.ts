@@ -29,9 +29,10 @@ function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number
 
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
-  { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp, script }: Plan,
+  plan: Plan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
 ): Runner {
+  const { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp } = plan;
   const { state } = target;
   const options = {
     config,
@@ -45,7 +46,8 @@ export function runnerOf(
     ...target.runnerOptions?.(config),
     ...clients,
   };
-  if (script !== undefined) return roundsRun(script, options);
+  if (plan.scripted !== undefined) return plan.scripted(options);
+  if (plan.script !== undefined) return roundsRun(plan.script, options);
   const test = directedTestNamed(config.test ?? '');
   return test === undefined ? new Runner(options) : directedRun(test, options);
 }

@@ -24,6 +24,8 @@ import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
 import type { StallSearch } from '../run/progress/progressCheck.ts';
+import type { Runner } from '../run/runner.ts';
+import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { drawSituations } from '../run/situations/draw.ts';
 import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
@@ -46,6 +48,8 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly awaitsCatchUp?: boolean | undefined;
   /** Set if rounds drive the run, instead of the schedule. */
   readonly script?: RoundsScript;
+  /** Builds a run that some other script drives. */
+  readonly scripted?: (options: RunnerOptions) => Runner;
 }
 
 /** The user's settings, and those that only Ordeal supplies. */

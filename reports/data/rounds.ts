@@ -25,6 +25,8 @@ const english = {
   leads: 'leads',
   leadsTerm: 'leads term',
   asked: (node: string, change: string, member: string) => `${node} is asked to ${change} ${member}`,
+  tail: (node: string, writes: string) => `${node} is sent ${writes} writes`,
+  backlog: (node: string, writes: string) => `${node} accepts ${writes} more writes`,
 };
 
 const texts: ByLanguage<typeof english> = {
@@ -48,6 +50,8 @@ const texts: ByLanguage<typeof english> = {
     leadsTerm: 'es líder del término',
     asked: (node, change, member) =>
       `se pide a ${node} que ${change === 'add' ? 'añada' : 'quite'} a ${member}`,
+    tail: (node, writes) => `se envían a ${node} ${writes} escrituras`,
+    backlog: (node, writes) => `${node} acepta ${writes} escrituras más`,
   },
 };
 
@@ -91,7 +95,7 @@ function operationClause({ f, value, node }: Op, completion: Op | undefined, lan
 export function eventClause({ process, f, value }: Op, language: Language = 'en'): string | undefined {
   const words = texts[language];
   if (process !== 'nemesis') return undefined;
-  const { group, absent, absence, restarted, node, term, at, change, member } = fieldsOf(value);
+  const { group, absent, absence, restarted, node, term, at, change, member, writes } = fieldsOf(value);
   switch (f) {
     case roundEvents.start: {
       const others = textsOf(absent);
@@ -107,6 +111,10 @@ export function eventClause({ process, f, value }: Op, language: Language = 'en'
         : `${textOf(node)} ${words.leadsTerm} ${textOf(term)}`;
     case roundEvents.change:
       return words.asked(textOf(at), textOf(change), textOf(member));
+    case roundEvents.tail:
+      return words.tail(textOf(at), textOf(writes));
+    case roundEvents.backlog:
+      return words.backlog(textOf(at), textOf(writes));
     default:
       return undefined;
   }

@@ -41,6 +41,8 @@ const spanishEvents = new Map(
     'node-not-ready': 'el nodo no está listo',
     'recovery-waived': 'no se exige la recuperación',
     responded: 'respuesta',
+    'round-backlog': 'escrituras acumuladas',
+    'round-tail': 'escrituras en un nodo aislado',
     'recovery-write': 'escritura tras la recuperación',
     expected: 'resultado esperado',
     replicas: 'réplicas',

@@ -4,8 +4,7 @@ import { splitFaults } from '../../faults/briefFaults.ts';
 import { isCoveredBy } from '../../faults/triggered.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import type { Plan } from '../../engine/plan.ts';
-import { randomSubset, swarm } from './profiles.ts';
-import { roundsProfile } from './roundsProfile.ts';
+import { randomSubset, scriptedProfiles, swarm } from './profiles.ts';
 import type { SimProfile } from './simProfile.ts';
 
 /** Enough for a profile that picks its faults at random to have picked each. */
@@ -46,6 +45,6 @@ export function suits(
   const { plain, aimed } = splitFaults(target.onlyFaults, model.declaredFaults);
   // Rounds treat all nodes alike, and choose among the operations by what they mean.
   const isUniform = aimed.length === 0 && config.system?.roles === undefined && workload.custom === undefined;
-  if (profile.changesMembers || (profile === roundsProfile && !isUniform)) return false;
+  if (profile.changesMembers || (scriptedProfiles.includes(profile) && !isUniform)) return false;
   return faultsOfProfile(profile).some((fault) => isCoveredBy(plain, fault));
 }

@@ -12,6 +12,7 @@ import { messageFault } from '../../faults/triggered.ts';
 import type { NetworkConditions } from '../../simulator/network.ts';
 import type { Personality } from '../../simulator/personality.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { laggardsProfile } from '../laggards/profile.ts';
 import { roundsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
 import { withTraps } from './trapEntries.ts';
@@ -185,7 +186,9 @@ export const timedProfiles: readonly SimProfile[] = [
   failover,
   conflicts,
 ];
-export const simProfiles: readonly SimProfile[] = [...timedProfiles, roundsProfile];
+/** The profiles that time their own operations and faults. */
+export const scriptedProfiles: readonly SimProfile[] = [roundsProfile, laggardsProfile];
+export const simProfiles: readonly SimProfile[] = [...timedProfiles, ...scriptedProfiles];
 
 const fastClient = { minUs: 100, meanUs: 300, tailRatio: 0 };
 const slowClient = { minUs: 200, meanUs: 2_000, tailRatio: 0.01 };

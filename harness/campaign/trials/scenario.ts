@@ -11,13 +11,16 @@ import { exhausted } from '../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
 import { quietNetwork } from '../../simulator/network.ts';
 import type { PlanSettings } from '../../engine/plan.ts';
+import type { Lapse } from '../laggards/lapse.ts';
+import { laggardsProfile } from '../laggards/profile.ts';
 import { sessionIn } from '../session/parse.ts';
 import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
 import { timedProfiles } from './profiles.ts';
 import { limitedTo } from './randomRounds.ts';
 import { roundsProfile } from './roundsProfile.ts';
-import { planTrial, type Campaign, type TrialPlan } from './trialPlan.ts';
+import type { SimProfile } from './simProfile.ts';
+import { isScripted, planTrial, withLapses, type Campaign, type TrialPlan } from './trialPlan.ts';
 
 export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
@@ -49,12 +52,19 @@ export interface Scenario {
   readonly breaksFiles?: boolean;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
+  /** So do these, in the profile `laggards`. */
+  readonly lapses?: readonly Lapse[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
   readonly demandsProgress?: boolean;
   /** Whether every node has to catch up at the end. That can take long, so it is set only if the failure needs it. */
   readonly demandsCatchUp?: boolean;
   /** What a person did in the playground. They replace the schedule and the operations. */
   readonly moves?: readonly TimedMove[];
+}
+
+/** Undefined if the scenario follows a schedule. */
+export function scriptedProfileOf({ rounds, lapses }: Scenario): SimProfile | undefined {
+  return lapses === undefined ? rounds && roundsProfile : laggardsProfile;
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */
@@ -100,8 +110,9 @@ export function recordSeed<Model extends System>(
       ...(config.system !== undefined && { hasDurableSetup: true }),
       ...(losesPower(config.faults) && { breaksFiles: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
-      ...(plan.script && {
-        rounds: plan.script.rounds,
+      ...(plan.script && { rounds: plan.script.rounds }),
+      ...(plan.lapses && { lapses: plan.lapses }),
+      ...(isScripted(plan) && {
         operations: null,
         timeLimitMs: 1000 * (campaign.settings.timeLimit ?? 1),
       }),
@@ -134,18 +145,18 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     return planTrial({ ...campaign, target: { ...target, settings } }, seed);
   }
   const timeLimit = scenario.timeLimitMs / 1000;
-  const { rounds, hasFinalReads } = scenario;
-  const timed = rounds === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
+  const { rounds, lapses, hasFinalReads } = scenario;
+  const scriptedProfile = scriptedProfileOf(scenario);
+  const timed = scriptedProfile === undefined && { concurrency, rate: rate ?? 0, entries: schedule };
   const settings = { ...campaign.settings, nodes, timeLimit, ignoresRegions, ...timed };
-  const profiles = [
-    rounds === undefined ? choose('profile', timedProfiles, scenario.profile) : roundsProfile,
-  ];
+  const profiles = [scriptedProfile ?? choose('profile', timedProfiles, scenario.profile)];
   const plan = planTrial({ ...campaign, settings, profiles }, seed);
   const { workload, personality, prng } = plan;
   // The program may claim less than when the rounds were stored.
   const survivable = rounds?.map((round) => limitedTo(plan.config.faults, round));
+  const survivableLapses = lapses?.map((lapse) => limitedTo(plan.config.faults, lapse));
   return {
-    ...plan,
+    ...(survivableLapses ? withLapses(plan, survivableLapses) : plan),
     ...(survivable && { script: { rounds: survivable, hasEnding: hasFinalReads } }),
     ...(scenario.demandsProgress === true && plan.stalls && { stalls: { atEnd: 'always' } }),
     awaitsCatchUp: scenario.demandsCatchUp === true && plan.awaitsCatchUp,

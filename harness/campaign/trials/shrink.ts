@@ -21,6 +21,7 @@ import {
   type Current,
   type Reduction,
 } from './reductions.ts';
+import { fewerLapses, simplerLapses } from '../laggards/reductions.ts';
 import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -61,6 +62,8 @@ const roundReductions: readonly Reduction[] = [
   simplerRounds,
 ];
 
+const lapseReductions: readonly Reduction[] = [fewerLapses, fewerNodes, simplerLapses];
+
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
 const retriesByRound = [0, 2, 8, 24];
 
@@ -76,7 +79,7 @@ export async function shrink(
   let fruitless = 0;
   /** The steps of each scenario that did not fail. */
   const passed = new Map<string, number>();
-  const reductions = failing.scenario.rounds === undefined ? timedReductions : roundReductions;
+  const reductions = reductionsOf(failing.scenario);
 
   /** Reductions offer some scenarios again. Those are charged to the budget as if they had been run. */
   async function attemptOnce(scenario: Scenario): Promise<Attempt> {
@@ -142,6 +145,11 @@ export async function shrinkHurried(
   return failing.scenario;
 }
 
+function reductionsOf({ rounds, lapses }: Scenario): readonly Reduction[] {
+  if (lapses !== undefined) return lapseReductions;
+  return rounds === undefined ? timedReductions : roundReductions;
+}
+
 /** Every second timing also retargets the faults, since the cluster or its leader may have changed. */
 function retimed(scenario: Scenario, timing: number): Scenario {
   const retargeted = scenario.schedule.map((entry) => ({ ...entry, seed: `${timing}/${entry.id}` }));
@@ -149,6 +157,12 @@ function retimed(scenario: Scenario, timing: number): Scenario {
 }
 
 function sizeOf({ scenario, history }: Current): number {
-  const { nodes, schedule, rounds = [] } = scenario;
-  return nodes + schedule.length + rounds.length + history.filter(({ type }) => type === 'invoke').length;
+  const { nodes, schedule, rounds = [], lapses = [] } = scenario;
+  return (
+    nodes +
+    schedule.length +
+    rounds.length +
+    lapses.length +
+    history.filter(({ type }) => type === 'invoke').length
+  );
 }

@@ -28,7 +28,7 @@ import { simulate, type RunSetup, type Simulated } from '../../simulator/simulat
 import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
-import { planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
+import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
@@ -121,7 +121,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const { history, hash, probes, sampled } = simulated;
   const events = faultEventsIn(history);
   // Rounds need not know the leader. Nor does each short seed if it is fixed, since there is no failover to miss.
-  const isRounds = plan.config.test === undefined && plan.script !== undefined;
+  const isRounds = plan.config.test === undefined && isScripted(plan);
   const aim =
     isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.model);
   const caveats = [

@@ -14,6 +14,9 @@ import type { CallLimit } from '../../simulator/simulation.ts';
 import { optionName } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import { planRun, type Plan, type PlanSettings } from '../../engine/plan.ts';
+import { laggardsRun } from '../laggards/laggardsRun.ts';
+import { randomLapses, type Lapse } from '../laggards/lapse.ts';
+import { laggardsProfile } from '../laggards/profile.ts';
 import type { Session } from '../session/session.ts';
 import type { SimProfile } from './simProfile.ts';
 import { faultsOfSeed } from './ownFaults.ts';
@@ -58,6 +61,8 @@ export interface TrialPlan<Model extends System = System> extends SimPlan<Model>
   readonly inCampaign?: true;
   /** The faults that the profile asked for, including those that do not apply. Absent if the user chose the faults. */
   readonly profileFaults?: readonly string[];
+  /** Set by `withLapses`. */
+  readonly lapses?: readonly Lapse[];
 }
 
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
@@ -79,6 +84,8 @@ const shrunkClusterShare = 0.5;
 const changingMembersShare = 0.15;
 /** Far longer than a round takes on average. It only stops a run that hangs. */
 const roundSecondsMax = 60;
+/** The same for all the lapses of a seed. */
+const laggardsSecondsMax = 3600;
 
 /** A shorter seed may end before its first fault. */
 const shortenedSecondsMin = 0.375;
@@ -92,6 +99,7 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
   if (profileOf(campaign, seed) === roundsProfile) return planRounds(campaign, seed);
+  if (profileOf(campaign, seed) === laggardsProfile) return planLaggards(campaign, seed);
   const plan = planProfile(campaign, seed);
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
@@ -122,6 +130,32 @@ function planRounds<Model extends System>(
     awaitsCatchUp: claimsToSurviveAll(plan),
     script: { rounds, hasEnding: true },
   };
+}
+
+function planLaggards<Model extends System>(
+  { burstSeconds: _, ...campaign }: Campaign<Model>,
+  seed: number,
+): TrialPlan<Model> {
+  const prng = createPrng(`laggards/${seed}`);
+  const settings = { ...campaign.settings, timeLimit: laggardsSecondsMax };
+  const plan = planProfile({ ...campaign, settings }, seed);
+  const network = networkFor(campaign.target, plan.personality.network, prng);
+  const personality = { ...plan.personality, network };
+  const lapses = randomLapses(prng.fork('lapses'), plan.config.faults);
+  return withLapses({ ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) }, lapses);
+}
+
+/** The same plan, driven by these lapses. */
+export function withLapses<Model extends System>(
+  plan: TrialPlan<Model>,
+  lapses: readonly Lapse[],
+): TrialPlan<Model> {
+  return { ...plan, lapses, scripted: (options) => laggardsRun(lapses, options) };
+}
+
+/** Whether rounds or lapses drive the run, instead of a schedule. */
+export function isScripted({ script, lapses }: TrialPlan): boolean {
+  return (script ?? lapses) !== undefined;
 }
 
 function planProfile<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {

@@ -41,6 +41,10 @@ export class Probes {
     this.options = options;
   }
 
+  get isAnswered(): boolean {
+    return this.servedBy !== undefined || this.errors.size > 0;
+  }
+
   /** Does nothing while the node has yet to respond to the previous one. */
   send(node: NodeId, timeoutMs: number, nowNs: number): void {
     const { requests, profile, nextAction, name } = this.options;

@@ -96,11 +96,10 @@ export class ProgressCheck {
 
   /** How long a group may take to serve. */
   get limitMs(): number {
-    const { config, stalls } = this.options;
+    const { config } = this.options;
     const pacedMs = pacesMax * Math.max(this.paceMs, assumedPaceMs.withLeader);
     const leastMs = this.isPaceKnown ? programLimitMinMs : unmeasuredLimitMs;
-    const limitMs = testsReferenceModel(config) ? pacedMs : Math.max(pacedMs, leastMs);
-    return stalls?.isHurried === true ? Math.ceil(hurriedShare * limitMs) : limitMs;
+    return this.hurried(testsReferenceModel(config) ? pacedMs : Math.max(pacedMs, leastMs));
   }
 
   isDemandedOf(group: readonly NodeId[]): boolean {
@@ -122,9 +121,22 @@ export class ProgressCheck {
     return probes.servedBy;
   }
 
-  /** Like `awaitService`, but sets `stall` if no node accepts. Progress must be demanded of the group. */
-  *demand(group: readonly NodeId[]): Waits<NodeId | undefined> {
-    const { watch, limitMs } = this;
+  /** Sends the node this many probes at once. Each times out after so many `paces`. */
+  flood(node: NodeId, count: number, paces: number): readonly Probes[] {
+    return Array.from({ length: this.canProbe ? count : 0 }, () => {
+      const probes = this.newProbes();
+      probes.send(this.entrancesOf([node])[0]!, paces * this.paceMs, this.options.port.nowNs);
+      return probes;
+    });
+  }
+
+  /**
+   * Like `awaitService`, but sets `stall` if no node accepts. Progress must be demanded of the group. If a member may lack many
+   * `entries`, each adds a pace to the limit: a leader may need one heartbeat to search back past it, and another to send it.
+   */
+  *demand(group: readonly NodeId[], entries = 0): Waits<NodeId | undefined> {
+    const { watch } = this;
+    const limitMs = this.limitMs + this.hurried(entries * this.paceMs);
     const probes = this.newProbes();
     const repeated = new RepeatedMessages();
     watch.isWatching = true;
@@ -133,7 +145,7 @@ export class ProgressCheck {
     yield* this.probe(probes, group, limitMs - usualPaces * this.paceMs);
     watch.repeated = undefined;
     if (probes.servedBy !== undefined) return probes.servedBy;
-    const seconds = Math.round(this.limitMs / 1000);
+    const seconds = Math.round(limitMs / 1000);
     const although = group.length === 1 ? message('needs-no-peer') : message('were-connected');
     const finding = message('stall', { group: listOf(group, 'and'), seconds, although });
     const lines = [finding, ...this.stateLines(group, probes.errors), ...messageLines(repeated)];
@@ -145,6 +157,10 @@ export class ProgressCheck {
   onLeftBehind(node: NodeId, finding: Phrase, repeated: RepeatedMessages): void {
     const lines = [finding, ...this.stateLines(this.roster.nodes, new Map()), ...messageLines(repeated)];
     this.stall = { ...this.stallAt(node, lines), isLeftBehind: true };
+  }
+
+  private hurried(limitMs: number): number {
+    return this.options.stalls?.isHurried === true ? Math.ceil(hurriedShare * limitMs) : limitMs;
   }
 
   private newProbes(): Probes {
