@@ -19,6 +19,7 @@ export const fanOut = 32;
 export const leafLevel = 2;
 const leafCount = fanOut ** leafLevel;
 const lowBits = 2 ** 32;
+const offsets = Array.from({ length: fanOut }, (_, at) => at);
 
 /** Which leaf a key belongs to. */
 export function leafOf(key: string): number {
@@ -35,7 +36,7 @@ export class MerkleTree {
   private readonly high = new Uint32Array(leafCount);
   private readonly low = new Uint32Array(leafCount);
   /** Cached digests of level 1. Null if a leaf below has changed. */
-  private readonly inner: (number | null)[] = Array.from({ length: fanOut }, () => null);
+  private readonly inner: (number | null)[] = offsets.map(() => null);
 
   /** Adds or removes a version's digest; with XOR these are the same operation. O(1). */
   toggle(key: string, digest: number): void {
@@ -60,5 +61,5 @@ export class MerkleTree {
 
 /** The places below a place, on the next level. */
 export function childrenOf(position: number): readonly number[] {
-  return Array.from({ length: fanOut }, (_, at) => position * fanOut + at);
+  return offsets.map((at) => position * fanOut + at);
 }

@@ -20,6 +20,7 @@ export function recover(init: CoreInit<QuorumProtocol>): Replica {
   const nodes = [self, ...peers].sort((left, right) => nodeNumber(left) - nodeNumber(right));
   const options = parseOptions(init.options, nodes.length);
   const comparesTrees = options.antiEntropyInterval > 0 && options.n > 1;
+  const commonTree = options.n === nodes.length ? new MerkleTree() : undefined;
   const replica: Replica = {
     self,
     options,
@@ -37,7 +38,8 @@ export function recover(init: CoreInit<QuorumProtocol>): Replica {
     storing: new Map(),
     operationCount: 0,
     lastTick: 0,
-    trees: new Map((comparesTrees ? peers : []).map((peer) => [peer, new MerkleTree()])),
+    trees: new Map((comparesTrees ? peers : []).map((peer) => [peer, commonTree ?? new MerkleTree()])),
+    commonTree,
     leaves: new Map(),
     comparisons: 0,
     changes: [],

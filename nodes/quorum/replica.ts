@@ -45,6 +45,8 @@ export interface Replica {
   lastTick: number;
   /** For each peer, a Merkle tree over the keys shared with it. Empty without anti-entropy. */
   readonly trees: ReadonlyMap<NodeId, MerkleTree>;
+  /** If every node holds every key, all of these trees are this one, so that a write does not cost O(nodes) on each node. */
+  readonly commonTree: MerkleTree | undefined;
   /** The keys in each leaf of these trees. */
   readonly leaves: Map<number, Set<string>>;
   /** The number of comparisons started, used to pick peers round-robin. */
@@ -85,7 +87,7 @@ export function store(
 
 /** Updates the in-memory version and the Merkle trees, without journaling. */
 export function storeInMemory(replica: Replica, key: string, version: Version): void {
-  const { self, versions, trees, changes } = replica;
+  const { self, versions, trees, commonTree, changes } = replica;
   const held = versions.get(key);
   versions.set(key, version);
   changes.push({ type: 'stored', key, timestamp: version.timestamp });
@@ -93,10 +95,8 @@ export function storeInMemory(replica: Replica, key: string, version: Version): 
   if (trees.size === 0 || !replicas.includes(self)) return;
   if (held === undefined) addToLeaf(replica, key);
   const digests = [...(held ? [versionDigest(key, held)] : []), versionDigest(key, version)];
-  for (const node of replicas) {
-    const tree = trees.get(node);
+  for (const tree of commonTree ? [commonTree] : replicas.map((node) => trees.get(node)))
     for (const digest of digests) tree?.toggle(key, digest);
-  }
 }
 
 function addToLeaf({ leaves }: Replica, key: string): void {
