@@ -8,7 +8,7 @@ import { watchdogReportIn } from '../guests/watchdog.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import { fittedLegsOf } from '../latency/networks.ts';
 import type { BenchFolder } from './folder.ts';
-import { realSeconds, secondsOf, type Step } from './plan/duration.ts';
+import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
 import { shortlistOf, shortlistSize } from './plan/shortlist.ts';
 import { simulatedProgramOf } from './plan/targets.ts';
@@ -54,7 +54,9 @@ export function secondsToMeasure(
   const real = modes.real ? shortlisted * realSeconds(loads.length * pairs, overheadRuns, seconds) : 0;
   const done = folder.steps.filter((step) => !step.startsWith('sim ')) as readonly Step[];
   const saved = done.reduce((sum, step) => sum + secondsOf(step, seconds), 0);
-  return Math.ceil(pending.length / jobs) * seconds.sim + Math.max(0, real - saved);
+  const work = pending.reduce((sum, subject) => sum + simSeconds(subject, seconds), 0);
+  const simulated = work === 0 ? 0 : Math.ceil(pending.length / jobs) * (work / pending.length);
+  return simulated + Math.max(0, real - saved);
 }
 
 async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<PhaseResults> {
@@ -102,7 +104,7 @@ function isCurrent({ hasFittedEnds, loads }: Measured, { network }: BenchPlan): 
 
 /** Adds the subjects that `measured` lacks. */
 async function simulatePending(
-  { config, subjects }: BenchPlan,
+  { config, subjects, effort }: BenchPlan,
   { steps, jobs, signal }: MeasureContext,
   measured: Map<string, Measured>,
   program?: BuiltProgram,
@@ -120,9 +122,9 @@ async function simulatePending(
       const report = watchdogReportIn(stderr);
       return report && emptyResults(new Crashed(phraseOf(report, report.explanation)));
     },
-    onResult: (results, { subject: { name } }) => {
-      steps.finish(`sim ${name}`, results, jobs);
-      measured.set(name, results);
+    onResult: (results, { subject }) => {
+      steps.finish(`sim ${subject.name}`, results, simSeconds(subject, effort.seconds) / jobs);
+      measured.set(subject.name, results);
       if (measured.size < subjects.length) report();
     },
   });

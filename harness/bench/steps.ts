@@ -40,10 +40,8 @@ export class BenchSteps {
     this.onProgress(withCoded({ type: 'warning', text }));
   }
 
-  /** `parallel` is the number of such steps that run at the same time. */
-  finish(step: Step, result: unknown, parallel = 1): void {
+  finish(step: Step, result: unknown, estimatedSeconds = secondsOf(step, this.effort.seconds)): void {
     this.journal.store(step, result);
-    const estimatedSeconds = secondsOf(step, this.effort.seconds) / parallel;
     this.finishedSeconds += estimatedSeconds;
     this.onProgress({ type: 'step-finished', estimatedSeconds });
   }

@@ -12,18 +12,25 @@ export function isLarge({ n, nodes }: OptionValues): boolean {
   return (Number(n) || Number(nodes)) > wholeGridMax;
 }
 
+/** What a grid's protocol can be chosen for: the guarantees of quorums that intersect, its speed, or either. */
+export type Merit = 'consistency' | 'speed' | 'both';
+
 /**
- * The smallest quorums that intersect, r + w = n + 1, and r = w = 1 as the fastest of all. `mayBeStale` adds the smaller read
- * quorums for the smallest w that survives enough lost disks: they win if some stale reads are acceptable.
+ * For consistency, the smallest quorums that intersect: r + w = n + 1. For speed, r = w = 1 as the fastest of all, and the smallest w
+ * that survives enough lost disks, with each r up to the one that intersects.
  */
-export function isCandidate(values: OptionValues, config: BenchConfig, mayBeStale: boolean): boolean {
+export function isCandidate(values: OptionValues, config: BenchConfig, merit: Merit): boolean {
   const [n, r, w] = [
     Number(values['n']) || Number(values['nodes']),
     Number(values['r']),
     Number(values['w']),
   ];
-  if (r + w === n + 1) return true;
-  if (!mayBeStale) return false;
-  const lostDisks = config.surviveDisks ?? config.surviveNodes ?? Math.floor((n - 1) / 2);
-  return (r === 1 && w === 1) || (w === lostDisks + 1 && r + w <= n);
+  const isSmallestIntersecting = r + w === n + 1;
+  const isFast = (r === 1 && w === 1) || (w === writeQuorumMin(n, config) && r + w <= n + 1);
+  return (merit !== 'speed' && isSmallestIntersecting) || (merit !== 'consistency' && isFast);
+}
+
+/** If no size meets the requirement, the one that comes closest. */
+function writeQuorumMin(n: number, { surviveDisks, surviveNodes = n }: BenchConfig): number {
+  return Math.min(n, 1 + (surviveDisks ?? Math.min(surviveNodes, Math.floor((n - 1) / 2))));
 }

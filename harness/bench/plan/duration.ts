@@ -1,4 +1,6 @@
 /** The steps of a benchmark and their estimated durations. */
+import type { BenchSubject } from '../../contract/bench.ts';
+import { copiesOf } from '../../decision/profile.ts';
 import type { Effort } from './effort.ts';
 
 type Seconds = Effort['seconds'];
@@ -8,6 +10,14 @@ export type Step = `${keyof Seconds} ${string}`;
 
 export function secondsOf(step: Step, seconds: Seconds): number {
   return seconds[step.slice(0, step.indexOf(' ')) as keyof Seconds];
+}
+
+/** The replicas for which `seconds.sim` holds. */
+const usualCopies = 3;
+
+/** For one subject in virtual time. Every operation reaches all replicas of its key, so the work grows with their number. */
+export function simSeconds(subject: BenchSubject, seconds: Seconds): number {
+  return seconds.sim * Math.max(1, copiesOf(subject) / usualCopies);
 }
 
 /** For one subject on real processes. */

@@ -4,7 +4,7 @@ import { oneRoundOptions } from '../../decision/findings.ts';
 import type { BenchResults, BenchSubject } from '../../contract/bench.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { OptionValues } from '../../contract/system.ts';
-import { isCandidate, isLarge } from './candidates.ts';
+import { isCandidate, isLarge, type Merit } from './candidates.ts';
 import { isFixed, systemOf, type BenchSetup } from './setup.ts';
 import { subjectsOf, type SubjectSelection } from './subjects.ts';
 import { parseSweeps } from './sweep.ts';
@@ -17,12 +17,12 @@ export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Sele
   // A single row or column is short enough, and so are the three that real processes get.
   const mayPrune = grid.length > 1 && !config.isLegacy && !config.real;
   let isGridPruned = false;
-  const isWanted = (values: OptionValues, mayBeStale: boolean): boolean => {
-    if (!mayPrune || !isLarge(values) || isCandidate(values, config, mayBeStale)) return true;
+  const isWanted = (values: OptionValues, merit: Merit): boolean => {
+    if (!mayPrune || !isLarge(values) || isCandidate(values, config, merit)) return true;
     isGridPruned = true;
     return false;
   };
-  const select = (set: readonly string[], mayBeStale: boolean): SubjectSelection =>
+  const select = (set: readonly string[], merit: Merit): SubjectSelection =>
     subjectsOf({
       models: targets.map(({ name, open }) => {
         const target = open({});
@@ -32,21 +32,21 @@ export function selectSubjects(setup: BenchSetup, grid: readonly string[]): Sele
       set,
       sweeps: parseSweeps([...config.sweep, ...grid]),
       nodes: config.nodes ?? null,
-      isWanted: (values) => isWanted(values, mayBeStale),
+      isWanted: (values) => isWanted(values, merit),
       whyNot: (subject) => whyNot(setup, subject),
     });
   const isProtocolFixed =
     config.isLegacy === true ||
     setup.program !== undefined ||
     Object.keys(oneRoundOptions).some((name) => isFixed(config, name));
-  // Without intersecting quorums, ABD is only slower than one round.
-  const { subjects, skipped } = select(config.set, isProtocolFixed);
+  // Without intersecting quorums, ABD is only slower than one round. With them, one round guarantees no more than without.
+  const { subjects, skipped } = select(config.set, isProtocolFixed ? 'both' : 'consistency');
   if (grid.length === 0) return { subjects, skipped };
   const oneRound = isProtocolFixed
     ? []
     : select(
         [...config.set, ...Object.entries(oneRoundOptions).map((pair) => pair.join('='))],
-        true,
+        'speed',
       ).subjects.map((subject) => ({ ...subject, name: subject.name.replace(' ', ' one-round ') }));
   const all = [...oneRound, ...subjects];
   // All combinations of r and w would take too long on real processes.

@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BenchConfig } from '../../../../harness/bench/config.ts';
+import { simSeconds } from '../../../../harness/bench/plan/duration.ts';
 import { planBench, systemOf, type BenchPlan } from '../../../../harness/bench/plan/plan.ts';
 import { loadTarget } from '../../../../harness/bench/plan/targets.ts';
 import { choose } from '../../../../harness/text/choice.ts';
@@ -108,11 +109,22 @@ describe('a benchmark plan', () => {
     assert.deepEqual([seven.subjects.length, seven.isGridPruned, eight.isGridPruned], [98, undefined, true]);
     for (const name of ['r=5 w=4', 'r=1 w=8', 'one-round r=1 w=1', 'one-round r=2 w=4'])
       assert(namesOf(eight).includes(name), name);
-    assert(!namesOf(eight).includes('r=5 w=5'));
+    for (const name of ['r=5 w=5', 'one-round r=1 w=8']) assert(!namesOf(eight).includes(name), name);
+    assert.equal((await planOf({ nodes: 15 })).subjects.length, 24);
     assert((await planOf({ nodes: 25 })).subjects.length < 70);
     assert(namesOf(await planOf({ nodes: 8, real: true })).includes('r=5 w=5'));
     const swept = await planOf({ nodes: 8, sweep: ['r=1..n', 'w=1..n'] });
     assert.deepEqual([swept.subjects.length, swept.isGridPruned], [64, undefined]);
+  });
+
+  it('estimates the time from the replicas of a key, for models and programs', async () => {
+    const secondsOf = async (flags: Partial<BenchConfig>): Promise<number> => {
+      const { subjects, effort } = await planOf(flags);
+      return simSeconds(subjects[0]!, effort.seconds);
+    };
+    for (const flags of [{}, program])
+      assert.equal(await secondsOf({ ...flags, nodes: 15 }), 5 * (await secondsOf({ ...flags, nodes: 3 })));
+    assert.equal(await secondsOf({ nodes: 15, set: ['n=3'] }), await secondsOf({}));
   });
 
   it('keeps the sizes that survive the lost disks that were asked for', async () => {
