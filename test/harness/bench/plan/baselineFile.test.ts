@@ -35,6 +35,13 @@ describe('a baseline file', () => {
     assert.throws(() => readBaseline('README.md'), /is not valid JSON. Give/);
   });
 
+  it('can be one that an earlier release wrote', () => {
+    const config = { sim: true, set: ['r=1', 'w=1'], sweep: [], seed: 1, isLegacy: true };
+    const now = planBench(config);
+    const earlier = baselineFor(now, 'test/harness/bench/plan/released');
+    assert.deepEqual([earlier.subjects.length, newSince(earlier, resultsFor(now.subjects))], [1, []]);
+  });
+
   it('is rejected up front if a latency histogram is corrupt', () => {
     const text = JSON.stringify(resultsFor(plan('r=1,2').subjects));
     assert.equal(readBaseline(fileWith(text)).subjects.length, 2);
