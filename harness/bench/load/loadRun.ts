@@ -18,7 +18,8 @@ import type { Command, Report, Run } from '../../contract/runtime.ts';
 import type { Nemesis, NemesisStep } from '../../faults/nemesis.ts';
 import { RuntimePort } from '../../run/runtimePort.ts';
 import { Unresponsive } from '../unresponsive.ts';
-import { message } from '../../contract/messages/index.ts';
+import { decodeError } from '../../contract/operationError.ts';
+import { joined, message } from '../../contract/messages/index.ts';
 import { Clients, writeOf, type TimerCallback } from './clients.ts';
 import type { NextOperation } from './customOperations.ts';
 import { nemesisOf, targetNodes } from './failures.ts';
@@ -69,6 +70,8 @@ export class LoadRun implements Run {
   private phase: 'preload' | TimedOperation['phase'] | 'ending' | 'done' = 'preload';
   /** Keys whose initial write has not started. */
   private readonly unwritten: string[];
+  /** Attempts at initial writes that got no response. */
+  private unanswered = 0;
   private measuredFromNs = Infinity;
   private lastValue = 0;
 
@@ -182,22 +185,31 @@ export class LoadRun implements Run {
       if (this.clients.open === 0) this.warmUp();
       return;
     }
-    this.clients.invoke(writeOf(key, ++this.lastValue), this.port.nowNs, ({ type }) => {
+    this.clients.invoke(writeOf(key, ++this.lastValue), this.port.nowNs, (result) => {
       const next = (): void => {
         if (this.phase === 'preload') this.preloadNext();
       };
-      if (type === 'ok') return next();
+      if (result.type === 'ok') return next();
+      if (decodeError(result.error).code === 'timeout') this.unanswered++;
       this.unwritten.push(key);
       this.timers.set(next, Math.ceil(this.port.nowNs * preloadBackoff));
     });
   }
 
   private readonly onPreloadTimeout: TimerCallback = () => {
-    const { keys } = this.options.plan;
+    const { keys, timeoutMs } = this.options.plan;
     const left = this.unwritten.length + this.clients.open;
-    throw new Unresponsive(
-      message('bench-preload-failed', { written: keys - left, keys, seconds: preloadTimeoutMs / 1000 }),
-    );
+    const failed = message('bench-preload-failed', {
+      written: keys - left,
+      keys,
+      seconds: preloadTimeoutMs / 1000,
+    });
+    const hint = message('bench-preload-unanswered', {
+      attempts: this.unanswered,
+      seconds: timeoutMs / 1000,
+    });
+    // A few may time out while the service starts.
+    throw new Unresponsive(this.unanswered > 2 * preloadConcurrency ? joined([failed, hint], '. ') : failed);
   };
 
   private warmUp(): void {

@@ -29,7 +29,7 @@ export interface ProbeSettings {
 
 const defaultPerSecond = 4000;
 
-/** A system whose probes all fail would never reach a precise estimate. */
+/** A system whose probes mostly fail would never reach a precise estimate. */
 const runsMax = 20;
 
 type Count = { -readonly [Name in keyof Probed]: Probed[Name] };
@@ -48,6 +48,8 @@ export async function freshnessOf(
     await probe(system, imprecise, settings, `probes/${run}`);
     imprecise = counts.filter((count) => {
       const { afterMs: time, fresh, reads } = count;
+      // More runs would not help a system whose probes all fail.
+      if (reads === 0) return false;
       const contradictsPrediction =
         reads < readsMax && fresh / reads >= nearlyAll && (prediction?.freshAt(time) ?? 1) < nearlyAll;
       const mayBeLuck = !promisesFresh && time === afterMs[0] && fresh === reads && reads < doubtingReads;

@@ -86,6 +86,12 @@ export const benchRunMessages = {
     es: ({ written, keys, seconds }) =>
       `solo se confirmaron ${written} de ${keys} escrituras iniciales en ${seconds} s, así que no se puede medir nada`,
   }),
+  'bench-preload-unanswered': entry<Texts<'attempts' | 'seconds'>>({
+    en: ({ attempts, seconds }) =>
+      `${attempts} attempts got no response within ${seconds} s. Unless the network is that slow, look for a request that waits or retries without end when writes overlap`,
+    es: ({ attempts, seconds }) =>
+      `${attempts} intentos no tuvieron respuesta en ${seconds} s. Si la red no es tan lenta, busca una solicitud que espere o reintente sin fin cuando las escrituras se solapan`,
+  }),
   'bench-simulating': entry<Texts<'measured' | 'subjects'>>({
     en: ({ measured, subjects }) => `in virtual time: ${measured} of ${subjects} measured`,
     es: ({ measured, subjects }) => `en tiempo virtual: ${measured} de ${subjects} medidas`,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { freshnessOf } from '../../../../harness/bench/simulated/freshness.ts';
-import { plainQuorums } from './systems.ts';
+import { plainQuorums, systemNamed } from './systems.ts';
 
 /** `test/long/staleness.ts` measures more quorum sizes, more precisely. */
 const effort = { afterMs: [0, 10], readsPerRun: 1000, errorMax: 1 };
@@ -30,6 +30,18 @@ describe('measured freshness', () => {
     const [settled] = (await freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), { ...few, readsMax: 6000 })).fresh;
     assert.equal(lucky?.fresh, 1);
     assert(settled && settled.fresh < 0.999, `${settled?.fresh}`);
+  });
+
+  it('takes a single run if no probe succeeds', async () => {
+    const system = systemNamed('quorum', '50ms', ['r=3', 'w=1', 'timestamps=wall', 'requestTimeoutMs=10']);
+    let runs = 0;
+    const simulate: typeof system.simulate = (setup) => {
+      runs++;
+      return system.simulate(setup);
+    };
+    const few = { afterMs: [0], readsPerRun: 20, errorMax: 1, doubtingReads: 100 };
+    const { fresh } = await freshnessOf({ ...system, simulate }, few);
+    assert.deepEqual([fresh, runs], [[], 1]);
   });
 
   it('is 1 with overlapping quorums', async () => {

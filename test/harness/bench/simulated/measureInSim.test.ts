@@ -36,6 +36,15 @@ describe('a system in virtual time', () => {
     assert.match(verdict.why ?? '', /only 0 of 200 initial writes were acknowledged/);
   });
 
+  it('says whether the initial writes were rejected, or got no response', async () => {
+    const whyWith = async (timeoutMs: number): Promise<string> => {
+      const system = systemNamed('quorum', '3s', ['r=2', 'w=2', `requestTimeoutMs=${timeoutMs}`]);
+      return (await measureInSim(system, [half])).verdict.why ?? '';
+    };
+    assert.match(await whyWith(10_000), /\d+ attempts got no response within 2 s.*retries without end/);
+    assert.match(await whyWith(100), /nothing can be measured$/);
+  });
+
   it('gives the same measurements every time', async () => {
     const measure = async (): Promise<string> =>
       JSON.stringify(await failuresOf(systemNamed('eventual', 'lan'), half));
