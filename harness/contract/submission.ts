@@ -40,6 +40,8 @@ export interface Manifest {
   readonly ports?: readonly number[];
   /** Hard-coded host names or IPv4 addresses, in the order of `ports`. */
   readonly hosts?: readonly string[];
+  /** A second port of each node, at which its peers reach it. */
+  readonly peerPort?: number;
   readonly startOrder?: readonly StartGroup[];
   /** All processes run in one working copy. */
   readonly sharedFolder?: boolean;

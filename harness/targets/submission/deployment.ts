@@ -5,17 +5,12 @@ import type { NodePlace, NodeProgram } from '../../runtime/process/program.ts';
 import { nodesAfter, readyMsOf, type Deployment, type Role } from '../deployment/deployment.ts';
 import { isProxied, proxiesOf } from './asModel.ts';
 import { fillPlaceholders, leaderNumber, type ClusterPlace } from './placeholders.ts';
-import { startWaves } from './topology.ts';
+import { addressAt, startWaves } from './topology.ts';
 
 export function submissionDeployment(manifest: Manifest, nodes: number, options: OptionValues): Deployment {
-  const { hosts = [], ports = [] } = manifest;
   const roleOf = (name: string, before: number, count: number): Role => ({
     name,
-    members: nodesAfter(before, count).map((node, at) => ({
-      node,
-      host: hosts[before + at],
-      port: ports[before + at],
-    })),
+    members: nodesAfter(before, count).map((node, at) => ({ node, ...addressAt(manifest, before + at) })),
     readyMs: readyMsOf(manifest),
     // Hand-written TCP servers, which need an adapter, often crash on a connection that closes without a request.
     readyWhen: manifest.client === undefined ? 'accepts' : 'listens',
@@ -41,11 +36,11 @@ function clusterPlace(place: NodePlace, nodes: number): ClusterPlace {
 
 /** The command, environment and input of one node or proxy. */
 export function programOf(
-  { leader, proxy, run, env, processes, stdin }: Manifest,
+  { leader, proxy, run, env, processes, stdin, peerPort }: Manifest,
   place: ClusterPlace,
   options: OptionValues,
 ): NodeProgram {
-  const fill = (text: string): string => fillPlaceholders(text, place, options);
+  const fill = (text: string): string => fillPlaceholders(text, { ...place, peerPort }, options);
   const nodeCommand = leader !== undefined && place.number === leaderNumber ? leader.run : run;
   const command = proxy !== undefined && place.number > place.nodes ? proxy.run : nodeCommand;
   const own = processes?.[place.number - 1];

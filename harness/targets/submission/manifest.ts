@@ -113,7 +113,9 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
     ...(model === undefined ? [] : optionProblems(model, manifest.options ?? {})),
     ...Object.entries(templatesOf(manifest)).flatMap(([where, texts]) =>
       texts.flatMap((text) =>
-        placeholderProblems(text, optionNames).map((problem) => phrase`${where} ${problem}`),
+        placeholderProblems(text, optionNames, manifest.peerPort !== undefined).map(
+          (problem) => phrase`${where} ${problem}`,
+        ),
       ),
     ),
     ...topologyProblems(manifest),

@@ -12,14 +12,15 @@ import { locateManifest, readManifest } from './manifestFile.ts';
 interface Layout {
   readonly hosts?: unknown;
   readonly ports?: unknown;
+  readonly peerPort?: unknown;
 }
 
 /**
  * A program with hard-coded hosts runs only in namespaces, because elsewhere it would connect to whichever machines
  * really have those addresses. Throws UsageError.
  */
-export function networkOf({ hosts, ports }: Layout, settings: RunSettings): NetworkKind {
-  const reason = whyNamespaces(hosts, Array.isArray(ports) ? ports : []);
+export function networkOf(layout: Layout, settings: RunSettings): NetworkKind {
+  const reason = whyNamespaces(layout);
   if (reason === undefined) return linkedNetwork(settings);
   // Not checked against this machine yet: a simulation needs no namespaces.
   const network = settings.network === undefined ? 'netns' : linkedNetwork(settings);
@@ -27,8 +28,10 @@ export function networkOf({ hosts, ports }: Layout, settings: RunSettings): Netw
   throw new UsageError(message('needs-netns', { reason }));
 }
 
-function whyNamespaces(hosts: unknown, ports: readonly unknown[]): Phrase | undefined {
+function whyNamespaces({ hosts, ports: given, peerPort }: Layout): Phrase | undefined {
+  const ports: readonly unknown[] = Array.isArray(given) ? given : [];
   if (hosts !== undefined) return message('sets-hosts');
+  if (peerPort !== undefined) return message('sets-peer-port');
   if (new Set(ports).size < ports.length) return message('same-port');
   return ports.some((port) => typeof port === 'number' && port < 1024) ? message('low-port') : undefined;
 }

@@ -13,6 +13,8 @@ export type ClusterPlace = NodePlace & {
   readonly nodes: number;
   /** The URL at which this process reaches the first proxy. */
   readonly proxyUrl?: string | undefined;
+  /** As in the manifest. */
+  readonly peerPort?: number | undefined;
 };
 
 /** The placeholders, in the order in which error messages list them. */
@@ -22,6 +24,7 @@ const expansions: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   nodes: ({ nodes }) => String(nodes),
   host: ({ host }) => host,
   port: ({ port }) => String(port),
+  peerPort: ({ peerPort = '' }) => String(peerPort),
   peerPorts: (place) => peerUrls(place).map(portOf).join(','),
   peerAddresses: (place) => peerUrls(place).map(addressOf).join(','),
   peerUrlList: (place) => peerUrls(place).join(','),
@@ -29,8 +32,8 @@ const expansions: Readonly<Record<string, (place: ClusterPlace) => string>> = {
   allAddresses: (place) => allUrls(place).map(addressOf).join(','),
   allUrlList: (place) => allUrls(place).join(','),
   peerUrls: (place) => JSON.stringify(peerUrls(place)),
-  peers: ({ peers }) => peers.map(({ number, url }) => `${number}=${url}`).join(','),
-  leaderUrl: leaderUrl,
+  peers: (place) => place.peers.map(({ number, url }) => `${number}=${dialled(place, url)}`).join(','),
+  leaderUrl: (place) => dialled(place, leaderUrl(place)),
   isLeader: ({ number }) => (number === leaderNumber ? '1' : '0'),
   role: ({ number, nodes }) => (number > nodes ? 'proxy' : number === leaderNumber ? 'leader' : 'follower'),
   proxyUrl: ({ proxyUrl = '' }) => proxyUrl,
@@ -61,8 +64,13 @@ export function hasPeerPlaceholder(texts: readonly string[]): boolean {
 }
 
 /** One message for each unknown placeholder. Options are checked only if `optionNames` is given. */
-export function placeholderProblems(text: string, optionNames?: readonly string[]): readonly Phrase[] {
-  const known = [...Object.keys(expansions), ...(optionNames ?? []).map((name) => `option.${name}`)];
+export function placeholderProblems(
+  text: string,
+  optionNames?: readonly string[],
+  hasPeerPort = false,
+): readonly Phrase[] {
+  const usable = Object.keys(expansions).filter((name) => hasPeerPort || name !== 'peerPort');
+  const known = [...usable, ...(optionNames ?? []).map((name) => `option.${name}`)];
   const isUnknown = (name: string): boolean =>
     !known.includes(name) && !(optionNames === undefined && name.startsWith('option.'));
   return namesIn(text)
@@ -100,14 +108,22 @@ function namesIn(text: string): string[] {
   return [...text.matchAll(placeholder)].map(([, name = '']) => name);
 }
 
-function peerUrls({ peers }: NodePlace): string[] {
-  return peers.map(({ url }) => url);
+/** Where this process reaches the node that serves clients at `url`. A proxy is such a client. */
+function dialled({ number, nodes, peerPort }: ClusterPlace, url: string): string {
+  return peerPort === undefined || number > nodes ? url : url.replace(/\d+$/, String(peerPort));
+}
+
+function peerUrls(place: ClusterPlace): string[] {
+  return place.peers.map(({ url }) => dialled(place, url));
 }
 
 /** The URLs of all nodes in order, including this process unless it is a proxy. */
-function allUrls({ number, nodes, host, port, peers }: ClusterPlace): string[] {
+function allUrls(place: ClusterPlace): string[] {
+  const { number, nodes, host, port, peers } = place;
   const own = number > nodes ? [] : [{ number, url: `http://${host}:${port}` }];
-  return [...peers, ...own].sort((one, other) => one.number - other.number).map(({ url }) => url);
+  return [...peers, ...own]
+    .sort((one, other) => one.number - other.number)
+    .map(({ url }) => dialled(place, url));
 }
 
 function addressOf(url: string): string {

@@ -3,11 +3,24 @@ import { isIPv4 } from 'node:net';
 import { nodeId, type NodeId } from '../../base/ids.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { Manifest, StartGroup } from '../../contract/submission.ts';
+import type { Member } from '../deployment/deployment.ts';
 import { nodesDefault, proxiesOf } from './asModel.ts';
 import { leaderNumber } from './placeholders.ts';
 
 /** Addresses that no interface can have, and the range used by the namespaces' own network. */
 const reserved = /^(0\.|10\.77\.|2(2[4-9]|[3-5]\d)\.)/;
+
+const clientPort = 8000;
+
+/**
+ * What the manifest fixes of a process's address. With `peerPort`, each gets a host of its own: nodes tell each other where their
+ * peers are, as in Raft's configuration, so an address has to mean the same to all of them.
+ */
+export function addressAt({ hosts, ports, peerPort }: Manifest, index: number): Omit<Member, 'node'> {
+  if (peerPort === undefined) return { host: hosts?.[index], port: ports?.[index] };
+  const port = ports?.[index] ?? (peerPort === clientPort ? clientPort + 1 : clientPort);
+  return { host: `10.77.1.${index + 1}`, port };
+}
 
 /** Groups the processes in start order. Each group starts once the previous group accepts connections. */
 export function startWaves(manifest: Manifest, nodes: number): readonly (readonly NodeId[])[] {
@@ -37,7 +50,16 @@ export function topologyProblems(manifest: Manifest): readonly Phrase[] {
     ...(hosts ?? [])
       .filter((host) => /^[\d.]+$/.test(host) && (!isIPv4(host) || reserved.test(host)))
       .map((host) => message('invalid-host', { host })),
+    ...peerPortProblems(manifest),
     ...(manifest.clients === 'proxy' && proxy === undefined ? [message('clients-need-proxy')] : []),
     ...(startOrder.includes('proxy') && proxy === undefined ? [message('order-needs-proxy')] : []),
+  ];
+}
+
+function peerPortProblems({ hosts, ports = [], peerPort }: Manifest): readonly Phrase[] {
+  if (peerPort === undefined) return [];
+  return [
+    ...(hosts === undefined ? [] : [message('peer-port-with-hosts')]),
+    ...(ports.includes(peerPort) ? [message('peer-port-in-ports', { port: peerPort })] : []),
   ];
 }

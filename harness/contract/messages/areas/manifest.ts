@@ -154,6 +154,14 @@ export const manifestMessages = {
     en: () => 'hosts needs "ports", with one port for each host',
     es: () => 'hosts necesita "ports", con un puerto por cada host',
   }),
+  'peer-port-with-hosts': entry({
+    en: () => 'peerPort gives each node a host of its own; remove "hosts"',
+    es: () => 'peerPort da a cada nodo su propio host; quita "hosts"',
+  }),
+  'peer-port-in-ports': entry<Texts<'port'>>({
+    en: ({ port }) => `peerPort must be a second port, but "ports" has ${port} too`,
+    es: ({ port }) => `peerPort debe ser un segundo puerto, pero "ports" también tiene ${port}`,
+  }),
   'invalid-host': entry<Texts<'host'>>({
     en: ({ host }) => `hosts: ${host} is an invalid or reserved IPv4 address`,
     es: ({ host }) => `hosts: ${host} es una dirección IPv4 no válida o reservada`,

@@ -188,6 +188,10 @@ export const planMessages = {
     en: () => 'it sets "hosts"',
     es: () => 'define "hosts"',
   }),
+  'sets-peer-port': entry({
+    en: () => 'it sets "peerPort"',
+    es: () => 'define "peerPort"',
+  }),
   'same-port': entry({
     en: () => 'several nodes use the same port',
     es: () => 'varios nodos usan el mismo puerto',

@@ -4,6 +4,8 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunResult, RunTestOptions } from '../../../../harness/contract/runOptions.ts';
 import { runTest } from '../../../../harness/engine/runTest.ts';
+import { runCommand } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { needsNamespaces } from '../../runtime/netns/needsNamespaces.ts';
@@ -39,6 +41,24 @@ describe('a submission with a non-standard layout or API', () => {
     assert.equal(result.faults['partition']?.effective, true);
     assert.doesNotMatch(result.warnings.join(), /never affected a message|no node ever connected/);
   });
+
+  itLong(
+    'reaches its peers on a second port, where partitions act, for real and simulated',
+    async function () {
+      needsNamespaces(this);
+      const submission = join(folder(), 'second-port');
+      cpSync('test/harness/guests/programs/secondPort.mjs', join(submission, 'node.mjs'));
+      const command = ['node', 'node.mjs', '{id}', '{host}', '{port}', '{peerPort}', '{peerAddresses}'];
+      const manifest = { name: 'second-port', model: 'crdt', run: command, peerPort: 7000, durable: false };
+      writeFileSync(join(submission, 'submission.json'), JSON.stringify(manifest));
+      const real = await run('', { submission, faults: 'partition', timeLimit: 2, faultInterval: 0.5 });
+      assert.equal(real.valid, true, JSON.stringify([real.problem, real.reasons]));
+      assert.equal(real.faults['partition']?.effective, true);
+      const flags = '--nodes 4 --faults partition --seeds 2 --seed 1 --jobs 1 --no-store'.split(' ');
+      const { code, stdout, stderr } = await runCommand(['sim', submission, ...flags]);
+      assert.equal(code, 0, stdout + stderr);
+    },
+  );
 
   it('starts after its proxy, in a folder that all processes share', async () => {
     assertValid(await run('proxy'));

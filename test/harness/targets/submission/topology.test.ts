@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Manifest } from '../../../../harness/contract/submission.ts';
 import {
   hostsFileText,
@@ -7,9 +8,12 @@ import {
 } from '../../../../harness/runtime/netns/fixedAddresses.ts';
 import { fixedAddressesOf } from '../../../../harness/targets/deployment/addresses.ts';
 import { membersOf } from '../../../../harness/targets/deployment/deployment.ts';
+import { programIn } from '../../../../harness/targets/deployment/virtual.ts';
 import { submissionDeployment } from '../../../../harness/targets/submission/deployment.ts';
 import { networkFor } from '../../../../harness/targets/index.ts';
 import { unusedLinkWarnings } from '../../../../harness/targets/submission/diagnosis.ts';
+import { manifestProblems } from '../../../../harness/targets/submission/manifest.ts';
+import { modelNamed } from '../../../../nodes/index.ts';
 import { rejectDerivedPorts } from '../../../../harness/targets/submission/network.ts';
 import { startWaves, topologyProblems } from '../../../../harness/targets/submission/topology.ts';
 import { nodeId } from '../../../../harness/base/ids.ts';
@@ -66,6 +70,29 @@ describe('the topology of a submission', () => {
     );
   });
 
+  it('gives each node a host of its own if it has a second port, and names that port to its peers only', () => {
+    const run = ['{host}:{port}', '{peerPort}', '{allAddresses}', '{peers}', '{leaderUrl}', '{proxyUrl}'];
+    const deployment = submissionDeployment({ ...base, run, proxy: { run }, peerPort: 7000 }, 2, {});
+    const config = { concurrency: 1, faults: [] } as unknown as RunConfig;
+    const commandOf = (number: number): string =>
+      programIn(deployment, nodeId(number), config).command.join(' ').replaceAll('10.77.1.', 'h');
+    assert.equal(commandOf(2), 'h2:8000 7000 h1:7000,h2:7000 1=http://h1:7000 http://h1:7000 http://h3:8000');
+    assert.equal(
+      commandOf(3),
+      'h3:8000 7000 h1:8000,h2:8000 1=http://h1:8000,2=http://h2:8000 http://h1:8000 http://h3:8000',
+    );
+    assert.equal(addressesOf({ ...base, peerPort: 8000 }).get(nodeId(1))?.port, 8001);
+    assert.equal(addressesOf({ ...base, peerPort: 7000, ports: [81, 82, 83] }).get(nodeId(2))?.port, 82);
+  });
+
+  it('reports a second port that is also a first one, or comes with hosts', () => {
+    const problems = (fields: Partial<Manifest>): string =>
+      english(manifestProblems({ ...base, ...fields }, [modelNamed('raft')!])).join();
+    assert.match(problems({ peerPort: 2, ports: [1, 2, 3] }), /"ports" has 2 too$/);
+    assert.match(problems({ peerPort: 4, ports: [1, 2, 3], hosts: ['a', 'b', 'c'] }), /remove "hosts"$/);
+    assert.equal(problems({ peerPort: 4, run: ['x', '{peerPort}'] }), '');
+  });
+
   it('gets a warning if no link was ever used', () => {
     const idle = {
       from: nodeId(1),
@@ -96,6 +123,9 @@ describe('the topology of a submission', () => {
     assert.equal(networkFor({ submission: other }), 'links');
     assert.equal(networkFor({ submission: other, rules: '{"ports": [8080, 8080, 8080]}' }), 'netns');
     assert.equal(networkFor({ submission: other, rules: '{"ports": [80, 81, 82]}' }), 'netns');
+    const rules = '{"peerPort": 7000}';
+    assert.equal(networkFor({ submission: other, rules }), 'netns');
+    assert.throws(() => networkFor({ submission: other, rules, network: 'links' }), /it sets "peerPort"/);
   });
 
   it('asks for namespaces if every node derives a second port from its own', () => {
