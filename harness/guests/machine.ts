@@ -119,6 +119,8 @@ export interface Machine extends Launch {
   files(): VirtualFiles;
   /** Asked before each sync or rename. If true, the call must not take effect or return, and an `exit` is no failure. */
   losesPowerAtCall(): boolean;
+  /** Present if some syncs are slow. Asked before each sync. The sync waits that long, and asks again as not new, until it gets 0. */
+  readonly syncDelayUs?: ((isNew: boolean) => number) | undefined;
   /** Shared by all nodes, and not reset by a restart. */
   monotonicUs(): number;
   /** The wall clock, since the Unix epoch. */

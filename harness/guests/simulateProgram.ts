@@ -19,6 +19,7 @@ import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
 import { nodeLaunchOf } from './nodeLaunch.ts';
 import { MessageLoop } from './messageLoop.ts';
+import { SlowDisk } from './slowDisk.ts';
 import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
@@ -98,9 +99,9 @@ export class ProgramSimulator {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const { preempts = false, revertsFiles } = personality;
-      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed };
+      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed, excusesExit };
       processes = loaded.map(
-        (one) => new VirtualProcess({ ...one, ...shared, ...world, excusesExit, prng: prng.fork(one.node) }),
+        (one) => new VirtualProcess({ ...one, ...shared, ...world, ...chanceAt(one.node, sim, setup) }),
       );
       client =
         createClient &&
@@ -128,7 +129,7 @@ export class ProgramSimulator {
       .run(stepperOf(simulation, loop, config, setup))
       .then(() => ({
         ...simulation.result(),
-        warnings: transport?.problems?.() ?? [],
+        warnings: [...(transport?.problems?.() ?? []), ...processes.flatMap(({ warnings }) => warnings)],
         caveats: [
           ...(setup.run.caveats ?? []),
           ...(transport?.caveats?.() ?? []),
@@ -182,6 +183,19 @@ export class ProgramSimulator {
 function ownFilesOf({ folder, isFolderGuessed }: VirtualProgram, nodes: readonly LoadedNode[]): OwnFiles {
   const scripts = nodes.map(({ script }) => script);
   return new OwnFiles(isFolderGuessed === true ? dirname(scripts[0]!) : folder, scripts);
+}
+
+/** The random parts of one node. */
+function chanceAt(
+  node: NodeId,
+  simulation: Simulation,
+  { run, personality: { slowSyncs }, prng }: RunSetup,
+): Pick<ProcessSetup, 'prng' | 'slowDisk'> {
+  return {
+    prng: prng.fork(node),
+    slowDisk:
+      slowSyncs && new SlowDisk({ ...slowSyncs, node, run, simulation, prng: prng.fork(`disk-${node}`) }),
+  };
 }
 
 function samplerOf(

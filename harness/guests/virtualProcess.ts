@@ -11,6 +11,7 @@ import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine } from './machine.ts';
 import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
+import type { SlowDisk } from './slowDisk.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
@@ -26,6 +27,7 @@ export interface ProcessSetup
   readonly stdin: string | undefined;
   /** As in `Personality`. */
   readonly revertsFiles?: boolean | undefined;
+  readonly slowDisk?: SlowDisk | undefined;
   readonly prng: Prng;
   readonly simulation: Simulation;
   readonly transport: GuestTransport;
@@ -45,6 +47,7 @@ interface Instance {
   /** Callbacks that became due during a pause, in order; null while the process runs. */
   backlog: (() => void)[] | null;
   unread: string;
+  isReady: boolean;
   isTerminating: boolean;
 }
 
@@ -113,7 +116,11 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   get isMidUpdate(): boolean {
-    return this.instance?.guest?.isMidUpdate === true;
+    return this.instance?.guest?.isMidUpdate === true || this.setup.slowDisk?.isBehind === true;
+  }
+
+  get warnings(): readonly Phrase[] {
+    return this.setup.slowDisk?.warnings ?? [];
   }
 
   /** Marks the start of a request for its state at this path, or with null its end. */
@@ -130,7 +137,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       this.files.set(this.files.locate(dataDirectory + path), entry);
     }
     const { create, transport, stdin } = this.setup;
-    const instance: Instance = { backlog: null, unread: '', isTerminating: false };
+    const instance: Instance = { backlog: null, unread: '', isReady: false, isTerminating: false };
     this.instance = instance;
     instance.guest = this.lastGuest = create({ ...this.machineOf(instance), prepared });
     this.hasNewDisk = false;
@@ -138,7 +145,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (stdin !== undefined) this.input(stdin);
     if (instance.guest.endInput !== undefined && transport.stdout === undefined)
       this.schedule(readDelayUs + 1, () => instance.guest?.endInput?.());
-    transport.started(this, ready);
+    transport.started(this, (problem) => {
+      instance.isReady = true;
+      ready(problem);
+    });
   }
 
   kill(damage?: Damage): DiskLoss {
@@ -155,6 +165,14 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (this.instance !== instance || this.fileCallTrap?.() !== true) return false;
     instance.isTerminating = true;
     return true;
+  }
+
+  /** A node has a limit for its start and for its end, and a sample of its state should take no time. */
+  private syncDelayUs(instance: Instance, isNew: boolean): number {
+    const disk = this.setup.slowDisk;
+    if (disk === undefined || this.instance !== instance) return 0;
+    if (instance.isTerminating) disk.recover();
+    return disk.delayUs(isNew && instance.isReady && !instance.isTerminating && this.observedAt === null);
   }
 
   syncDisk(): void {
@@ -230,6 +248,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const { instance } = this;
     if (instance === null) return;
     this.instance = null;
+    this.setup.slowDisk?.recover();
     instance.guest?.ended?.();
     this.setup.transport.ended(this);
   }
@@ -270,6 +289,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         return this.files;
       },
       losesPowerAtCall: () => this.losesPowerAtCall(instance),
+      syncDelayUs: this.setup.slowDisk && ((isNew) => this.syncDelayUs(instance, isNew)),
       monotonicUs: () => scheduler.nowUs,
       wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,
       schedule: whileAlive((delayUs, run) => this.schedule(delayUs, run)),

@@ -5,6 +5,13 @@ import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import { quietNetwork, type NetworkConditions } from './network.ts';
 
+/** Stalls of the disks of a user's program (guests/slowDisk.ts). */
+export interface SlowSyncs {
+  /** The share of syncs at which one begins. */
+  readonly share: number;
+  readonly longestMs: number;
+}
+
 export interface Personality {
   readonly network: NetworkConditions;
   /** The one-way latency between a client and a node. */
@@ -25,6 +32,8 @@ export interface Personality {
   readonly wallSkewMs: number;
   /** Whether the threads of a user's program are switched between statements, and not only when they wait. */
   readonly preempts?: boolean;
+  /** They act only during rounds. */
+  readonly slowSyncs?: SlowSyncs | undefined;
   /** For scenarios that were stored without the rules of guests/sockets/portRules.ts. */
   readonly hasLenientSockets?: boolean;
   /** For scenarios that were stored before any program had `hasDurableSetup`. */

@@ -130,6 +130,10 @@ export function* fewerNodes({ scenario }: Current, { sizes, entrances }: Constra
   yield { ...scenario, nodes, operations: operations ?? null };
 }
 
+export function* noSlowSyncs({ scenario: { slowSyncs, ...rest } }: Current): Iterable<Scenario> {
+  if (slowSyncs !== undefined) yield rest;
+}
+
 export function* lessNoise(current: Current, { keepsFinalReads }: Constraints): Iterable<Scenario> {
   if (current.scenario.hasFinalReads && !keepsFinalReads) yield { ...current.scenario, hasFinalReads: false };
   const { hasQuietNetwork, rounds } = current.scenario;

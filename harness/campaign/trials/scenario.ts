@@ -10,6 +10,7 @@ import type { Invocation } from '../../generator/generator.ts';
 import { exhausted } from '../../generator/leaves.ts';
 import { recording, scripted, type ScriptedOperation } from '../../generator/script.ts';
 import { quietNetwork } from '../../simulator/network.ts';
+import type { SlowSyncs } from '../../simulator/personality.ts';
 import type { PlanSettings } from '../../engine/plan.ts';
 import type { Lapse } from '../laggards/lapse.ts';
 import { laggardsProfile } from '../laggards/profile.ts';
@@ -20,7 +21,14 @@ import { timedProfiles } from './profiles.ts';
 import { limitedTo } from './randomRounds.ts';
 import { roundsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
-import { isScripted, planTrial, withLapses, type Campaign, type TrialPlan } from './trialPlan.ts';
+import {
+  admitsSlowSyncs,
+  isScripted,
+  planTrial,
+  withLapses,
+  type Campaign,
+  type TrialPlan,
+} from './trialPlan.ts';
 
 export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
@@ -50,6 +58,8 @@ export interface Scenario {
   readonly hasDurableSetup?: boolean;
   /** Whether a power loss can leave a program's file truncated or torn. Absent in scenarios from before it could. */
   readonly breaksFiles?: boolean;
+  /** Stalls of a program's disks during the rounds or lapses. */
+  readonly slowSyncs?: SlowSyncs;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** So do these, in the profile `laggards`. */
@@ -110,6 +120,7 @@ export function recordSeed<Model extends System>(
       ...(config.system !== undefined && { hasDurableSetup: true }),
       ...(losesPower(config.faults) && { breaksFiles: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
+      ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
       ...(plan.script && { rounds: plan.script.rounds }),
       ...(plan.lapses && { lapses: plan.lapses }),
       ...(isScripted(plan) && {
@@ -130,6 +141,7 @@ export function planScenario<Model extends System>(
     hasLenientSockets: scenario.hasStrictSockets !== true,
     hasVolatileSetup: scenario.hasDurableSetup !== true,
     revertsFiles: scenario.breaksFiles !== true,
+    slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
   };
   return { ...plan, personality };
 }

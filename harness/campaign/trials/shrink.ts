@@ -15,6 +15,7 @@ import {
   fewerOperations,
   lessLoad,
   lessNoise,
+  noSlowSyncs,
   shorterPauses,
   simplerFaults,
   type Constraints,
@@ -56,13 +57,14 @@ const timedReductions: readonly Reduction[] = [
 
 const roundReductions: readonly Reduction[] = [
   endAtFailure,
+  noSlowSyncs,
   lessNoise,
   fewerNodes,
   fewerRounds,
   simplerRounds,
 ];
 
-const lapseReductions: readonly Reduction[] = [fewerLapses, fewerNodes, simplerLapses];
+const lapseReductions: readonly Reduction[] = [noSlowSyncs, fewerLapses, fewerNodes, simplerLapses];
 
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
 const retriesByRound = [0, 2, 8, 24];

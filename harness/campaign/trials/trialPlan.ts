@@ -104,6 +104,11 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
 
+/** A slow sync stops a part of a node, so it needs the same claim as a pause. */
+export function admitsSlowSyncs(plan: TrialPlan): boolean {
+  return isScripted(plan) && plan.model.survives(plan.config.options).includes('pauses');
+}
+
 function planRounds<Model extends System>(
   { burstSeconds: _, ...campaign }: Campaign<Model>,
   seed: number,

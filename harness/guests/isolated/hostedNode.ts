@@ -132,6 +132,9 @@ export class HostedNode {
         return incarnation.files;
       },
       losesPowerAtCall: () => facts.losesPower && incarnation.isAlive && line.ask('fileCall') === true,
+      syncDelayUs: facts.hasSlowSyncs
+        ? (isNew) => (incarnation.isAlive ? Number(line.ask('syncDelay', isNew)) : 0)
+        : undefined,
       monotonicUs: () => this.nowUs,
       wallMs: () => this.wallMs,
       schedule: (delayUs, run) => {

@@ -31,6 +31,7 @@ export interface MachineFacts extends Pick<
   Constant | 'preempts' | 'losesPower' | 'tracesLines' | 'hasEndlessInput'
 > {
   readonly seed: string;
+  readonly hasSlowSyncs: boolean;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   /** Stands for `Machine.sharedFolder`. */
   readonly sharedFolder: number | null;

@@ -37,6 +37,7 @@ export class RemoteGuest implements Guest {
       output: (stream: OutputStream, text: string) => machine.write(stream, text),
       note: (note: SourceNote) => machine.note(note),
       fileCall: () => machine.losesPowerAtCall(),
+      syncDelay: (isNew: boolean) => machine.syncDelayUs?.(isNew) ?? 0,
       calls: (count: number) => machine.countCalls(count),
       exit: (why: string) => {
         this.hasEnded = true;
@@ -136,6 +137,7 @@ function factsOf(machine: Machine): MachineFacts {
     subfolder: machine.subfolder,
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, tracesLines, hasEndlessInput },
+    hasSlowSyncs: machine.syncDelayUs !== undefined,
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
     sharedFolder: (sharedFolder && sharedFolders.get(sharedFolder)) ?? null,

@@ -27,6 +27,7 @@ const isTuple =
 const commonEffects: EffectDetails = {
   flush: [],
   fileCall: [],
+  syncDelay: [isOneOf(true, false)],
   output: [isOneOf('stdout', 'stderr'), isText],
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],

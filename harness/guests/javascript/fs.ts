@@ -65,10 +65,19 @@ function withBuffer(name: string, args: readonly unknown[]): readonly unknown[] 
   return [fd, Reflect.get(Object(options), 'buffer') ?? Buffer.alloc(readBytesDefault), options];
 }
 
+/** Only an asynchronous sync can be slow, since a step cannot wait. */
+function afterStall(machine: Machine, sync: () => void, isNew = true): void {
+  const delayUs = machine.syncDelayUs?.(isNew) ?? 0;
+  if (delayUs === 0) sync();
+  else machine.schedule(delayUs, () => afterStall(machine, sync, false));
+}
+
 /** Runs the functions of `core` asynchronously, in the same system calls as Node. */
 function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): Later {
   const prng = machine.prng.fork('files');
   const call: Later = (name, args, done) =>
+    name.endsWith('sync') ? afterStall(machine, () => perform(name, args, done)) : perform(name, args, done);
+  const perform: Later = (name, args, done) =>
     machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
       const signal = signalOf(name, args);
       if (signal?.aborted) return done(abortError(signal));

@@ -55,6 +55,7 @@ export class PythonGuest implements Guest {
       sync: (inode: string | null) => this.process.onDisk(['sync', inode]),
       resized: (inode: string, size: number) => this.process.onDisk(['resized', inode, size]),
       fileCall: () => machine.losesPowerAtCall(),
+      syncDelay: (isNew: boolean) => machine.syncDelayUs?.(isNew) ?? 0,
       keepSynced: (files: readonly string[]) => this.process.onDisk(['keepSynced', files]),
       flush: () => undefined,
       preempted: (change: number) => (this.preempted += change),
@@ -77,7 +78,8 @@ export class PythonGuest implements Guest {
       args: machine.args.map(translate),
       env: { ...env, ...Object.fromEntries(own.map(([name, value]) => [name, translate(value)])) },
     };
-    this.step(['start', settings, { root: paths.root, losesPower: machine.losesPower }]);
+    const { losesPower, syncDelayUs } = machine;
+    this.step(['start', settings, { root: paths.root, losesPower, hasSlowSyncs: syncDelayUs !== undefined }]);
   }
 
   input(bytes: Buffer): void {

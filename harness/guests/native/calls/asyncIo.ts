@@ -6,8 +6,7 @@ import { has, longAt, longs, timespec } from '../bytes.ts';
 import { EventCounter } from '../descriptors/devices.ts';
 import { DiskFile } from '../disk/disk.ts';
 import { CallFailure, errno, fail, refuseCall, requireFlags } from '../errors.ts';
-import { Timer } from '../kernel/clock.ts';
-import { interrupted, type IoContext, type Outcome } from '../kernel/tasks.ts';
+import { interrupted, type IoContext, type Outcome, type Wait } from '../kernel/tasks.ts';
 import { pageBytes } from '../x64/layouts.ts';
 import {
   absent,
@@ -20,7 +19,7 @@ import {
   type Calls,
   type Parameter,
 } from './call.ts';
-import { isSink, noteChange, RWF, syncNs } from './files.ts';
+import { isSink, noteChange, RWF, startSync } from './files.ts';
 import { unlessFull } from './locations.ts';
 
 const IOCB_CMD = { PREAD: 0, PWRITE: 1, FSYNC: 2, FDSYNC: 3, POLL: 5, PREADV: 7, PWRITEV: 8 } as const;
@@ -88,39 +87,33 @@ function transfer(caller: Caller, { command, flags, file, args }: Request): [res
   return [result, isChanged && (file.syncsWrites || has(flags, RWF.DSYNC | RWF.SYNC))];
 }
 
-/** Returns the time until which `io_submit` blocks for it, which is for ever if the power fails. */
-function start(caller: Caller, context: IoContext, request: Request): number {
-  const { clock, disk, machine } = caller.kernel;
+/** Returns the condition for which `io_submit` blocks, if it does. */
+function start(caller: Caller, context: IoContext, request: Request): Wait['isReady'] {
+  const { kernel } = caller;
   const { tag, command, file, counter } = request;
   const [result, syncs] = transfer(caller, request);
+  if (syncs && kernel.machine.losesPowerAtCall()) return () => false;
+  let hasEnded = false;
   const end = (): void => {
+    hasEnded = true;
+    context.running--;
     context.events.push(Buffer.concat([tag, longs(result, 0)]));
     counter?.signal();
   };
-  if (!syncs) {
-    end();
-    return 0;
-  }
-  if (machine.losesPowerAtCall()) return Infinity;
-  const endSync =
-    file.listing === undefined ? disk.files.durable?.beginFsync(file.inode.realNumber) : undefined;
-  const timer = new Timer(clock, () => {
-    context.running--;
-    endSync?.();
-    end();
-  });
   context.running++;
-  timer.set(clock.nowNs + syncNs(caller));
+  if (syncs) startSync(kernel, file, end);
+  else end();
   // A write through the page cache is not asynchronous at all.
-  return command in writes && !file.isDirect ? timer.dueNs : 0;
+  return syncs && command in writes && !file.isDirect ? () => hasEnded : undefined;
 }
 
 function submit(caller: Caller, context: IoContext, count: number, list: number, started = 0): Outcome {
   if (count < 0) return -errno.EINVAL;
   for (let at = started; at < count; at++) {
     try {
-      const untilNs = start(caller, context, requestAt(caller, caller.memory.long(list + 8 * at)));
-      if (untilNs > 0) return { untilNs, finish: () => submit(caller, context, count, list, at + 1) };
+      const isReady = start(caller, context, requestAt(caller, caller.memory.long(list + 8 * at)));
+      if (isReady)
+        return { untilNs: Infinity, isReady, finish: () => submit(caller, context, count, list, at + 1) };
     } catch (error) {
       // Only the failure of the first request is reported.
       if (at === 0 || !(error instanceof CallFailure)) throw error;

@@ -3,6 +3,7 @@
  * so in doubt a call counts as one, as in ../../../runtime/power/README.md.
  */
 import { message } from '../../../contract/messages/index.ts';
+import type { DurableFiles } from '../../durableFiles.ts';
 import { deletedFilesOf, filesBelow } from '../../fileLimits.ts';
 import { Unsupported } from '../../machine.ts';
 import { has, timespec } from '../bytes.ts';
@@ -10,6 +11,8 @@ import { RandomDevice } from '../descriptors/devices.ts';
 import { DiskFile, SEEK, statsAt, statsOfDescriptor } from '../disk/disk.ts';
 import { descriptorAt, type Location } from '../disk/paths.ts';
 import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
+import { Timer } from '../kernel/clock.ts';
+import type { Kernel } from '../kernel/kernel.ts';
 import { restartable, type Outcome } from '../kernel/tasks.ts';
 import { O } from '../x64/layouts.ts';
 import type { Arguments } from '../x64/tracee.ts';
@@ -110,21 +113,54 @@ function noteSize({ kernel }: Caller, { location, inode }: DiskFile, size: numbe
   if (location.origin === 'own') kernel.disk.files.durable?.resized(inode.realNumber, size);
 }
 
-/** Draws the time that a sync takes. */
-export function syncNs({ kernel }: Caller): number {
-  return kernel.machine.prng.int(usualSyncNs.shortest, usualSyncNs.longest);
+/** Draws the time that a sync takes on a disk that has not stalled. */
+function syncNs({ machine }: Kernel): number {
+  return machine.prng.int(usualSyncNs.shortest, usualSyncNs.longest);
 }
 
-/** Takes time, so that other threads run and the power can fail before it is done. Null stands for all files. */
-function sync(caller: Caller, file: DiskFile | null, result = 0): Outcome {
-  const { kernel } = caller;
+/** How long a sync waits before it asks again. 0 lets it go on. */
+function stallNs({ machine }: Kernel, isNew: boolean): number {
+  return 1000 * (machine.syncDelayUs?.(isNew) ?? 0);
+}
+
+/** Null stands for all files. The entries of a folder are durable already. */
+function durableOf({ disk }: Kernel, file: DiskFile | null): DurableFiles | undefined {
+  return file?.listing === undefined ? disk.files.durable : undefined;
+}
+
+/** A sync that goes on without its thread, and even if its process is killed. */
+export function startSync(
+  kernel: Kernel,
+  file: DiskFile | null,
+  done: () => void,
+  firstNs = stallNs(kernel, true),
+): void {
+  const end = durableOf(kernel, file)?.beginFsync(file && file.inode.realNumber);
+  const after = (ns: number, next: () => void): void =>
+    new Timer(kernel.clock, next).set(kernel.clock.nowNs + ns);
+  const wait = (ns: number): void => {
+    if (ns > 0) return after(ns, () => wait(stallNs(kernel, false)));
+    after(syncNs(kernel), () => {
+      end?.();
+      done();
+    });
+  };
+  wait(firstNs);
+}
+
+/** Takes time, so that other threads run and the power can fail before it is done. */
+function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
   if (file !== null && isSink(file.location)) return -errno.EINVAL;
   if (kernel.machine.losesPowerAtCall()) return untilPowerFails;
-  return kernel.after(syncNs(caller), () => {
-    // The entries of a folder are durable already.
-    if (file?.listing === undefined) kernel.disk.files.durable?.fsync(file && file.inode.realNumber);
-    return result;
-  });
+  const firstNs = stallNs(kernel, true);
+  if (firstNs === 0)
+    return kernel.after(syncNs(kernel), () => {
+      durableOf(kernel, file)?.fsync(file && file.inode.realNumber);
+      return result;
+    });
+  let isDone = false;
+  startSync(kernel, file, () => (isDone = true), firstNs);
+  return { untilNs: Infinity, isReady: () => isDone, finish: () => result };
 }
 
 /** Follows a call that may have added this much to the node's files. */

@@ -7,7 +7,7 @@ import os
 import sys
 from typing import Any, Callable, TypedDict
 
-from . import kernel, refusals, sqlite, syncs
+from . import host, kernel, refusals, sqlite, syncs
 from .patching import replace, replace_existing, when_imported
 from .refusals import refuse, refusing
 
@@ -16,6 +16,7 @@ class FileSettings(TypedDict):
     # The folder that holds the node's own files.
     root: str
     losesPower: bool
+    hasSlowSyncs: bool
 
 
 _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
@@ -24,13 +25,14 @@ LOCK_RETRY_SECONDS = 0.002
 
 # Where the node may write. Each ends with a slash.
 _folders: tuple[str, ...] = ()
+_has_slow_syncs = False
 
 
 def install() -> None:
     """In the fork server, before any library is imported."""
     listdir, scandir = os.listdir, os.scandir
     # The copy is thrown away, so nothing waits for the real disk.
-    replace_existing(os, fsync=syncs.sync, fdatasync=syncs.sync, sync=lambda: syncs.sync(None))
+    replace_existing(os, fsync=_sync, fdatasync=_sync, sync=lambda: _sync(None))
     replace(os, listdir=lambda path=None: sorted(listdir(path)))
     replace(os, scandir=lambda path=None: _SortedEntries(scandir(path)))
     replace(fcntl, flock=_waiting(fcntl.flock), lockf=_waiting(fcntl.lockf))
@@ -49,7 +51,8 @@ def install() -> None:
 
 def start(folder: str, settings: FileSettings) -> None:
     """At the start of a life."""
-    global _folders
+    global _folders, _has_slow_syncs
+    _has_slow_syncs = settings["hasSlowSyncs"]
     _folders = tuple(os.path.join(os.path.realpath(path), "") for path in (settings["root"], folder))
     os.chdir(folder)
     os.environ.setdefault("TMPDIR", f"{_folders[0]}tmp")
@@ -58,6 +61,23 @@ def start(folder: str, settings: FileSettings) -> None:
         replace(sys.modules["tempfile"], tempdir=None)
     if settings["losesPower"]:
         syncs.follow()
+
+
+def _sync(file: Any) -> None:
+    """Only Python's own syncs can be slow, since no other thread can run while one waits in C."""
+    delay_us = host.ask("syncDelay", True) if _has_slow_syncs else 0
+    if delay_us == 0:
+        return syncs.sync(file)
+    # Another thread may close the file meanwhile, which would not disturb a real sync.
+    copy = None if file is None else os.dup(file if isinstance(file, int) else file.fileno())
+    try:
+        while delay_us > 0:
+            kernel.sleep(delay_us / 1e6)
+            delay_us = host.ask("syncDelay", False)
+        syncs.sync(copy)
+    finally:
+        if copy is not None:
+            os.close(copy)
 
 
 class _SortedEntries:

@@ -1,0 +1,105 @@
+/**
+ * Syncs that outlast an election. Now and then a node's disk stalls, and its syncs wait while its other threads run. That is less
+ * than a pause does, so a system that claims to survive pauses has to survive it.
+ */
+import type { NodeId } from '../base/ids.ts';
+import type { Prng } from '../base/prng.ts';
+import { joined, message, type Phrase } from '../contract/messages/index.ts';
+import type { Run } from '../contract/runtime.ts';
+import type { SlowSyncs } from '../simulator/personality.ts';
+import type { Simulation } from '../simulator/simulation.ts';
+
+export interface SlowDiskSetup extends SlowSyncs {
+  readonly node: NodeId;
+  readonly prng: Prng;
+  readonly run: Pick<Run, 'watcher' | 'isInEpilogue'>;
+  readonly simulation: Pick<Simulation, 'scheduler' | 'history' | 'nowNs'>;
+}
+
+interface Stall {
+  /** On the run's clock. */
+  readonly atMs: number;
+  readonly fromUs: number;
+  /** When the latest wait for it ends. */
+  waitedUs: number;
+  untilUs: number;
+}
+
+/** Lengths are log-uniform from here. */
+const shortestMs = 100;
+/** A sync asks again after this time, so that a stall can be cut short. */
+const sliceUs = 50_000;
+/** More than a usual sync, which follows the stall. */
+const settlingUs = 5000;
+const listedMax = 8;
+
+export class SlowDisk {
+  private readonly setup: SlowDiskSetup;
+  private readonly stalls: Stall[] = [];
+
+  constructor(setup: SlowDiskSetup) {
+    this.setup = setup;
+  }
+
+  /** A sync is waiting, so the node's memory may be ahead of its files, and a kill would rightly undo what it shows. */
+  get isBehind(): boolean {
+    const stall = this.stalls.at(-1);
+    return stall !== undefined && this.nowUs <= stall.waitedUs + settlingUs;
+  }
+
+  /** For the report, where a node that falls silent would be a riddle. It lists the latest stalls. */
+  get warnings(): readonly Phrase[] {
+    const spans = this.stalls
+      .slice(-listedMax)
+      .map(({ atMs, fromUs, waitedUs }) => `${atMs}–${atMs + Math.round((waitedUs - fromUs) / 1000)} ms`);
+    if (spans.length === 0) return [];
+    const all = this.stalls.length > listedMax ? ['…', ...spans] : spans;
+    return [message('slow-syncs', { node: this.setup.node, spans: joined(all, ', ') })];
+  }
+
+  /** How long a sync waits before it asks again. 0 lets it go on. */
+  delayUs(mayStall: boolean): number {
+    const { nowUs } = this;
+    if (!this.isAllowed) this.recover();
+    else if (mayStall && this.hasRested && this.setup.prng.chance(this.setup.share)) this.stall();
+    const stall = this.stalls.at(-1);
+    if (stall === undefined || nowUs >= stall.untilUs) return 0;
+    stall.waitedUs = Math.min(stall.untilUs, nowUs + sliceUs);
+    return stall.waitedUs - nowUs;
+  }
+
+  /** Ends the current stall. */
+  recover(): void {
+    const stall = this.stalls.at(-1);
+    if (stall !== undefined) stall.untilUs = Math.min(stall.untilUs, this.nowUs);
+  }
+
+  private get nowUs(): number {
+    return this.setup.simulation.scheduler.nowUs;
+  }
+
+  /**
+   * Only from the first round to the last, and not once progress is overdue. So a slow disk uses up neither the limit for a stall
+   * nor a deadline at the end of the run.
+   */
+  private get isAllowed(): boolean {
+    const { run, simulation } = this.setup;
+    const { watcher, isInEpilogue } = run;
+    const isPlaying = watcher?.isWatching === true && simulation.history.length > 0 && isInEpilogue !== true;
+    return isPlaying && !watcher.isOverdue;
+  }
+
+  /** A disk works for at least half of the time, however often it is synced. */
+  private get hasRested(): boolean {
+    const stall = this.stalls.at(-1);
+    return stall === undefined || this.nowUs - stall.untilUs > stall.untilUs - stall.fromUs;
+  }
+
+  private stall(): void {
+    const { prng, longestMs, simulation } = this.setup;
+    const { nowUs } = this;
+    const lengthUs = Math.round(1000 * shortestMs * (longestMs / shortestMs) ** prng.next());
+    const atMs = Math.round(simulation.nowNs / 1e6);
+    this.stalls.push({ atMs, fromUs: nowUs, waitedUs: nowUs, untilUs: nowUs + lengthUs });
+  }
+}

@@ -1,0 +1,149 @@
+/** Slow syncs: when a disk may stall, and that the syncs of each kind of guest wait for it. */
+import assert from 'node:assert/strict';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { createPrng } from '../../../harness/base/prng.ts';
+import { openProgram } from '../../../harness/campaign/programCampaign.ts';
+import { noSlowSyncs } from '../../../harness/campaign/trials/reductions.ts';
+import { planScenario, recordSeed, type Scenario } from '../../../harness/campaign/trials/scenario.ts';
+import { judgeTrial, runSetupOf } from '../../../harness/campaign/trials/trial.ts';
+import type { Op } from '../../../harness/contract/event.ts';
+import { closeForkServers } from '../../../harness/guests/python/language.ts';
+import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
+import { SlowDisk, type SlowDiskSetup } from '../../../harness/guests/slowDisk.ts';
+import type { Isolation } from '../../../harness/guests/transport.ts';
+import { itLong } from '../../depth.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+import { english } from '../../english.ts';
+import { needs } from '../../programs.ts';
+import { missingFor } from './native/running.ts';
+import { missingPython, pythonWith } from './python/running.ts';
+
+describe('a slow disk', () => {
+  function world() {
+    const scheduler = { nowUs: 0 };
+    const simulation = { scheduler, history: [{}], nowNs: 0 };
+    const run = { watcher: { isWatching: true, isOverdue: false }, isInEpilogue: false };
+    const setup = { node: nodeId(1), prng: createPrng(1), share: 1, longestMs: 2000, simulation, run };
+    const disk = new SlowDisk(setup as unknown as SlowDiskSetup);
+    /** Returns how long it took. */
+    function sync(): number {
+      const fromUs = scheduler.nowUs;
+      for (let us = disk.delayUs(true); us > 0; us = disk.delayUs(false)) scheduler.nowUs += us;
+      return scheduler.nowUs - fromUs;
+    }
+    return { scheduler, simulation, run, disk, sync };
+  }
+
+  it('stalls for up to its limit, and for at most half of the time', () => {
+    const { scheduler, sync } = world();
+    const stallsUs: number[] = [];
+    for (; scheduler.nowUs < 200e6; scheduler.nowUs += 1000) stallsUs.push(...[sync()].filter(Boolean));
+    assert.ok(stallsUs.every((us) => us >= 100e3 && us <= 2000e3));
+    assert.ok(stallsUs.some((us) => us > 1500e3));
+    assert.ok(stallsUs.reduce((sum, us) => sum + us) < scheduler.nowUs / 2 + 2000e3);
+  });
+
+  const ends: Readonly<Record<string, (parts: ReturnType<typeof world>) => unknown>> = {
+    'once progress is overdue': ({ run }) => (run.watcher.isOverdue = true),
+    'after the rounds': ({ run }) => (run.watcher.isWatching = false),
+    'while nodes have to catch up': ({ run }) => (run.isInEpilogue = true),
+    'before the first round': ({ simulation }) => simulation.history.pop(),
+  };
+  for (const [when, end] of Object.entries(ends))
+    it(`holds up no sync ${when}`, () => {
+      const parts = world();
+      parts.scheduler.nowUs += parts.disk.delayUs(true);
+      assert.equal(parts.scheduler.nowUs, 50e3);
+      end(parts);
+      assert.equal(parts.disk.delayUs(false), 0);
+      parts.scheduler.nowUs += 60e6;
+      assert.equal(parts.sync(), 0);
+    });
+
+  it('keeps the state from being sampled until the sync is over, and tells the report', () => {
+    const { scheduler, disk, sync } = world();
+    assert.deepEqual([disk.isBehind, disk.warnings], [false, []]);
+    const tookMs = Math.round(sync() / 1000);
+    assert.equal(disk.isBehind, true);
+    scheduler.nowUs += 10_000;
+    assert.equal(disk.isBehind, false);
+    assert.deepEqual(english(disk.warnings), [
+      `the simulator held up the disk syncs of n1 at 0–${tookMs} ms`,
+    ]);
+  });
+});
+
+describe('a scenario with slow syncs', function () {
+  this.timeout(120_000);
+  const folder = temporaryFolder();
+  const slowSyncs = { share: 1, longestMs: 500 };
+
+  function slowestWriteMs(history: readonly Op[]): number {
+    const writes = history.filter(({ f }) => f === 'write');
+    const tookNs = writes.map(({ type, process, timeNs }, at) =>
+      type === 'ok' ? timeNs - writes.slice(0, at).findLast((op) => op.process === process)!.timeNs : 0,
+    );
+    return Math.max(...tookNs) / 1e6;
+  }
+
+  async function simulated(run: readonly string[], options: { native?: true; isolation?: Isolation } = {}) {
+    const submission = join(folder(), 'program');
+    cpSync('test/harness/guests/programs/syncing', submission, { recursive: true });
+    const api = { operations: { cas: null, delete: null, txn: null } };
+    const manifest = { name: 'x', model: 'raft', nodes: 1, durable: false, run: [...run, '{port}'], api };
+    writeFileSync(join(submission, 'submission.json'), JSON.stringify(manifest));
+    const { campaign, program } = await openProgram({ submission, set: [], profile: 'rounds', ...options });
+    const round = {
+      pick: 1,
+      group: 'all',
+      absence: 'hold',
+      writes: 3,
+      awaitsWrites: true,
+      reads: true,
+    } as const;
+    const usual: Scenario = { ...recordSeed(campaign, 1).scenarioOf([]), rounds: [round, round] };
+    const simulator = new ProgramSimulator(program);
+    const play = async (scenario: Scenario) => {
+      const plan = planScenario(campaign, scenario);
+      const result = await simulator.simulate(plan.config, [nodeId(1)], runSetupOf(plan));
+      assert.notEqual(judgeTrial(plan, result).valid, false);
+      return result;
+    };
+    try {
+      const [fast, slow] = [await play(usual), await play({ ...usual, slowSyncs })];
+      assert.ok(slowestWriteMs(fast.history) < 100 && slowestWriteMs(slow.history) >= 100);
+      assert.match(english(slow.warnings ?? []).join(), /held up the disk syncs of n1/);
+      assert.equal((await play({ ...usual, slowSyncs })).hash, slow.hash);
+      return { usual, hash: slow.hash };
+    } finally {
+      await simulator.close();
+      await closeForkServers();
+    }
+  }
+
+  it('holds up the syncs of JavaScript, and shrinks to one without', async () => {
+    const { usual } = await simulated(['node', 'node.mjs']);
+    const current = { scenario: { ...usual, slowSyncs }, history: [] };
+    assert.deepEqual([...noSlowSyncs(current)], [usual]);
+  });
+
+  it('holds up those of Python', async function () {
+    needs(this, missingPython());
+    await simulated([pythonWith()!, 'node.py']);
+  });
+
+  itLong('gives each kind of guest the same run in a host', async function () {
+    needs(this, [...missingPython(), ...(await missingFor())]);
+    const python = [pythonWith()!, 'node.py'];
+    for (const [run, options] of [
+      [['node', 'node.mjs'], {}],
+      [python, {}],
+      [python, { native: true }],
+    ] as const) {
+      const { hash } = await simulated(run, options);
+      assert.equal((await simulated(run, { ...options, isolation: 'process' })).hash, hash);
+    }
+  });
+});
