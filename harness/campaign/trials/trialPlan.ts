@@ -9,7 +9,7 @@ import type { System } from '../../contract/system.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
 import type { HostFlaw } from '../../simulator/flaws.ts';
-import { quietPersonality, type Personality } from '../../simulator/personality.ts';
+import { quietPersonality, type Personality, type SlowSyncs } from '../../simulator/personality.ts';
 import type { CallLimit } from '../../simulator/simulation.ts';
 import { optionName } from '../../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
@@ -86,6 +86,9 @@ const changingMembersShare = 0.15;
 const roundSecondsMax = 60;
 /** The same for all the lapses of a seed. */
 const laggardsSecondsMax = 3600;
+/** The share of a program's seeds of lapses in which some syncs outlast an election. */
+const slowSyncsShare = 1 / 3;
+const slowSyncs: SlowSyncs = { share: 0.04, longestMs: 3000 };
 
 /** A shorter seed may end before its first fault. */
 const shortenedSecondsMin = 0.375;
@@ -147,7 +150,14 @@ function planLaggards<Model extends System>(
   const network = networkFor(campaign.target, plan.personality.network, prng);
   const personality = { ...plan.personality, network };
   const lapses = randomLapses(prng.fork('lapses'), plan.config.faults);
-  return withLapses({ ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) }, lapses);
+  const planned = withLapses(
+    { ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) },
+    lapses,
+  );
+  const mayBeSlow =
+    !campaign.target.isSimulatable && settings.faults === undefined && admitsSlowSyncs(planned);
+  const isSlow = mayBeSlow && prng.fork('syncs').chance(slowSyncsShare);
+  return isSlow ? { ...planned, personality: { ...personality, slowSyncs } } : planned;
 }
 
 /** The same plan, driven by these lapses. */

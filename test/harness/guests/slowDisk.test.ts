@@ -129,6 +129,20 @@ describe('a scenario with slow syncs', function () {
     assert.deepEqual([...noSlowSyncs(current)], [usual]);
   });
 
+  it('is that of some seeds of laggards, and of no other profile', async () => {
+    const submission = 'test/submissions/quorum-node-forgets';
+    const slowSeeds = async (profile: string): Promise<number> => {
+      const { campaign } = await openProgram({ submission, set: [], profile });
+      const scenarios = Array.from({ length: 12 }, (_, seed) => recordSeed(campaign, seed).scenarioOf([]));
+      for (const one of scenarios)
+        assert.deepEqual(planScenario(campaign, one).personality.slowSyncs, one.slowSyncs);
+      return scenarios.filter((one) => one.slowSyncs !== undefined).length;
+    };
+    const count = await slowSeeds('laggards');
+    assert.ok(count > 0 && count < 12, `${count} seeds`);
+    for (const profile of ['rounds', 'swarm']) assert.equal(await slowSeeds(profile), 0);
+  });
+
   it('holds up those of Python', async function () {
     needs(this, missingPython());
     await simulated([pythonWith()!, 'node.py']);

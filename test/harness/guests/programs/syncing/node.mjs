@@ -10,7 +10,7 @@ createServer(async (request, response) => {
   const { key = request.url.slice('/get/'.length), value } = await json(request).catch(() => ({}));
   if (value !== undefined) {
     // A probe would take the stall, and is not in the history.
-    if (key.startsWith('k')) await file.sync();
+    if (/^k/.test(key)) await file.sync();
     values[key] = value;
   }
   response.end(JSON.stringify({ value: values[key] ?? null }));
