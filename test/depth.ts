@@ -12,3 +12,8 @@ export function itLong(title: string, body: (this: Context) => unknown): void {
   if (isLong) it(title, body);
   else longTests.publish(title);
 }
+
+/** For a table of similar tests: CI runs the rows that stand for the others. */
+export function itLongUnless(isInCi: boolean): typeof itLong {
+  return isInCi ? it : itLong;
+}

@@ -8,6 +8,13 @@ import { itLong } from './depth.ts';
 
 const recipes = readdirSync('test/recipes').map((name) => resolve('test/recipes', name));
 
+describe('the recipes', () => {
+  it('apply to the sources', () => {
+    const { status, stderr } = spawnSync('git', ['apply', '--check', ...recipes], { encoding: 'utf8' });
+    assert.equal(status, 0, stderr);
+  });
+});
+
 describe('the recipe', () => {
   let copy = '';
   after(() => rmSync(copy, { recursive: true }));
@@ -24,7 +31,7 @@ describe('the recipe', () => {
   });
 
   for (const recipe of recipes)
-    it(`${basename(recipe)} ends in a valid run`, () => {
+    itLong(`${basename(recipe)} ends in a valid run`, () => {
       const [, script = '', args = ''] = /^npx ordeal (\w+) (.*)\n/.exec(readFileSync(recipe, 'utf8')) ?? [];
       const run = spawnSync(
         process.execPath,

@@ -6,6 +6,7 @@ import { jepsenCommand } from '../../harness/cli/jepsen/jepsen.ts';
 import { settingsIn } from '../../harness/cli/jepsen/flags.ts';
 import { openTarget } from '../../harness/targets/index.ts';
 import { runCommand, type CommandResult } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { english } from '../english.ts';
 import { temporaryFolder } from './folder.ts';
 
@@ -80,7 +81,7 @@ describe("a command's arguments", () => {
     );
   });
 
-  it('are not advised if the run had them', async () => {
+  itLong('are not advised if the run had them', async () => {
     const { stderr } = await run(`sim --model raft ${oneSeed} --bug lease-too-long --faults none`);
     assert.match(stderr, /was not revealed: .*partitioned\n/);
   });
@@ -99,7 +100,7 @@ describe("a command's arguments", () => {
     );
   });
 
-  it('cannot change a replay, which adds nothing to what is stored', async () => {
+  itLong('cannot change a replay, which adds nothing to what is stored', async () => {
     const planted = '--model crdt --bug decrements-in-same-map';
     assert.equal((await run(`sim ${planted} ${oneSeed} --out`, folder())).code, 1);
     const file = join(folder(), 'copy.json');

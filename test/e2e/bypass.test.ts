@@ -145,7 +145,7 @@ describe('nodes that connect around their links', () => {
     assert.match(results.warnings.join(), /did not work with --network netns/);
   });
 
-  it('do not include a node that calls itself, and a service', async () => {
+  itLong('do not include a node that calls itself, and a service', async () => {
     const { valid, reasons, warnings, repro } = await resultsOf(['self', servicePort()]);
     assert.equal(valid, true, reasons.join());
     assert.doesNotMatch(repro + warnings.join(), /--network links|started again/);

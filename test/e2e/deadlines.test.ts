@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { verify } from '../../harness/engine/verify.ts';
 import { startCommand, type CommandResult, type RunningCommand } from '../command.ts';
-import { isLong } from '../depth.ts';
+import { isLong, itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { temporaryFolder } from './folder.ts';
 import { writeHookedTest } from './hookedTest.ts';
@@ -47,21 +47,21 @@ describe('the deadlines of hooks', () => {
     );
   });
 
-  it('names a generator that hangs, also outside namespaces', async () => {
+  itLong('names a generator that hangs, also outside namespaces', async () => {
     await assertNamed(
       await jepsen(`test.generate = () => ${hang}`, '--network', 'loopback'),
       /your generate did/,
     );
   });
 
-  it('names a checker of a run', async () => {
+  itLong('names a checker of a run', async () => {
     await assertNamed(
       await jepsen(`test.checkers = { slow: () => ${hang} }`),
       /your checker slow did not return/,
     );
   });
 
-  it('rejects `verify` with the name of the hook', async () => {
+  itLong('rejects `verify` with the name of the hook', async () => {
     const file = await writeHookedTest(folder(), 'test.connect = () => block()');
     process.env['ORDEAL_HOOK_SECONDS'] = '2';
     try {
@@ -74,7 +74,7 @@ describe('the deadlines of hooks', () => {
     }
   });
 
-  it('names an operation that blocks `bench`', async () => {
+  itLong('names an operation that blocks `bench`', async () => {
     const file = await writeHookedTest(folder(), 'test.operations.next = () => block()');
     const { ended } = start(['bench', '--system', file, '--out', join(folder(), 'bench')]);
     await assertNamed(await ended, /your operation next on n1 did not return/);
@@ -105,7 +105,7 @@ describe('the deadlines of hooks', () => {
       await assertNamed(await (await check(change)).ended, message);
     });
 
-  it('gives the line in a TypeScript source, not in its compiled form', async () => {
+  itLong('gives the line in a TypeScript source, not in its compiled form', async () => {
     const [history, spec] = [join(folder(), 'history.jsonl'), join(folder(), 'spec.ts')];
     writeFileSync(history, '{"process":0,"type":"invoke","f":"a"}\n{"process":0,"type":"ok","f":"a"}\n');
     writeFileSync(

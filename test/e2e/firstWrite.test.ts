@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Op } from '../../harness/contract/event.ts';
 import { runTest } from '../../harness/engine/runTest.ts';
 import { simulate } from '../../harness/campaign/simulate.ts';
-import { isLong } from '../depth.ts';
+import { isLong, itLong, itLongUnless } from '../depth.ts';
 
 /** The first node takes the writes and copies them to the others. `MODE` selects a peculiarity. */
 const source = `
@@ -85,7 +85,7 @@ describe("a program's first write and hidden replicas", function () {
       out: join(folder, 'sim'),
     });
 
-  it('starts the clock after a slow election, and keeps the probe out of the history', async () => {
+  itLong('starts the clock after a slow election, and keeps the probe out of the history', async () => {
     const result = await real(program('slow'));
     assert.equal(result.valid, true, JSON.stringify([result.problem, result.reasons]));
     const lines = readFileSync(join(result.folder, 'history.jsonl'), 'utf8').trim().split('\n');
@@ -97,13 +97,13 @@ describe("a program's first write and hidden replicas", function () {
     assert.deepEqual({ valid, vacuous }, { valid: true, vacuous: 0 });
   });
 
-  it('gives up on a program whose writes never work', async () => {
+  itLong('gives up on a program whose writes never work', async () => {
     const result = await real(program('never', { readySeconds: 3 }));
     assert.equal(result.valid, 'unknown');
     assert.match(JSON.stringify(result), /try again/);
   });
 
-  it('diagnoses a program that the write crashes', async () => {
+  itLong('diagnoses a program that the write crashes', async () => {
     const { problem } = await real(program('crashes'));
     assert.match(problem?.explanation ?? '', /exited when it received a request/);
     assert.equal((await simulated(program('crashes'))).failures[0]?.kind, 'crash');
@@ -120,8 +120,11 @@ describe("a program's first write and hidden replicas", function () {
       forgets: false,
       private: true,
     }))
-      it(`finds the ${mode} program behind a proxy ${valid ? 'valid' : 'diverged'} on ${name}`, async () => {
-        const result = await test(program(mode, { proxy: { run } }));
-        assert.equal(result.valid, valid, JSON.stringify(result));
-      });
+      itLongUnless(test === simulated || !valid)(
+        `finds the ${mode} program behind a proxy ${valid ? 'valid' : 'diverged'} on ${name}`,
+        async () => {
+          const result = await test(program(mode, { proxy: { run } }));
+          assert.equal(result.valid, valid, JSON.stringify(result));
+        },
+      );
 });

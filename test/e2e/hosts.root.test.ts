@@ -61,7 +61,7 @@ describe('a cluster on other hosts', () => {
     assert.equal(runs.lab.run('pgrep -x sleep'), other);
   });
 
-  it('reports a server that does not come back, and keeps it in the journal', async () => {
+  itLong('reports a server that does not come back, and keeps it in the journal', async () => {
     const hosts = `start: () => ['sh', '-c', 'echo no such unit; exit 5']`;
     const command = runs.jepsen([entry('kill', 'n3', 500, 200)], ['--time-limit', '2'], { hosts });
     const { warnings } = await resultOf(command, 2);
@@ -69,7 +69,7 @@ describe('a cluster on other hosts', () => {
     assert.match((await runs.heal()).stdout, /n3: undid kill/);
   });
 
-  it('starts a server that died by itself, also after an interrupted start', async () => {
+  itLong('starts a server that died by itself, also after an interrupted start', async () => {
     runs.lab.run('kill -KILL $(cat /run/pid2)');
     await runs.faultsBecome('n2 down');
     const killsItsShell = runs.lab.writeTest(`start: () => ['sh', '-c', 'kill -KILL $PPID']`);

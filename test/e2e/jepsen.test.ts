@@ -50,7 +50,7 @@ describe('jepsen, end to end', () => {
     assert.ok(ops.some((op) => op.process === 'nemesis'));
   });
 
-  it('--test all runs each test that applies, and fails if one does', async () => {
+  itLong('--test all runs each test that applies, and fails if one does', async () => {
     const inMemory = join(folder(), 'store');
     await runCommand(['grade', 'init', '--model', 'quorum', '--template', 'node', '--out', inMemory]);
     const args = ['--submission', inMemory, '--nodes', '1', '--test', 'all'];
@@ -61,7 +61,7 @@ describe('jepsen, end to end', () => {
     assert.match(stdout, /^✗ 1 of 2 tests passed; failed: forgets-after-kill$/m);
   });
 
-  it('the append workload passes under the stop, slow and flaky faults', async () => {
+  itLong('the append workload passes under the stop, slow and flaky faults', async () => {
     const args = [
       '--workload',
       'append',

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allProcesses } from '../../harness/runtime/platform.ts';
 import type { RunningCommand } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { entry, HostRuns, resultOf } from './hostRuns.ts';
 
@@ -44,7 +45,7 @@ describe('a cluster under a lease', () => {
   });
 
   for (const frozen of ['command', 'worker'])
-    it(`heals while the ${frozen} is frozen, and then gives no pass`, async () => {
+    itLong(`heals while the ${frozen} is frozen, and then gives no pass`, async () => {
       const command = await breakAll();
       const id = frozen === 'command' ? command.child.pid! : workerOf(command);
       process.kill(id, 'SIGSTOP');
@@ -57,13 +58,13 @@ describe('a cluster under a lease', () => {
       assert.match(readFileSync(join(folder, 'history.jsonl'), 'utf8'), /"lease-lost"/);
     });
 
-  it('heals when Ordeal is cut off', async () => {
+  itLong('heals when Ordeal is cut off', async () => {
     await breakAll();
     runs.lab.run('ip address flush dev lab');
     await runs.faultsBecome();
   });
 
-  it('keeps its own connections when it runs on a host that is cut off', async () => {
+  itLong('keeps its own connections when it runs on a host that is cut off', async () => {
     const command = await breakAll('n1');
     command.child.kill('SIGINT');
     const { folder } = await resultOf(command, 130);
@@ -71,18 +72,21 @@ describe('a cluster under a lease', () => {
     assert.deepEqual(runs.lab.faults(), []);
   });
 
-  it('lets cuts expire in the kernel, and leaves the rest to heal, if the keepers are killed too', async () => {
-    const command = await breakAll();
-    runs.lab.run('pkill -STOP -x bash');
-    command.child.kill('SIGKILL');
-    await command.ended;
-    runs.lab.run('pkill -KILL -x bash');
-    await runs.faultsBecome('n2 paused', 'n3 down');
-    const refused = await runs.jepsen([], []).ended;
-    assert.match(refused.stderr, /faults remain on the host of n1.*ordeal heal /s);
-    const { code, stdout } = await runs.heal();
-    assert.equal(code, 0, stdout);
-    assert.match(stdout, /n2: undid partition, pause;.*\nn3: undid partition, kill;/);
-    assert.deepEqual(runs.lab.faults(), []);
-  });
+  itLong(
+    'lets cuts expire in the kernel, and leaves the rest to heal, if the keepers are killed too',
+    async () => {
+      const command = await breakAll();
+      runs.lab.run('pkill -STOP -x bash');
+      command.child.kill('SIGKILL');
+      await command.ended;
+      runs.lab.run('pkill -KILL -x bash');
+      await runs.faultsBecome('n2 paused', 'n3 down');
+      const refused = await runs.jepsen([], []).ended;
+      assert.match(refused.stderr, /faults remain on the host of n1.*ordeal heal /s);
+      const { code, stdout } = await runs.heal();
+      assert.equal(code, 0, stdout);
+      assert.match(stdout, /n2: undid partition, pause;.*\nn3: undid partition, kill;/);
+      assert.deepEqual(runs.lab.faults(), []);
+    },
+  );
 });

@@ -7,6 +7,7 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
 import { runCommand, type CommandResult } from '../command.ts';
+import { itLong, itLongUnless } from '../depth.ts';
 import { folderOfCheckedRuns } from './checkedRuns.ts';
 
 /** A program that acknowledges `init`, and responds to any other request with the given expression. */
@@ -48,10 +49,13 @@ describe('a program written for Maelstrom', () => {
     return runCommand(['jepsen', '--submission', submission, '--out', join(project, 'runs'), ...plan]);
   };
 
-  it('is installed like any submission: made executable, and kept CommonJS among ES modules', async () => {
-    const { code, stdout, stderr } = await submit({});
-    assert.equal(code, 0, stdout + stderr);
-  });
+  itLong(
+    'is installed like any submission: made executable, and kept CommonJS among ES modules',
+    async () => {
+      const { code, stdout, stderr } = await submit({});
+      assert.equal(code, 0, stdout + stderr);
+    },
+  );
 
   it('has a failed build reported as one', async () => {
     const { code, stdout } = await submit({ build: ['false'] });
@@ -81,17 +85,20 @@ describe('a program written for Maelstrom', () => {
     // The first value is lost, so one broadcast is enough.
     ['seen++ % 2 === 1', 1],
   ] as const)
-    it(`${exitCode === 0 ? 'passes' : 'loses values and fails'} the single-node broadcast challenge`, async () => {
-      const broadcast = program(
-        `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: kept })`,
-      );
-      const { code, stdout, stderr } = await run(`${broadcast}const kept = []; let seen = 0;`, [
-        '--challenge',
-        '3a',
-      ]);
-      assert.equal(code, exitCode, stdout + stderr);
-      assert.deepEqual((JSON.parse(stdout) as Results).traffic?.challenge?.unmet, ['--time-limit 20']);
-    });
+    itLongUnless(exitCode === 1)(
+      `${exitCode === 0 ? 'passes' : 'loses values and fails'} the single-node broadcast challenge`,
+      async () => {
+        const broadcast = program(
+          `(body.type === 'broadcast' && ${isKept} && kept.push(body.message), { type: body.type + '_ok', messages: kept })`,
+        );
+        const { code, stdout, stderr } = await run(`${broadcast}const kept = []; let seen = 0;`, [
+          '--challenge',
+          '3a',
+        ]);
+        assert.equal(code, exitCode, stdout + stderr);
+        assert.deepEqual((JSON.parse(stdout) as Results).traffic?.challenge?.unmet, ['--time-limit 20']);
+      },
+    );
 
   it('passes the broadcast workload under partitions', async () => {
     const { code, stdout, stderr } = await runCommand([
@@ -115,7 +122,7 @@ describe('a program written for Maelstrom', () => {
     assert.match(warnings.join('\n'), /stdout is not JSON; .* First example: n\d printed debug/);
   });
 
-  it('may be a folder, and take arguments', async () => {
+  itLong('may be a folder, and take arguments', async () => {
     const example = ['--submission', 'test/submissions/maelstrom-echo', '--faults', 'none'];
     // Its handlers share a variable, which shows as soon as two requests overlap.
     const contention = ['--nodes', '1', '--concurrency', '20', '--rate', '0'];
@@ -155,7 +162,7 @@ describe('a program written for Maelstrom', () => {
     assert.match(readFileSync(join(made, 'report.html'), 'utf8'), /<h2>The slowest operation took /);
   });
 
-  it('may be a script that opens its output by name', async () => {
+  itLong('may be a script that opens its output by name', async () => {
     const echo = join(folder(), 'echo.cjs');
     writeFileSync(echo, program(`{ type: 'echo_ok', echo: body.echo }`));
     const script = `tee /dev/stderr | ${process.execPath} ${echo} > /dev/stdout\n`;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runTest } from '../../harness/index.ts';
+import { itLong } from '../depth.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { folderOfCheckedRuns } from './checkedRuns.ts';
 
@@ -63,7 +64,7 @@ describe('a role with join and leave hooks', () => {
     assert.doesNotMatch(warnings.join(), /did not succeed/);
   });
 
-  it('brings back a node that is killed and paused while it is away', async () => {
+  itLong('brings back a node that is killed and paused while it is away', async () => {
     const { valid, changes } = await run('', ['membership', 'kill', 'pause']);
     assert.deepEqual([valid, changes], [true, ['outside', 'member']]);
   });
@@ -72,7 +73,7 @@ describe('a role with join and leave hooks', () => {
     assert.equal((await run('join() {}')).valid, false);
   });
 
-  it('gives no pass if every leave is refused, and says why', async () => {
+  itLong('gives no pass if every leave is refused, and says why', async () => {
     const { valid, reasons, warnings, log } = await run(
       "leave() { throw Object.assign(new Error('no quorum'), { applied: false }); }",
     );

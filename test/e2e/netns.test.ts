@@ -6,6 +6,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Manifest } from '../../harness/contract/submission.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { runCommand, startCommand } from '../command.ts';
+import { itLongUnless } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
@@ -49,7 +50,7 @@ describe('a run in network namespaces', () => {
   });
 
   for (const signal of ['SIGINT', 'SIGKILL'] as const) {
-    it(`leaves no process after ${signal}`, async () => {
+    itLongUnless(signal === 'SIGKILL')(`leaves no process after ${signal}`, async () => {
       const args = ['jepsen', '--model', 'eventual', '--nodes', '3', '--time-limit', '100'];
       const { child, ended } = startCommand([...args, '--network', 'netns', '--out', folder()]);
       const left = (): string[] =>

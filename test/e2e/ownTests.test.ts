@@ -12,6 +12,7 @@ import { VerificationError, verify, type RunResult } from '../../harness/index.t
 import { installProblem } from '../../harness/targets/database/installed.ts';
 import { postgresql } from '../../harness/targets/database/postgresql/index.ts';
 import { commandLine, runCommand } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
@@ -46,7 +47,7 @@ describe('a user’s own test', () => {
     return file;
   };
 
-  it('lets a restarted node wait for a paused one, for longer than readySeconds', async function () {
+  itLong('lets a restarted node wait for a paused one, for longer than readySeconds', async function () {
     needsNamespaces(this);
     const file = write(`readySeconds: 5, faults: ['pause', 'kill'], nodes: {
       db: { port: 8080, command: () => ['node', '-e', server], env: (node) => ({ HOST: node.address }) },
@@ -83,7 +84,7 @@ describe('a user’s own test', () => {
     assert.equal(resolve(folder(), /comes with Ordeal: use (.*)/.exec(stderr)?.[1] ?? ''), resolve(example));
   });
 
-  it('finds the oversell in the inventory example, with a report and a repro command', async function () {
+  itLong('finds the oversell in the inventory example, with a report and a repro command', async function () {
     needsNamespaces(this);
     const line = installProblem(postgresql);
     needs(this, line === null ? [] : [line]);

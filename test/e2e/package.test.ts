@@ -68,14 +68,14 @@ describe('the installed package', () => {
     assert.equal(ordeal('check', 'runs/latest').code, 0);
   });
 
-  it('runs a user’s program, given by a relative path', () => {
+  itLong('runs a user’s program, given by a relative path', () => {
     cpSync('test/submissions/eventual-node', join(project, 'mine'), { recursive: true });
     const { code, stdout, stderr } = ordeal('jepsen', '--submission', 'mine', ...noFaults, '--json');
     assert.equal(code, 0, stdout + stderr);
     assert.match((JSON.parse(stdout) as Results).repro, /^npx ordeal jepsen --submission \/\S+\/mine /);
   });
 
-  it('runs tests from an ES module and from CommonJS, and prints nothing', () => {
+  itLong('runs tests from an ES module and from CommonJS, and prints nothing', () => {
     const call = `runTest({ model: 'quorum', bug: 'quorum-of-live-nodes', test: 'stale-read' })
       .then(({ valid, repro }) => console.log(valid, repro))`;
     writeFileSync(join(project, 'run.mjs'), `import { runTest } from 'ordeal'; ${call}`);
@@ -217,7 +217,7 @@ describe('the installed package', () => {
     assert.match(doctor(), /^ok +tracing /m);
   });
 
-  it('can be packed again, as for an autograder, without the bytecode cached by its runs', () => {
+  itLong('can be packed again, as for an autograder, without the bytecode cached by its runs', () => {
     const root = join(project, 'node_modules/ordeal');
     assert(readdirSync(join(root, 'dist/programs')).some((name) => name.endsWith('.code')));
     const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--offline'];

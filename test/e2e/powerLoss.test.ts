@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
 import { runCommand, startCommand, type CommandResult } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { needs } from '../programs.ts';
 import { writeStore } from './fileStore.ts';
@@ -45,7 +46,7 @@ describe('power loss on real processes', () => {
     assert.match(stderr, /start-disk .*\(tear\)/);
   });
 
-  it("cannot pass a store whose file is outside the node's folder, and names that file", async () => {
+  itLong("cannot pass a store whose file is outside the node's folder, and names that file", async () => {
     const { code, stdout, stderr } = await runStore(
       '--set',
       'mode=unsynced',
@@ -57,7 +58,7 @@ describe('power loss on real processes', () => {
     assert.equal((await runCommand(['check', join(folder(), 'latest')])).code, 2);
   });
 
-  it('leads with the node that cannot restart, and its error', async () => {
+  itLong('leads with the node that cannot restart, and its error', async () => {
     const { code, stdout, stderr } = await runStore('--set', 'mode=brittle');
     assert.notEqual(code, 0, stdout + stderr);
     assert.match(stdout, /^.*n1 could not restart: Error: the snapshot is empty/);
@@ -73,7 +74,7 @@ describe('power loss on real processes', () => {
     assert.match(stderr, /power loss needs a C compiler .*: error: no errno\.h/);
   });
 
-  it('leaves no process after SIGKILL', async () => {
+  itLong('leaves no process after SIGKILL', async () => {
     const { child, ended } = startCommand(
       argsFor('--submission', 'test/submissions/eventual-node', '--time-limit', '100'),
     );

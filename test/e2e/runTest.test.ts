@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInWorker } from '../../harness/engine/worker.ts';
 import { HarnessError, Interrupted, runTest, UsageError, type RunProgress } from '../../harness/index.ts';
+import { itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { folderOfCheckedRuns } from './checkedRuns.ts';
@@ -19,25 +20,28 @@ describe('runTest', () => {
     if (progress.kind === 'status' && progress.view.operations.ok > 20) act();
   };
 
-  it('runs several tests at once, one of them in namespaces, and resolves to what each stored', async function () {
-    needsNamespaces(this);
-    const events: string[] = [];
-    const { signal } = new AbortController();
-    const options = { model: 'quorum', test: 'stale-read', out: folder(), signal };
-    const results = await Promise.all([
-      runTest({ ...options, network: 'netns', onProgress: ({ kind }) => events.push(kind) }),
-      runTest({ ...options, bug: 'quorum-of-live-nodes' }),
-    ]);
-    assert.deepEqual(
-      results.map(({ valid }) => valid),
-      [true, false],
-    );
-    for (const { folder: own, ...stored } of results)
-      assert.deepEqual(stored, JSON.parse(readFileSync(join(own, 'results.json'), 'utf8')));
-    assert.deepEqual([...new Set(events)], ['planned', 'status', 'fault', 'checking', 'checked']);
-    assert.deepEqual(getEventListeners(signal, 'abort'), []);
-    assert.deepEqual(processesWith(folder()), []);
-  });
+  itLong(
+    'runs several tests at once, one of them in namespaces, and resolves to what each stored',
+    async function () {
+      needsNamespaces(this);
+      const events: string[] = [];
+      const { signal } = new AbortController();
+      const options = { model: 'quorum', test: 'stale-read', out: folder(), signal };
+      const results = await Promise.all([
+        runTest({ ...options, network: 'netns', onProgress: ({ kind }) => events.push(kind) }),
+        runTest({ ...options, bug: 'quorum-of-live-nodes' }),
+      ]);
+      assert.deepEqual(
+        results.map(({ valid }) => valid),
+        [true, false],
+      );
+      for (const { folder: own, ...stored } of results)
+        assert.deepEqual(stored, JSON.parse(readFileSync(join(own, 'results.json'), 'utf8')));
+      assert.deepEqual([...new Set(events)], ['planned', 'status', 'fault', 'checking', 'checked']);
+      assert.deepEqual(getEventListeners(signal, 'abort'), []);
+      assert.deepEqual(processesWith(folder()), []);
+    },
+  );
 
   it('checks the history so far when it is aborted', async () => {
     const stop = new AbortController();

@@ -6,6 +6,7 @@ import type { Results } from '../../harness/contract/results.ts';
 import { installProblem } from '../../harness/targets/database/installed.ts';
 import { redis } from '../../harness/targets/database/redis/index.ts';
 import { runCommand, startCommand, type CommandResult } from '../command.ts';
+import { itLong } from '../depth.ts';
 import { eventually } from '../eventually.ts';
 import { needsNamespaces } from '../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../programs.ts';
@@ -78,7 +79,7 @@ describe('a database under test', () => {
       assert.deepEqual(processesWith(folder()), []);
     });
 
-    it('runs without network namespaces, and leaves no data after a pass', async () => {
+    itLong('runs without network namespaces, and leaves no data after a pass', async () => {
       const plan = ['--network', 'loopback', '--faults', 'none', '--time-limit', '2'];
       const { code, stdout, stderr } = await run(['--system', 'redis', ...plan]);
       assert.equal(code, 0, stdout + stderr);
@@ -86,7 +87,7 @@ describe('a database under test', () => {
       assert.deepEqual(readdirSync(join(made, 'nodes', 'n1')).sort(), ['stderr.log', 'stdout.log']);
     });
 
-    it('leaves no processes when the run is killed', async () => {
+    itLong('leaves no processes when the run is killed', async () => {
       const out = join(folder(), 'runs');
       const { child, ended } = startCommand([
         'jepsen',

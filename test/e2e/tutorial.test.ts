@@ -1,7 +1,7 @@
 /**
  * Follows the tutorial as a student would. The page is the only source of the code: the blocks of each language are applied,
  * in order, to the real hand-out, and its commands must print the verdicts that it quotes. Only the long run has the
- * page's rate and number of seeds, shrinks the simulated failure, and tries the Python program before its last chapter.
+ * page's rate and number of seeds, and tries every chapter.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -35,8 +35,8 @@ interface Path {
   readonly fence: string;
   readonly file: string;
   readonly apply: (program: string, block: string) => string;
-  /** The chapters before this index only edit the program. */
-  readonly firstTried?: number;
+  /** The bounds of a slice of the chapters. Those before it only edit the program. */
+  readonly triedInCi: readonly [first: number, end: number];
   /** Added to the page's `sim` command. */
   readonly simFlags?: readonly string[];
   /** Leaves out what the page says may differ from its quoted output. */
@@ -51,14 +51,14 @@ const node: Path = {
   fence: 'js',
   file: 'node.mjs',
   apply: applyBlock,
-  simFlags: isLong ? [] : ['--no-shrink', '--jobs', '1'],
+  triedInCi: [-3, -1],
 };
 const python: Path = {
   template: 'python',
   fence: 'python',
   file: 'node.py',
   apply: applyPythonBlock,
-  firstTried: isLong ? 0 : chapters.length - 1,
+  triedInCi: [-1, chapters.length],
   // Shrinking takes up to a minute in Python, and only a stored failure gets a cause.
   simFlags: ['--no-store', '--jobs', '1'],
   blur: (output) => output.replace(/^✗ \d+ (of \d+ seeds? failed)[^]*/m, '✗ N $1'),
@@ -69,10 +69,11 @@ function follow({
   fence,
   file: name,
   apply,
-  firstTried = 0,
+  triedInCi,
   simFlags = [],
   blur = (output) => output,
 }: Path): void {
+  const [firstTried, end] = isLong ? [0, chapters.length] : triedInCi;
   let folder = '';
 
   /** Runs a command line of the page, with the folders `store` and `runs` in the temporary folder. */
@@ -121,7 +122,7 @@ function follow({
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   // Each chapter builds on the program that the previous one left.
-  for (const chapter of chapters.slice(firstTried)) {
+  for (const chapter of chapters.slice(firstTried, end)) {
     it(chapter.slice(0, chapter.indexOf('\n')), async () => {
       let command = '';
       for (const [, language, block = ''] of chapter.matchAll(stepPattern)) {

@@ -19,7 +19,10 @@ function lacking(): readonly string[] {
 
 function guestUnit(name: string): Unit {
   const file = `test/harness/guests/${name}.test.ts`;
-  return { ...mochaUnit(`newest tools: ${file}`, file, env, pathOf('node')), lacking };
+  return {
+    ...mochaUnit(`newest tools: ${file}`, file, { ...env, ORDEAL_LONG: 'yes' }, pathOf('node')),
+    lacking,
+  };
 }
 
 /** A correct submission earns full marks in the sandbox. */

@@ -11,6 +11,7 @@ import { lanesOf, pointsOf, spacedEvents } from '../../reports/explorer/layout.t
 import { unpack, type Model } from '../../reports/explorer/model.ts';
 import type { PackedHistory } from '../../reports/explorer/packed.ts';
 import { renderReport as renderRun } from '../../reports/report.tsx';
+import { itLong } from '../depth.ts';
 import { behaviours, correctHistory, drawFrom } from '../harness/checkers/randomHistory.ts';
 import { hostileRun } from './hostileRun.ts';
 import { scriptsOf } from './outline.ts';
@@ -63,7 +64,7 @@ describe('the history in a page', () => {
     assert.ok(packed.includes('u{202e}'));
   });
 
-  it('takes at most 3 MB for 100,000 operations, even if their values do not compress', () => {
+  itLong('takes at most 3 MB for 100,000 operations, even if their values do not compress', () => {
     const prng = createPrng(1);
     const operations = Array.from({ length: 50_000 }, (_, at): OperationInput[] => {
       const value = [1, 2, 3, 4].map(() => prng.next().toString(36).slice(2, 8)).join('');

@@ -12,7 +12,7 @@ import { renderBench } from '../../reports/bench/report.tsx';
 import { quorumBench } from './bench/syntheticBench.ts';
 import { pageOpener } from './chromium.ts';
 import { pageNames, samplePages, type SamplePages } from './samplePages.ts';
-import { isLong } from '../depth.ts';
+import { isLong, itLong, itLongUnless } from '../depth.ts';
 
 const unfold = `document.querySelectorAll('details').forEach((fold) => { fold.open = true; })`;
 
@@ -74,9 +74,12 @@ describe('every page', function () {
   });
 
   for (const name of pageNames) {
-    it(`has no serious violation of accessibility: ${name}`, async () => {
-      await assertAccessible((await open(pages[name])).page);
-    });
+    itLongUnless(['run', 'class'].includes(name))(
+      `has no serious violation of accessibility: ${name}`,
+      async () => {
+        await assertAccessible((await open(pages[name])).page);
+      },
+    );
 
     it(`has no English sentence in Spanish: ${name}`, async () => {
       const { page, consoleMessages } = await open(pages[name]);
@@ -86,7 +89,7 @@ describe('every page', function () {
     });
   }
 
-  it('has no serious violation of accessibility: bench', async () => {
+  itLong('has no serious violation of accessibility: bench', async () => {
     await assertAccessible((await open(renderBench(quorumBench(1, [3]), {}))).page);
   });
 
@@ -160,7 +163,7 @@ describe('every page', function () {
       return page;
     }
 
-    it('is accessible and Spanish with the options of a planted bug', async () => {
+    itLong('is accessible and Spanish with the options of a planted bug', async () => {
       const page = await opened('');
       await page.getByLabel('Error introducido', { exact: true }).selectOption('votes-twice');
       await page.click('.setup button');
@@ -170,15 +173,18 @@ describe('every page', function () {
     });
 
     for (const lesson of ['stale-read', 'figure-8'])
-      it(`is accessible and Spanish up to a violation: ${lesson}`, async () => {
-        const page = await opened(`#lesson=${lesson}`);
-        while ((await page.locator('.verdict.invalid').count()) === 0) {
-          await page.getByRole('button', { name: 'Siguiente', exact: true }).click();
-          assert.deepEqual(await englishIn(page), []);
-        }
-        assert.match(await page.innerText('.states'), /x=\dt\d/);
-        await assertAccessible(page);
-      });
+      itLongUnless(lesson === 'stale-read')(
+        `is accessible and Spanish up to a violation: ${lesson}`,
+        async () => {
+          const page = await opened(`#lesson=${lesson}`);
+          while ((await page.locator('.verdict.invalid').count()) === 0) {
+            await page.getByRole('button', { name: 'Siguiente', exact: true }).click();
+            assert.deepEqual(await englishIn(page), []);
+          }
+          assert.match(await page.innerText('.states'), /x=\dt\d/);
+          await assertAccessible(page);
+        },
+      );
 
     it('explains overselling in Spanish', async () => {
       const page = await opened(`#session=${await encodeSession(oversold())}`);

@@ -6,6 +6,7 @@ import type { Results } from '../../../harness/contract/results.ts';
 import { installProblem } from '../../../harness/targets/database/installed.ts';
 import { databases } from '../../../harness/targets/database/index.ts';
 import { runCommand, startCommand } from '../../command.ts';
+import { itLong } from '../../depth.ts';
 import { needsNamespaces } from '../../harness/runtime/netns/needsNamespaces.ts';
 import { needs } from '../../programs.ts';
 import { folderOfCheckedRuns } from '../checkedRuns.ts';
@@ -68,27 +69,30 @@ describe('relational databases under test', () => {
   });
 
   for (const system of ['postgresql', 'mariadb'] as const)
-    it(`${system} starts without user namespaces, in a folder with a space, and with PG… variables set`, async function () {
-      needsDatabase(this, system);
-      writeFileSync(join(folder(), 'unshare'), '#!/bin/sh\nexit 1', { mode: 0o755 });
-      const env = {
-        ...process.env,
-        PATH: `${folder()}:${process.env['PATH']}`,
-        PGSSLMODE: 'require',
-        PGOPTIONS: '-c no=1',
-      };
-      const flags = [
-        '--set',
-        'isolation=serializable',
-        '--time-limit',
-        '2',
-        '--faults',
-        'none',
-        '--seed',
-        '1',
-      ];
-      const args = ['jepsen', '--system', system, ...flags, '--out', join(folder(), 'My Runs')];
-      const { code, stdout, stderr } = await startCommand(args, env).ended;
-      assert.equal(code, 0, stdout + stderr);
-    });
+    itLong(
+      `${system} starts without user namespaces, in a folder with a space, and with PG… variables set`,
+      async function () {
+        needsDatabase(this, system);
+        writeFileSync(join(folder(), 'unshare'), '#!/bin/sh\nexit 1', { mode: 0o755 });
+        const env = {
+          ...process.env,
+          PATH: `${folder()}:${process.env['PATH']}`,
+          PGSSLMODE: 'require',
+          PGOPTIONS: '-c no=1',
+        };
+        const flags = [
+          '--set',
+          'isolation=serializable',
+          '--time-limit',
+          '2',
+          '--faults',
+          'none',
+          '--seed',
+          '1',
+        ];
+        const args = ['jepsen', '--system', system, ...flags, '--out', join(folder(), 'My Runs')];
+        const { code, stdout, stderr } = await startCommand(args, env).ended;
+        assert.equal(code, 0, stdout + stderr);
+      },
+    );
 });

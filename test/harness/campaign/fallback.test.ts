@@ -6,7 +6,7 @@ import { readScenario } from '../../../harness/campaign/failureFolder.ts';
 import type { SimResult } from '../../../harness/campaign/result.ts';
 import { mergeShards } from '../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
-import { isLong } from '../../depth.ts';
+import { isLong, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { needs } from '../../programs.ts';
 import { missingFor } from '../guests/native/running.ts';
@@ -38,19 +38,22 @@ describe('falling back to the native guest', function () {
     return { ...quick, maelstrom, workload: 'echo', out: join(folder(), 'runs') };
   }
 
-  it('runs all seeds again after a late refusal, with one result for any workers and shards', async () => {
-    const options = { ...echo('', spawnInSeed5), seeds: 9 };
-    const whole = await simulate({ ...options, jobs: 2 });
-    assert.deepEqual([whole.valid, whole.seeds], [true, 9]);
-    assert.match(whole.caveats[0]!, /^fell back .* because of child_process\.execSync$/);
+  itLong(
+    'runs all seeds again after a late refusal, with one result for any workers and shards',
+    async () => {
+      const options = { ...echo('', spawnInSeed5), seeds: 9 };
+      const whole = await simulate({ ...options, jobs: 2 });
+      assert.deepEqual([whole.valid, whole.seeds], [true, 9]);
+      assert.match(whole.caveats[0]!, /^fell back .* because of child_process\.execSync$/);
 
-    const shard = async (number: number, more?: SimOptions): Promise<Required<SimResult>> =>
-      (await simulate({ ...options, ...more, shard: { number, of: 2 } })) as Required<SimResult>;
-    const [first, second] = [await shard(1), await shard(2)];
-    assert.throws(() => mergeShards([first, second]), /run --shard 1\/2 again with --native.*execSync/);
-    const merged = mergeShards([await shard(1, { native: true }), second]);
-    assert.deepEqual([merged.hash, merged.caveats], [whole.hash, whole.caveats]);
-  });
+      const shard = async (number: number, more?: SimOptions): Promise<Required<SimResult>> =>
+        (await simulate({ ...options, ...more, shard: { number, of: 2 } })) as Required<SimResult>;
+      const [first, second] = [await shard(1), await shard(2)];
+      assert.throws(() => mergeShards([first, second]), /run --shard 1\/2 again with --native.*execSync/);
+      const merged = mergeShards([await shard(1, { native: true }), second]);
+      assert.deepEqual([merged.hash, merged.caveats], [whole.hash, whole.caveats]);
+    },
+  );
 
   it('keeps a failure from before the refusal', async () => {
     const options = echo('if (luck < 0.1) process.exit(1);', spawnInSeed5);
@@ -88,9 +91,10 @@ describe('falling back to the native guest', function () {
       .finally(() => (process.env['PATH'] = PATH));
   });
 
-  it('does not blame a program that then fails to start', () =>
+  itLong('does not blame a program that then fails to start', () =>
     assert.rejects(simulate(echo('', `${spawn} process.exit(7);`)), {
       name: 'UsageError',
       message: /execSync, and the program did not work.*\n.*exited with code 7[^]*jepsen/,
-    }));
+    }),
+  );
 });

@@ -7,6 +7,7 @@ import { ProgramError, UsageError } from '../../../harness/contract/exit.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 
 describe('simulating a program', function () {
   this.timeout(240_000);
@@ -64,13 +65,13 @@ describe('simulating a program', function () {
     assert.equal((await simulate({ replay, out })).valid, true);
   });
 
-  it('stops a seed that loops forever, and continues with the next', async () => {
+  itLong('stops a seed that loops forever, and continues with the next', async () => {
     const { seeds, failures } = await simulate({ ...echo('loop', 'while (busy);'), seeds: 2, shrink: true });
     assert.deepEqual([seeds, ...failures.map(({ kind }) => kind)], [2, 'endless-loop', 'endless-loop']);
     assert.match(failures[0]?.explanation ?? '', /^n0 ran for 3 s without returning to the event loop/);
   });
 
-  it('stops a seed that allocates forever', async () => {
+  itLong('stops a seed that allocates forever', async () => {
     const { failures } = await simulate(echo('memory', 'const all = []; while (busy) all.push({ body });'));
     assert.equal(failures[0]?.kind, 'out-of-memory');
   });
@@ -89,16 +90,19 @@ describe('simulating a program', function () {
     ['function', `try { watch('.'); } catch {}`, '', /fs\.watch/],
     ['method', `performance.mark('echo');`, '', /performance\.mark/],
   ] as const)
-    it(`names an unsupported ${name}, and the command to use instead`, async () => {
-      // The fallback cannot watch files either.
-      const options = echo(name, `${onEcho} watch('.');`, `${imports} import { watch } from 'node:fs';`);
-      await assert.rejects(simulate(options), (error: Error) => {
-        assert(error instanceof UsageError);
-        assert.match(error.message, named);
-        assert.match(error.message, /npm run jepsen -- --maelstrom \S+\.ts --workload echo/);
-        return true;
-      });
-    });
+    itLongUnless(name === 'module')(
+      `names an unsupported ${name}, and the command to use instead`,
+      async () => {
+        // The fallback cannot watch files either.
+        const options = echo(name, `${onEcho} watch('.');`, `${imports} import { watch } from 'node:fs';`);
+        await assert.rejects(simulate(options), (error: Error) => {
+          assert(error instanceof UsageError);
+          assert.match(error.message, named);
+          assert.match(error.message, /npm run jepsen -- --maelstrom \S+\.ts --workload echo/);
+          return true;
+        });
+      },
+    );
 
   it('rejects a program that does not start, instead of failing every seed', async () => {
     await assert.rejects(simulate(echo('start', '', 'process.exit(2);')), (error: Error) => {

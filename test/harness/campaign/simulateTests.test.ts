@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { refusalCaveatOf } from '../../../harness/campaign/fallback.ts';
 import type { SimOptions } from '../../../harness/campaign/simulate.ts';
 import { simulateTests, type TestResult } from '../../../harness/campaign/simulateTests.ts';
-import { isLong } from '../../depth.ts';
+import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { needs } from '../../programs.ts';
 import { missingFor } from '../guests/native/running.ts';
@@ -30,7 +30,7 @@ describe('all directed tests in virtual time', () => {
     );
   });
 
-  it('fall back one by one', async function () {
+  itLong('fall back one by one', async function () {
     needs(this, await missingFor());
     this.timeout(240_000);
     const submission = join(folder(), 'spawns-after-restart');
@@ -42,7 +42,7 @@ describe('all directed tests in virtual time', () => {
       if (existsSync('started')) execSync('true');
       writeFileSync('started', '');`,
     );
-    const restarts = isLong ? [false, true, true, true, false] : [false, true];
+    const restarts = [false, true, true, true, false];
     const results = await firstResults(restarts.length, { submission });
     assert.deepEqual(
       results.map((result) => refusalCaveatOf(result) !== undefined),

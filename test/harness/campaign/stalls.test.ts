@@ -8,7 +8,7 @@ import { writeVariant } from '../../../harness/grading/catalogue/variant.ts';
 import { unitPrograms, writeUnitProgram } from '../../../harness/grading/catalogue/unitPrograms.ts';
 import { builtInUnitFolder } from '../../../harness/grading/units/index.ts';
 import { runPaths } from '../../../harness/store/runFolder.ts';
-import { itLong } from '../../depth.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { englishWord, textOfPage } from '../../english.ts';
 import { storedFailure } from '../../failures/stored.ts';
@@ -56,7 +56,7 @@ describe('a Python Raft in virtual time', function () {
     );
   });
 
-  it('does not stall with election timeouts of 10 to 20 s that it has not declared', async () => {
+  itLong('does not stall with election timeouts of 10 to 20 s that it has not declared', async () => {
     const submission = raftWith(replace('(0.6, 1.2)', '(10, 20)'));
     assert.equal((await simulate({ ...rounds, submission })).valid, true);
   });
@@ -77,14 +77,17 @@ describe('a Python Raft in virtual time', function () {
     [1e6, ['stall']],
     [50, []],
   ] as const)
-    it(`${kinds.length > 0 ? 'stalls' : 'does not stall'} under timed faults if it waits ${delay} s after a restart`, async () => {
-      const { failures, unknown } = await simulate({ ...waitingAfterRestart(delay), store: false });
-      assert.deepEqual(
-        failures.map(({ kind }) => kind),
-        kinds,
-      );
-      assert.equal(unknown, 1 - kinds.length);
-    });
+    itLong(
+      `${kinds.length > 0 ? 'stalls' : 'does not stall'} under timed faults if it waits ${delay} s after a restart`,
+      async () => {
+        const { failures, unknown } = await simulate({ ...waitingAfterRestart(delay), store: false });
+        assert.deepEqual(
+          failures.map(({ kind }) => kind),
+          kinds,
+        );
+        assert.equal(unknown, 1 - kinds.length);
+      },
+    );
 
   itLong('stalls again when a stall under timed faults is replayed', async () => {
     const { failures } = await simulate({ ...waitingAfterRestart(1e6), store: true });
@@ -105,19 +108,22 @@ describe('a storage node that has only a log', function () {
     ['solution', undefined],
     ['sends-once', 'stall'],
   ] as const)
-    it(`${kind === undefined ? 'leaves no' : 'leaves a'} follower behind as the unit's ${name}`, async () => {
-      const program = unitPrograms(unit, items).find((one) => one.name === name)!;
-      const submission = writeUnitProgram(unit, program, folder());
-      const { failures } = await simulate({
-        submission,
-        profile: 'partition',
-        seed: 1,
-        seeds: 1,
-        jobs: 1,
-        store: false,
-      });
-      assert.equal(failures[0]?.kind, kind);
-    });
+    itLongUnless(kind !== undefined)(
+      `${kind === undefined ? 'leaves no' : 'leaves a'} follower behind as the unit's ${name}`,
+      async () => {
+        const program = unitPrograms(unit, items).find((one) => one.name === name)!;
+        const submission = writeUnitProgram(unit, program, folder());
+        const { failures } = await simulate({
+          submission,
+          profile: 'partition',
+          seed: 1,
+          seeds: 1,
+          jobs: 1,
+          store: false,
+        });
+        assert.equal(failures[0]?.kind, kind);
+      },
+    );
 });
 
 describe('the probes of rounds', () => {

@@ -15,7 +15,7 @@ import { closeForkServers } from '../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
 import { runCommand } from '../../command.ts';
-import { isLong } from '../../depth.ts';
+import { isLong, itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { storedFailure } from '../../failures/stored.ts';
 import { needs } from '../../programs.ts';
@@ -110,7 +110,7 @@ describe('a program that serves its state', function () {
     assert.match(caveats.join('\n'), /the invariants on logs were not checked/);
   });
 
-  it('may use its own names, or an adapter', async () => {
+  itLong('may use its own names, or an adapter', async () => {
     const state = { path: '/state', role: 'state', term: 'raft.currentTerm' };
     const named = await simulate({ ...quick, submission: raft('own-names', { state }) });
     assert.deepEqual(named.invariants, ['election-safety']);
@@ -118,12 +118,15 @@ describe('a program that serves its state', function () {
     assert.deepEqual([adapted.failures, adapted.invariants?.includes('log-matching')], [[], true]);
   });
 
-  it('gets a warning for a route that is missing, and no request for one that it did not declare', async () => {
-    const missing = await simulate({ ...quick, submission: raft('', { state: '/status' }) });
-    assert.match(missing.caveats.join('\n'), /GET \/status returned no state.*status 404/);
-    const undeclared = await simulate({ ...quick, submission: raft('forgets-term', {}), faults: 'none' });
-    assert.deepEqual([undeclared.failures, undeclared.invariants], [[], undefined]);
-  });
+  itLong(
+    'gets a warning for a route that is missing, and no request for one that it did not declare',
+    async () => {
+      const missing = await simulate({ ...quick, submission: raft('', { state: '/status' }) });
+      assert.match(missing.caveats.join('\n'), /GET \/status returned no state.*status 404/);
+      const undeclared = await simulate({ ...quick, submission: raft('forgets-term', {}), faults: 'none' });
+      assert.deepEqual([undeclared.failures, undeclared.invariants], [[], undefined]);
+    },
+  );
 
   it('is checked on real processes too, where faults find its leader', async () => {
     const schedule = join(folder(), 'schedule.json');
@@ -160,7 +163,7 @@ describe('a program that serves its state', function () {
     assert.match(read(results.folder, 'states.jsonl'), /"raft":\{"role":"leader"/);
   });
 
-  it('is never sampled in the middle of an update, and runs the same with a trace', async function () {
+  itLong('is never sampled in the middle of an update, and runs the same with a trace', async function () {
     needs(this, missingPython());
     const run = [pythonWith() ?? 'python3', 'node.py', '{port}'];
     const submission = programWith(

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SimResult } from '../../../harness/campaign/result.ts';
 import { startCommand, type CommandResult } from '../../command.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { assertSpanish } from './spanish.ts';
 
@@ -60,7 +61,7 @@ describe("a command's output", () => {
     assert.match((await run(`check ${stale}`, { ORDEAL_LANGUAGE: 'fr' })).stderr, /ORDEAL_LANGUAGE.*en, es/);
   });
 
-  it('has the same JSON in every language', async () => {
+  itLong('has the same JSON in every language', async () => {
     const jsonIn = async (language: string): Promise<string> => {
       const { stdout } = await run(`${failing} --json --language ${language}`);
       return (stdout + read('latest/scenario.json')).replace(
@@ -73,19 +74,18 @@ describe("a command's output", () => {
     assert.equal(await jsonIn('es'), english);
   });
 
-  it('reaches a CI system from sim, check and bench', async () => {
-    const lines = {
-      [`${failing} --no-store`]: /tests="1" failures="1"[^]*--seed \d/,
-      'sim --model quorum --test write-and-read --jobs 1': /failures="0"[^]*name="write-and-read"/,
-      [`check ${stale} nowhere.edn --brief`]: /tests="2" failures="1" errors="1"[^]*linearizable is violated/,
-      'bench --sim --model quorum --sweep r=1 --nodes 1 --jobs 1 --seed 1 --fail-if p99>0.001ms --out @':
-        /name="guarantees"[^>]*\/>\n.*name="thresholds".*<failure/,
-    };
-    for (const [line, expected] of Object.entries(lines)) {
+  const reported = {
+    [`${failing} --no-store`]: /tests="1" failures="1"[^]*--seed \d/,
+    'sim --model quorum --test write-and-read --jobs 1': /failures="0"[^]*name="write-and-read"/,
+    [`check ${stale} nowhere.edn --brief`]: /tests="2" failures="1" errors="1"[^]*linearizable is violated/,
+    'bench --sim --model quorum --sweep r=1 --nodes 1 --jobs 1 --seed 1 --fail-if p99>0.001ms --out @':
+      /name="guarantees"[^>]*\/>\n.*name="thresholds".*<failure/,
+  };
+  for (const [line, expected] of Object.entries(reported))
+    itLongUnless(line.startsWith('check'))(`reaches a CI system from ${line}`, async () => {
       const { stderr } = await run(`${line} --reporter junit=@/junit.xml`);
       assert.match(read('junit.xml'), expected, stderr);
-    }
-  });
+    });
 
   it('is opened in the browser', async () => {
     writeProgram('browser', 'printf %s "$1" > "$0.url"');

@@ -9,6 +9,7 @@ import { clipped, unstyled, widthOf, wrapped } from '../../../harness/cli/wrap.t
 import { findProgram } from '../../../harness/runtime/netns/systemPath.ts';
 import { shellCommand } from '../../../harness/text/shellQuote.ts';
 import { commandLine } from '../../command.ts';
+import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { needs } from '../../programs.ts';
 
@@ -80,7 +81,7 @@ describe('a terminal of 80 columns', () => {
     assert.match(shown(this, 'jepsen --model quorum --nodes 3 --faults none --time-limit 500ms'), /^[✓?] /);
   });
 
-  it('shows grades without their progress', function () {
+  itLong('shows grades without their progress', function () {
     const rubric = JSON.stringify({
       title: 'R',
       items: [{ id: 'a', title: 'A', points: 1, tests: ['forgets-after-kill'] }],

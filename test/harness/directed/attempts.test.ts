@@ -100,35 +100,38 @@ describe('the attempts of a directed test', () => {
     assert.equal(failures[0]?.kind, 'linearizable');
   });
 
-  it('do not blame a fixed leader for being cut off in the place of a follower', async () => {
+  itLong('do not blame a fixed leader for being cut off in the place of a follower', async () => {
     const edits = [...forwards, candidates('ME == 3')];
     assert.equal((await play('one-node-away', edits, { model: 'leader-follower' })).valid, true);
   });
 
-  it('pass followers that forward writes but serve reads themselves, unless they lack the last write', async () => {
-    const readsFrom = (entries: string): Edit => [
-      'def submit(command):\n',
-      `$&    if command["op"] == "get":
+  itLong(
+    'pass followers that forward writes but serve reads themselves, unless they lack the last write',
+    async () => {
+      const readsFrom = (entries: string): Edit => [
+        'def submit(command):\n',
+        `$&    if command["op"] == "get":
         return 200, {"value": {c["key"]: c["value"] for _, c in ${entries} if c}.get(command["key"])}\n`,
-    ];
-    const synchronous: readonly Edit[] = [...forwards, ['[(len(PEERS) + 1) // 2]', '[0]']];
-    const { valid, firstUnknown } = await play('leader-lost', [...synchronous, readsFrom('log')]);
-    assert.equal(valid, true, firstUnknown?.reason);
-    const lagging = readsFrom('(log if role == "leader" else log[:-1])');
-    assert.equal((await play('leader-lost', [...synchronous, lagging])).valid, false);
-  });
+      ];
+      const synchronous: readonly Edit[] = [...forwards, ['[(len(PEERS) + 1) // 2]', '[0]']];
+      const { valid, firstUnknown } = await play('leader-lost', [...synchronous, readsFrom('log')]);
+      assert.equal(valid, true, firstUnknown?.reason);
+      const lagging = readsFrom('(log if role == "leader" else log[:-1])');
+      assert.equal((await play('leader-lost', [...synchronous, lagging])).valid, false);
+    },
+  );
 
-  it('still blame a program that needs every node', async () => {
+  itLong('still blame a program that needs every node', async () => {
     const { failures } = await play('one-node-away', [...forwards, ['[(len(PEERS) + 1) // 2]', '[0]']]);
     assert.equal(failures[0]?.kind, 'expectations');
   });
 
-  it('do not pass a program that avoids the situation by never replacing its leader', async () => {
+  itLong('do not pass a program that avoids the situation by never replacing its leader', async () => {
     const { firstUnknown } = await play('two-candidates', [candidates('ME == 3')]);
     assert.match(firstUnknown?.reason ?? '', /the test needs a new leader/);
   });
 
-  it('are no evidence if every node can be spared', async () => {
+  itLong('are no evidence if every node can be spared', async () => {
     const alone: Edit = [
       refusal,
       '    return 200, {"value": {"another": 71, "x": 2}.get(command["key"].split("-")[0])}\n',

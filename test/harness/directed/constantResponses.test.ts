@@ -7,6 +7,7 @@ import { stepsIn } from '../../../harness/directed/directedTest.ts';
 import { directedTests, type DirectedTest } from '../../../harness/directed/index.ts';
 import { showsUpdate } from '../../../harness/results/evidence/updates.ts';
 import { History } from '../../../harness/history/columns/history.ts';
+import { itLongUnless } from '../../depth.ts';
 import { play } from './simulated.ts';
 
 /** Every operation succeeds, and every read returns `value`. */
@@ -28,15 +29,19 @@ function constantsFor({ steps }: DirectedTest): readonly Json[] {
 
 describe('a program that always returns the same value', () => {
   // Skip the leader workload: if no node reports a leader, no term has two.
-  for (const test of directedTests.filter(({ workload }) => workload !== 'leader'))
-    it(`does not pass ${test.name}`, () => {
-      // Only the model's routes matter, since its responses are replaced.
-      const model = models.find(({ name }) => name === test.models[0]);
-      assert(model !== undefined);
-      const passing = constantsFor(test).filter((value) => {
-        const { results, history } = play(test, alwaysReturning(model, value));
-        return results.valid === true && showsUpdate(History.of(history)) !== false;
-      });
-      assert.deepEqual(passing, []);
-    });
+  const tests = directedTests.filter(({ workload }) => workload !== 'leader');
+  for (const test of tests)
+    itLongUnless(test === tests.find(({ workload }) => workload === test.workload))(
+      `does not pass ${test.name}`,
+      () => {
+        // Only the model's routes matter, since its responses are replaced.
+        const model = models.find(({ name }) => name === test.models[0]);
+        assert(model !== undefined);
+        const passing = constantsFor(test).filter((value) => {
+          const { results, history } = play(test, alwaysReturning(model, value));
+          return results.valid === true && showsUpdate(History.of(history)) !== false;
+        });
+        assert.deepEqual(passing, []);
+      },
+    );
 });

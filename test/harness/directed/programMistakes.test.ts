@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { above, imports, replace } from '../../../harness/grading/catalogue/edits.ts';
 import { writeVariant, type Variant } from '../../../harness/grading/catalogue/variant.ts';
 import { runCommand } from '../../command.ts';
-import { isLong, itLong } from '../../depth.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { missingProgram, needs } from '../../programs.ts';
 import { gradeVariant, rubricOf } from '../grading/catalogue/rule.ts';
@@ -43,7 +43,7 @@ describe("a program's mistake", () => {
     ['cas-at-once', 'raft', 'compares-before-the-log'],
   ] as const;
   for (const [test, model, mistake] of found) {
-    it(`fails ${test}`, async () => {
+    itLongUnless(['writes-at-one-node', 'old-copy-wins'].includes(test))(`fails ${test}`, async () => {
       assert.equal(await fails(variantOf(model, mistake), test), true);
     });
 
@@ -53,12 +53,12 @@ describe("a program's mistake", () => {
     });
   }
 
-  it('is no missing repair if repair is slow, but write-back is no hinted handoff', async () => {
+  itLong('is no missing repair if repair is slow, but write-back is no hinted handoff', async () => {
     assert.equal(await fails(variantOf('quorum', 'gossip-10s', 'no-write-back'), 'never-repaired'), false);
     assert.equal(await fails(variantOf('quorum', 'read-repair-only'), 'never-handed-off'), true);
   });
 
-  it('is not hidden by the files of an erased process', async () => {
+  itLong('is not hidden by the files of an erased process', async () => {
     // This style writes to the working directory, which a node must lose along with its data directory.
     const printsDisk = above(
       'if os.path.exists(PATH):',
@@ -73,7 +73,7 @@ describe("a program's mistake", () => {
     assert.deepEqual(log.match(/\w+ disk/g), ['new disk', 'new disk']);
   });
 
-  it('of acknowledging a write and dropping it is not a failed write that took effect', async () => {
+  itLong('of acknowledging a write and dropping it is not a failed write that took effect', async () => {
     const dropsWrites = above(
       'if is_command(path):',
       'if path == "/put" and submit({"op": "get", "key": body["key"]}) == TIMEOUT:',
@@ -113,7 +113,8 @@ describe("a program's mistake", () => {
     assert.deepEqual(items[0]!.trials[0]!.symptoms, ['stale-read']);
   });
 
-  it('of showing writes late fails the tests about fresh reads, and no others', async () => {
+  // In CI, lateReads.test.ts checks the rule that excuses a late read.
+  itLong('of showing writes late fails the tests about fresh reads, and no others', async () => {
     const late = variantOf(
       'raft',
       imports('machine.py', 'import threading'),
@@ -123,8 +124,7 @@ describe("a program's mistake", () => {
       ),
     );
     assert.equal(await fails(late, 'stale-read'), true);
-    // All three excuse a late read by the rule that lateReads.test.ts checks.
-    for (const test of isLong ? ['one-node-silent', 'no-majority', 'failed-but-stored'] : ['no-majority'])
+    for (const test of ['one-node-silent', 'no-majority', 'failed-but-stored'])
       assert.equal(await fails(late, test), false, test);
   });
 });

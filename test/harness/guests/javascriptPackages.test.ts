@@ -1,7 +1,7 @@
 /** Whole JavaScript programs on Node's own network stacks, in worker processes. */
 import assert from 'node:assert/strict';
 import { simulate } from '../../../harness/campaign/simulate.ts';
-import { isLong } from '../../depth.ts';
+import { isLong, itLong } from '../../depth.ts';
 
 const quick = { seed: 1, seeds: 2, jobs: 1, timeLimit: 1, shrink: false };
 
@@ -15,7 +15,7 @@ describe('a simulated JavaScript store', () => {
       assert.equal(apart.hash, together.hash);
     });
 
-  it('is caught losing writes over gRPC', async () => {
+  itLong('is caught losing writes over gRPC', async () => {
     const submission = 'test/submissions/eventual-grpc-wrong';
     const { failures } = await simulate({ ...quick, submission, seeds: 1, timeLimit: 2 });
     assert.equal(failures[0]?.kind, 'no-lost-writes');

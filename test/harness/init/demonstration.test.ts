@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { whyNoNamespaces } from '../../../harness/runtime/netns/machine.ts';
 import { runCommand } from '../../command.ts';
+import { itLong, itLongUnless } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
 /** No search would find its route. It serves clients on the higher of its two ports. */
@@ -113,7 +114,7 @@ describe('ordeal init with a demonstration', function () {
       /also starts those on 7001/,
     ],
   ] as const)
-    it(`writes nothing if ${name}`, async () => {
+    itLongUnless(name === 'a command fails')(`writes nothing if ${name}`, async () => {
       write({ 'idle.cjs': "require('node:net').createServer().listen(7001)" });
       const { code, stderr } = await runCommand(['init', project(), '--start', start]);
       assert.equal(code, exit, stderr);
@@ -148,7 +149,7 @@ describe('ordeal init with a demonstration', function () {
     );
   });
 
-  it('lists the methods of a gRPC server that it cannot map', async () => {
+  itLong('lists the methods of a gRPC server that it cannot map', async () => {
     write({ 'node.cjs': grpcNode, 'api/store.proto': proto(method('Execute')) });
     const { code, stderr } = await runCommand([
       'init',

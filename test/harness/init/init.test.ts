@@ -12,6 +12,7 @@ import { importUserModule } from '../../../harness/runtime/userModule.ts';
 import { adapterProblems } from '../../../harness/targets/submission/adapter.ts';
 import { parseCommand } from '../../../harness/text/commandText.ts';
 import { runCommand, startCommand, type CommandResult } from '../../command.ts';
+import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 import { english } from '../../english.ts';
 import { assertSpanish } from '../cli/spanish.ts';
@@ -89,7 +90,7 @@ describe('ordeal init with a compose file', () => {
     ['accepts nodes that miss only some writes', 'isNew', 0, /reached n2 only when it was repeated/],
     ['asks for a setup if a node never gets a key', 'true', 3, /never reached n2\. The nodes may need/],
   ] as const)
-    it(name, async function () {
+    itLong(name, async function () {
       if (whyNoNamespaces() !== null) this.skip();
       const source = replica.replace(
         'values.set(key, text);',
@@ -103,7 +104,7 @@ describe('ordeal init with a compose file', () => {
       assert.match(stdout + stderr, message);
     });
 
-  it('does not take nodes that fail concurrent writes for followers', async function () {
+  itLong('does not take nodes that fail concurrent writes for followers', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     const source = `
       const values = new Map();
@@ -142,24 +143,27 @@ describe('ordeal init with a compose file', () => {
     assert(!existsSync(join(folder(), 'runs')));
   });
 
-  it("leaves an adapter and no mapping if nothing is read back, and keeps the user's adapter", async function () {
-    if (whyNoNamespaces() !== null) this.skip();
-    let calls = 0;
-    const outside = createServer(() => calls++).unref();
-    await once(outside.listen(0, '127.0.0.1'), 'listening');
-    const { port } = outside.address() as AddressInfo;
-    const callsOut = `require('node:net').connect(${port}, '127.0.0.1').on('error', () => {});`;
-    writeProject(callsOut + replica.replace("!== 'PUT'", "!== 'PATCH'"), 'A=1');
-    writeFileSync(join(folder(), 'adapter.mjs'), 'mine');
-    const { code, stderr } = await runCommand(['init', folder()]);
-    assert.equal(code, 3, stderr);
-    outside.close();
-    assert.equal(calls, 0, 'the trial reached this machine');
-    assert.match(stderr, /no written value could be read back[^]*Fill in .*adapter-2\.mjs/);
-    const { api, client } = JSON.parse(read('submission.json')) as Manifest;
-    assert.deepEqual([api, client, read('adapter.mjs')], [undefined, 'adapter-2.mjs', 'mine']);
-    assert.deepEqual(english(adapterProblems(await importUserModule(join(folder(), 'adapter-2.mjs')))), []);
-  });
+  itLong(
+    "leaves an adapter and no mapping if nothing is read back, and keeps the user's adapter",
+    async function () {
+      if (whyNoNamespaces() !== null) this.skip();
+      let calls = 0;
+      const outside = createServer(() => calls++).unref();
+      await once(outside.listen(0, '127.0.0.1'), 'listening');
+      const { port } = outside.address() as AddressInfo;
+      const callsOut = `require('node:net').connect(${port}, '127.0.0.1').on('error', () => {});`;
+      writeProject(callsOut + replica.replace("!== 'PUT'", "!== 'PATCH'"), 'A=1');
+      writeFileSync(join(folder(), 'adapter.mjs'), 'mine');
+      const { code, stderr } = await runCommand(['init', folder()]);
+      assert.equal(code, 3, stderr);
+      outside.close();
+      assert.equal(calls, 0, 'the trial reached this machine');
+      assert.match(stderr, /no written value could be read back[^]*Fill in .*adapter-2\.mjs/);
+      const { api, client } = JSON.parse(read('submission.json')) as Manifest;
+      assert.deepEqual([api, client, read('adapter.mjs')], [undefined, 'adapter-2.mjs', 'mine']);
+      assert.deepEqual(english(adapterProblems(await importUserModule(join(folder(), 'adapter-2.mjs')))), []);
+    },
+  );
 
   it('asks for a setup if the nodes stay apart', () => {
     const manifest = { name: 'x', model: 'eventual', nodes: 2, run: ['x'] };
@@ -213,7 +217,7 @@ describe('ordeal init', () => {
     assert.match((await runCommand(args)).stderr, /exists already\. Use --force/);
   });
 
-  it('takes the model from a built-in API, and says so in Spanish', async () => {
+  itLong('takes the model from a built-in API, and says so in Spanish', async () => {
     const source = program
       .replace('slice(5)', 'split(/[/?]/)[2]')
       .replace(
@@ -231,7 +235,7 @@ describe('ordeal init', () => {
     assert.deepEqual([model, options, api], ['quorum', undefined, { values: 'string' }]);
   });
 
-  it('sends null to a program that requires causal metadata, even in reads', async () => {
+  itLong('sends null to a program that requires causal metadata, even in reads', async () => {
     const source = `
       const values = new Map();
       require('node:http').createServer(async (request, response) => {

@@ -14,7 +14,7 @@ import { defaultSetup } from '../../../harness/playground/setupChoices.ts';
 import { models } from '../../../nodes/index.ts';
 import { runCommand } from '../../command.ts';
 import { pageOpener } from '../../reports/chromium.ts';
-import { isLong } from '../../depth.ts';
+import { isLong, itLong, itLongUnless } from '../../depth.ts';
 
 describe('the playground in a browser', function () {
   this.timeout(180_000);
@@ -104,16 +104,19 @@ describe('the playground in a browser', function () {
     assert.ok(stdout.replaceAll(/\s+/g, ' ').includes(await textOf('.verdict .lead')), stdout);
   });
 
-  it('finds nothing in the same clicks with ReadIndex, and passes only after the final reads', async () => {
-    await readBehindPartition('read-index');
-    assert.equal(await textOf('.verdict h2'), 'No violation so far');
-    assert.equal(await count('.verdict .icon'), 0);
-    await click('Heal and finish');
-    await page.waitForSelector('.verdict.valid');
-    assert.equal((await replaySaved()).code, 0);
-  });
+  itLong(
+    'finds nothing in the same clicks with ReadIndex, and passes only after the final reads',
+    async () => {
+      await readBehindPartition('read-index');
+      assert.equal(await textOf('.verdict h2'), 'No violation so far');
+      assert.equal(await count('.verdict .icon'), 0);
+      await click('Heal and finish');
+      await page.waitForSelector('.verdict.valid');
+      assert.equal((await replaySaved()).code, 0);
+    },
+  );
 
-  it('rewinds from a violation and continues differently', async () => {
+  itLong('rewinds from a violation and continues differently', async () => {
     await readBehindPartition('follower');
     await click('Rewind');
     await request('n1', 'Read');
@@ -121,7 +124,7 @@ describe('the playground in a browser', function () {
     assert.equal(await textOf('.verdict h2'), 'No violation so far');
   });
 
-  it('plays by itself, and its link shows the same moment', async () => {
+  itLong('plays by itself, and its link shows the same moment', async () => {
     await open('', { isCalm: false });
     await choose('Speed', '3');
     await click('Start load', 'n4', 'Kill');
@@ -157,14 +160,17 @@ describe('the playground in a browser', function () {
   });
 
   for (const { name } of models)
-    it(`shows ${name} under load at 390 px, and computes what the command line does`, async () => {
-      const moves = [{ atUs: 500_000, kind: 'start-load' }] as const;
-      const setup = { ...defaultSetup(name), nodes: 7 };
-      await open(`#session=${await encodeSession({ setup, moves, endUs: 3e6 })}`, { width: 390 });
-      assert.equal(await count('.states li:has(dd)'), 7);
-      assert.equal(await overflow(), 0);
-      assert.notEqual((await replaySaved()).code, 1);
-    });
+    itLongUnless(name === 'raft')(
+      `shows ${name} under load at 390 px, and computes what the command line does`,
+      async () => {
+        const moves = [{ atUs: 500_000, kind: 'start-load' }] as const;
+        const setup = { ...defaultSetup(name), nodes: 7 };
+        await open(`#session=${await encodeSession({ setup, moves, endUs: 3e6 })}`, { width: 390 });
+        assert.equal(await count('.states li:has(dd)'), 7);
+        assert.equal(await overflow(), 0);
+        assert.notEqual((await replaySaved()).code, 1);
+      },
+    );
 
   it('leads through the lessons and their fixes with one button, in Spanish', async () => {
     // In CI, lessons.test.ts plays all of them without a browser.
@@ -182,7 +188,7 @@ describe('the playground in a browser', function () {
     assert.equal(await count('.setup'), 1);
   });
 
-  it('does not go on with a lesson that was taken over', async () => {
+  itLong('does not go on with a lesson that was taken over', async () => {
     await open('#lesson=stale-read');
     await click('Take over');
     await choose('Speed', '1');

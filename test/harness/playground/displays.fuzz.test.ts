@@ -4,6 +4,7 @@ import { fieldsOf } from '../../../harness/base/json.ts';
 import type { Playground } from '../../../harness/playground/playground.ts';
 import { models } from '../../../nodes/index.ts';
 import { messageLookOf, plainDisplay } from '../../../nodes/kernel/display.ts';
+import { itLongUnless } from '../../depth.ts';
 import { context, leadersOf, localReads, n1, start, wait } from './displayedCluster.ts';
 
 /** Looks more often than a message takes to travel. */
@@ -64,7 +65,7 @@ describe("the playground's displays", () => {
 
   describe('survive every planted bug', () => {
     for (const model of models)
-      it(model.name, () => {
+      itLongUnless(model.name === 'causal')(model.name, () => {
         const ofProxy = (model.front?.model.bugs ?? []).map((bug) => ({ ...bug, options: { proxy: 'on' } }));
         for (const { name, options = {}, nodes: size = 3 } of [...model.bugs, ...ofProxy]) {
           if ('machine' in options) continue;

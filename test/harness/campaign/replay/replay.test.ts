@@ -7,6 +7,7 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { readScenario, type ScenarioFile } from '../../../../harness/campaign/failureFolder.ts';
 import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { simulate } from '../../../../harness/campaign/simulate.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { storedFailure } from '../../../failures/stored.ts';
 import { broken, fixed, onlyFaster, writeStore } from './store.ts';
@@ -53,7 +54,7 @@ describe('replaying a store without conflict resolution', function () {
     assert.deepEqual(triedIn(await simulate({ replay: folder, store: false })), ['scenario: convergence']);
   });
 
-  it('passes once conflicts are resolved, and says what it tried', async () => {
+  itLong('passes once conflicts are resolved, and says what it tried', async () => {
     writeStore(submission, fixed);
     const result = await simulate({ replay, out: out() });
     assert.equal(result.valid, true);

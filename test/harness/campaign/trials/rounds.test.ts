@@ -10,7 +10,7 @@ import { planTrial, type Campaign } from '../../../../harness/campaign/trials/tr
 import { anyOf } from '../../../../harness/contract/redundancy.ts';
 import { models } from '../../../../nodes/index.ts';
 import { roundSentences } from '../../../../reports/data/rounds.ts';
-import { isLong } from '../../../depth.ts';
+import { isLong, itLong, itLongUnless } from '../../../depth.ts';
 import { withModel } from '../../../nodes/withModel.ts';
 
 function subjectOf(given: Partial<CampaignOptions>) {
@@ -38,11 +38,14 @@ describe('rounds', () => {
     { model: 'quorum', nodes: 5, set: ['n=3'] },
   ];
   for (const flags of variants)
-    it(`pass a correct system: ${JSON.stringify(flags)}`, () => {
-      assert.equal(firstFailure(subjectOf(flags).campaign, isLong ? 8 : 3), undefined);
-    });
+    itLongUnless(Object.keys(flags).join() === 'model')(
+      `pass a correct system: ${JSON.stringify(flags)}`,
+      () => {
+        assert.equal(firstFailure(subjectOf(flags).campaign, isLong ? 8 : 3), undefined);
+      },
+    );
 
-  it('see many leaders, whatever the election timeout', () => {
+  itLong('see many leaders, whatever the election timeout', () => {
     for (const ms of [150, 5000]) {
       const { campaign } = subjectOf({ set: [`electionTimeoutMs=${ms}`, `heartbeatMs=${ms / 5}`] });
       const leaders = [1, 2, 3, 4].flatMap((seed) =>

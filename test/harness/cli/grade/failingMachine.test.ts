@@ -8,6 +8,7 @@ import { textIn, type Gradebook } from '../../../../harness/contract/grading.ts'
 import { isolatedCommand } from '../../../../harness/runtime/netns/isolation.ts';
 import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import { commandLine } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { makeBrokenPrograms } from './brokenPrograms.ts';
 import { zipOf } from '../../grading/submissions/zipOf.ts';
@@ -81,7 +82,7 @@ describe('a failure of the grading machine withholds the grade', () => {
       assert.match(stderr, message);
     });
 
-  it('only of a program that executes its own file, if the output folder forbids that', () => {
+  itLong('only of a program that executes its own file, if the output folder forbids that', () => {
     makeBrokenPrograms(folder(), folder(), ['right', 'exits-at-start']);
     const programs = [at('right'), at('exits-at-start'), script('sh', '-c', './run.sh {port}')];
     const { stdout, stderr } = gradeAfter(`mount -t tmpfs -o noexec out '${at('out')}'`, ...programs);
@@ -90,7 +91,7 @@ describe('a failure of the grading machine withholds the grade', () => {
     assert.match(stdout, /could not be written or run in \S+: script$/m);
   });
 
-  it('or repeats the trial, if the disk is full for a moment of it', () => {
+  itLong('or repeats the trial, if the disk is full for a moment of it', () => {
     makeBrokenPrograms(folder(), folder(), ['right']);
     const out = at('out');
     const untilStarted = `until ls '${out}'/submissions/right/runs/*/history.jsonl; do sleep 0.02; done`;

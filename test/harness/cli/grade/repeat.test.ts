@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { Gradebook } from '../../../../harness/contract/grading.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { commandLine, runCommand } from '../../../command.ts';
-import { isLong, itLong } from '../../../depth.ts';
+import { isLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { assertSpanish } from '../spanish.ts';
 
@@ -46,7 +46,7 @@ describe("a student's repeat command", () => {
 
   for (const [name, { rubric, path, start }] of Object.entries(assignments)) {
     // In CI, grading/simulation/spanish.test.ts runs the command of a simulated trial.
-    const test = start.startsWith('sim') ? itLong : it;
+    const test = itLongUnless('client' in rubric);
     test(`finds the violation again, in Spanish: ${name}`, async () => {
       writeFiles(at('teacher'), {
         'rubric.json': JSON.stringify({ title: 'Tarea', ...size, ...rubric }),

@@ -68,14 +68,15 @@ describe('sim with a compiled program', () => {
       assert.match(stdout, /a race between two calls/);
     }));
 
-  it('finds a repeated id, shrinks the failure, and replays it', () =>
+  itLong('finds a repeated id, shrinks the failure, and replays it', () =>
     withIdServer('id = 7', async (args) => {
       const search = '--seeds 1 --nodes 1 --faults none --time-limit 1 --rate 10 --json'.split(' ');
       const [found] = (JSON.parse((await runCommand([...args, ...search])).stdout) as SimResult).failures;
       assert.equal(found?.shrunk?.operations, 2);
       const { stdout } = await runCommand(['sim', '--replay', found.folder!, '--no-store', '--json']);
       assert.equal((JSON.parse(stdout) as SimResult).failures[0]?.explanation, found.shrunk.explanation);
-    }));
+    }),
+  );
 
   it('shows the bug of a submission', () =>
     withFiles({}, async (out) => {
@@ -121,7 +122,7 @@ describe('sim with a compiled program', () => {
     });
   });
 
-  it('refuses a replayed failure that does not repeat', function () {
+  itLong('refuses a replayed failure that does not repeat', function () {
     needs(this, readFileSync('/proc/cpuinfo', 'utf8').includes(' rdrand') ? [] : ['RDRAND']);
     const onRequest = `{
       if (access(strcat(strcpy(line, argv[0]), ".c"), F_OK)) __asm__("rdrand %0" : "=r"(id));

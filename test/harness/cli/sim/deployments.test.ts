@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { whyNoNamespaces } from '../../../../harness/runtime/netns/machine.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong } from '../../../depth.ts';
+import { isLong, itLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython } from '../../guests/python/running.ts';
@@ -104,7 +104,7 @@ describe('sim with a submission', () => {
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
   });
 
-  it('shares that setup with jepsen', async function () {
+  itLong('shares that setup with jepsen', async function () {
     if (whyNoNamespaces() !== null) this.skip();
     writeSubmission({}, openingThroughLast);
     const real = await runCommand([
@@ -130,13 +130,13 @@ describe('sim with a submission', () => {
     assert.match(stderr, /the build of lines exited with code 4[^]*no compiler/);
   });
 
-  it('names a setup that never succeeds', async () => {
+  itLong('names a setup that never succeeds', async () => {
     const { code, stderr } = await sim({ readySeconds: 1 }, adapter.replace("'OPEN'", "'GET k'"));
     assert.equal(code, 3, stderr);
     assert.match(stderr, /the setup of lines did not succeed within 1 s:\n.*the store is not open/);
   });
 
-  it("lets an adapter read a node's files", async () => {
+  itLong("lets an adapter read a node's files", async () => {
     const reading = (name: string) =>
       `import { readFileSync } from 'node:fs';${adapter}`.replace(
         "'OPEN'",
@@ -147,7 +147,7 @@ describe('sim with a submission', () => {
     assert.match((await sim({ readySeconds: 1 }, reading('absent'))).stderr, /ENOENT/);
   });
 
-  it('sees the log of a Python node grow', async function () {
+  itLong('sees the log of a Python node grow', async function () {
     needs(this, missingPython());
     const flags = ['--seeds', seedCount, '--seed', '1', '--faults', 'none', '--json'];
     const { code, stdout } = await runCommand([
@@ -160,7 +160,7 @@ describe('sim with a submission', () => {
   });
 
   for (const name of ['store.mjs', 'new'])
-    it(`rejects an adapter that writes to a node's file: ${name}`, async () => {
+    itLongUnless(name === 'new')(`rejects an adapter that writes to a node's file: ${name}`, async () => {
       const writing = `import { appendFileSync } from 'node:fs';${adapter}`;
       const { code, stderr } = await sim(
         {},
@@ -222,7 +222,7 @@ describe('sim with a message loop', () => {
     assert(existsSync(/report {2}(.*)/.exec(stdout)?.[1] ?? ''), stdout);
   });
 
-  it('passes the twin that does not reply to replies', async () => {
+  itLong('passes the twin that does not reply to replies', async () => {
     assert.equal((await sim('ping')).code, 0);
   });
 });

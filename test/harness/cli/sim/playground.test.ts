@@ -11,7 +11,7 @@ import { runCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { randomSession } from '../../playground/randomSession.ts';
 import { fileIn, rowOf } from '../check/inProcess.ts';
-import { itLong } from '../../../depth.ts';
+import { itLong, itLongUnless } from '../../../depth.ts';
 
 /** Writes at n1, and reads before the replicas have synced. The message to drop does not exist. */
 function readAt(node: string, endUs = 50_000): Playground {
@@ -58,16 +58,19 @@ describe('the replay of a playground scenario', () => {
     [1, () => readAt('n2'), /Not linearizable/],
     [2, () => readAt('n1', 0), /verdict unknown: nothing to check/],
   ] as const) {
-    it(`with exit code ${exit} leaves a folder that can be checked and replayed`, async () => {
-      const { code, stdout } = await replay(await assertAgrees(page()));
-      assert.equal(code, exit, stdout);
-      assert.match(stdout, headline);
-      assert.doesNotMatch(stdout, /shr[ui]nk|--seed|--profile|injected|clients moved/);
-      assert(existsSync(/report {2}(.*)/.exec(stdout)?.[1] ?? ''));
-    });
+    itLongUnless(exit === 1)(
+      `with exit code ${exit} leaves a folder that can be checked and replayed`,
+      async () => {
+        const { code, stdout } = await replay(await assertAgrees(page()));
+        assert.equal(code, exit, stdout);
+        assert.match(stdout, headline);
+        assert.doesNotMatch(stdout, /shr[ui]nk|--seed|--profile|injected|clients moved/);
+        assert(existsSync(/report {2}(.*)/.exec(stdout)?.[1] ?? ''));
+      },
+    );
   }
 
-  // In CI, playground/browser.test.ts replays a saved session of each model.
+  // In CI, playground/browser.test.ts replays a saved session.
   for (const model of models)
     itLong(`has the history and the verdict of the page, for ${model.name}`, () =>
       assertAgrees(randomSession(model, 1)),

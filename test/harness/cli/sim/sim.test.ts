@@ -6,7 +6,7 @@ import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand, startCommand } from '../../../command.ts';
-import { isLong } from '../../../depth.ts';
+import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 interface SimJson {
@@ -62,44 +62,50 @@ describe('npm run sim', () => {
   describe('with a broken invariant', () => {
     const out = temporaryFolder();
 
-    it('stores the shrunk failure, which check mentions, and keeps the hash of the campaign', async () => {
-      const args = [
-        'sim',
-        '--model',
-        'quorum',
-        '--bug',
-        'ack-before-write',
-        '--profile',
-        'crash',
-        '--seed',
-        '1',
-      ];
-      const run = async (...more: string[]): Promise<SimResult> => {
-        const { stdout } = await runCommand([
-          ...args,
-          '--seeds',
+    itLong(
+      'stores the shrunk failure, which check mentions, and keeps the hash of the campaign',
+      async () => {
+        const args = [
+          'sim',
+          '--model',
+          'quorum',
+          '--bug',
+          'ack-before-write',
+          '--profile',
+          'crash',
+          '--seed',
           '1',
-          '--time-limit',
-          '2',
-          '--json',
-          ...more,
-        ]);
-        assert.deepEqual(schemaProblems('sim', JSON.parse(stdout)), []);
-        return JSON.parse(stdout) as SimResult;
-      };
-      const { failures, hash } = await run('--out', out());
-      const [{ kind, folder = '', shrunk } = assert.fail()] = failures;
-      assert.deepEqual([kind, shrunk?.faults, shrunk?.operations], ['replica-forward', 1, 1]);
-      assert.equal(shrunk?.repro, `npm run sim -- --replay ${folder}`);
-      assert.equal((await run('--no-shrink', '--out', out())).hash, hash);
+        ];
+        const run = async (...more: string[]): Promise<SimResult> => {
+          const { stdout } = await runCommand([
+            ...args,
+            '--seeds',
+            '1',
+            '--time-limit',
+            '2',
+            '--json',
+            ...more,
+          ]);
+          assert.deepEqual(schemaProblems('sim', JSON.parse(stdout)), []);
+          return JSON.parse(stdout) as SimResult;
+        };
+        const { failures, hash } = await run('--out', out());
+        const [{ kind, folder = '', shrunk } = assert.fail()] = failures;
+        assert.deepEqual([kind, shrunk?.faults, shrunk?.operations], ['replica-forward', 1, 1]);
+        assert.equal(shrunk?.repro, `npm run sim -- --replay ${folder}`);
+        assert.equal((await run('--no-shrink', '--out', out())).hash, hash);
 
-      const asRun = await runCommand(['check', folder]);
-      assert.equal(asRun.code, exitCodes.invalid);
-      assert.match(asRun.stdout, /this run failed inside the cluster \(replica-forward: /);
-      const checked = await runCommand(['check', folder, '--guarantee', 'linearizable']);
-      assert.notEqual(checked.code, exitCodes.invalid);
-      assert.match(checked.stdout + checked.stderr, /this run failed inside the cluster \(replica-forward: /);
-    });
+        const asRun = await runCommand(['check', folder]);
+        assert.equal(asRun.code, exitCodes.invalid);
+        assert.match(asRun.stdout, /this run failed inside the cluster \(replica-forward: /);
+        const checked = await runCommand(['check', folder, '--guarantee', 'linearizable']);
+        assert.notEqual(checked.code, exitCodes.invalid);
+        assert.match(
+          checked.stdout + checked.stderr,
+          /this run failed inside the cluster \(replica-forward: /,
+        );
+      },
+    );
   });
 
   describe('in shards', () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { applicableTests } from '../../../../harness/engine/applicableTests.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { runCommand } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 interface Printed {
@@ -43,7 +44,7 @@ describe('directed tests in virtual time', () => {
     assert.deepEqual([replayed.code, (JSON.parse(replayed.stdout) as Printed).hash], [1, hash]);
   });
 
-  it("sweep a program's messages", async () => {
+  itLong("sweep a program's messages", async () => {
     const program = ['--submission', 'test/submissions/quorum-node-forgets'];
     const { code, stdout } = await sim(...program, '--test', 'partition-during-write');
     assert.deepEqual([code, stdout.includes('warning')], [0, false], stdout);

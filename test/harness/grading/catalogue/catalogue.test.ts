@@ -5,6 +5,7 @@ import { above, constant, redefine, replace } from '../../../../harness/grading/
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, variantSources, writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
 import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { harmfulIn, testsOf } from './rule.ts';
@@ -60,7 +61,7 @@ describe('the catalogue', () => {
     });
   }
 
-  it('has no style or mistake with a syntax error or an undefined name', function () {
+  itLong('has no style or mistake with a syntax error or an undefined name', function () {
     needs(this, missingProgram('flake8'));
     const changed = families.flatMap((family) => {
       const base = variantSources({ family });

@@ -8,7 +8,7 @@ import { whyNotGradable } from '../../../../harness/grading/calibration/gradeSty
 import { families } from '../../../../harness/grading/catalogue/index.ts';
 import { variantName, writeVariant, type Variant } from '../../../../harness/grading/catalogue/variant.ts';
 import { choose } from '../../../../harness/text/choice.ts';
-import { itLong } from '../../../depth.ts';
+import { itLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { failureIn } from '../simulation/failureIn.ts';
@@ -45,8 +45,7 @@ describe('a sample of styles against mistakes', () => {
     const style = styleName === undefined ? undefined : choose('style', family.styles, styleName);
     const mistake = choose('mistake', family.mistakes, mistakeName);
 
-    // In CI, raftRules.test.ts finds the mistakes of this family, and plantedBugs.test.ts the second vote.
-    const test = model === 'raft' ? itLong : it;
+    const test = itLongUnless(model === 'eventual');
     test(`${model}: the test of ${mistakeName} finds it in the style ${styleName ?? 'base'}`, async function () {
       const variant = { family, style, mistake };
       needsMachineFor(this, variant);
@@ -64,7 +63,7 @@ describe('a sample of styles against mistakes', () => {
     const style = choose('style', family.styles, 'gossip-30s');
     const mistake = choose('mistake', family.mistakes, 'share-wraps');
 
-    it('does not spare a program the updates of a long life', async function () {
+    itLong('does not spare a program the updates of a long life', async function () {
       needsMachineFor(this, { family, style });
       assert.equal(
         await losesPoints({ family, style, mistake }, rubricOf(family, 'sim', ['many-additions'])),

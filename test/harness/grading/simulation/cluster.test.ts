@@ -31,7 +31,7 @@ describe('grading a cluster in virtual time', () => {
       return grades.flatMap(summary);
     }
 
-    it('partitions the nodes', async () => {
+    itLong('partitions the nodes', async () => {
       assert.deepEqual(await summaryOf(local), ['fresh failed, sim violated']);
     });
 

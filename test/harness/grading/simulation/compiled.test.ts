@@ -81,7 +81,7 @@ describe('grading a compiled program', () => {
     if (isLong) await assertPassesForReal(path, why);
   }
 
-  it('simulates it, and makes its real run at the full rate', async () => {
+  itLong('simulates it, and makes its real run at the full rate', async () => {
     const { summary, trials } = await graded(submit(), {
       ...durable,
       random: { seconds: 3, simulatedSeeds: 2, faults: [] },
@@ -99,7 +99,7 @@ describe('grading a compiled program', () => {
   it('gives up simulating at a call that is not supported', () =>
     assertNotSimulated(submit('inotify_init();'), /^sim does not support the system call inotify_init/));
 
-  it('gives up simulating if it is compiled at each start', () => {
+  itLong('gives up simulating if it is compiled at each start', () => {
     const run = ['sh', '-c', `cc ${compilerArgs.join(' ')} && exec ./counter "$@"`, 'sh', ...args];
     return assertNotSimulated(submit('', { build: undefined, run }), /running cc in a node/);
   });
@@ -110,7 +110,7 @@ describe('grading a compiled program', () => {
     return assertNotSimulated(path, /^two runs of one seed differed/);
   });
 
-  it('ends a run at its limit of system calls', async () => {
+  itLong('ends a run at its limit of system calls', async () => {
     const submission = submit('', { build: undefined });
     execFileSync('cc', compilerArgs, { cwd: submission });
     const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
@@ -129,7 +129,7 @@ describe('grading a compiled program', () => {
     return assertPassesForReal(path, /^real processes are much faster: a run made/);
   });
 
-  it('gives up simulating if this machine lacks the tools', async () => {
+  itLong('gives up simulating if this machine lacks the tools', async () => {
     const path = submit('', { build: undefined });
     execFileSync('cc', compilerArgs, { cwd: path });
     const tools = join(folder(), 'tools');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { gradeJobProgram } from '../../../../harness/build/processes.ts';
 import { WorkerPool } from '../../../../harness/engine/workerPool.ts';
 import type { SimFinding, SimTask } from '../../../../harness/grading/simulation/tasks.ts';
-import { itLong } from '../../../depth.ts';
+import { itLong, itLongUnless } from '../../../depth.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 import { missingFor } from '../../guests/native/running.ts';
 import { durable, item } from '../items.ts';
@@ -48,8 +48,9 @@ describe('grading with a fallback', () => {
   }
   const unsupported = /^sim does not support .*child_process/;
 
-  it('passes a program that does not repeat on real processes', () =>
-    assertRunsForReal({ source: varies }, 'durable passed, process held', /^two runs of one seed differed/));
+  itLong('passes a program that does not repeat on real processes', () =>
+    assertRunsForReal({ source: varies }, 'durable passed, process held', /^two runs of one seed differed/),
+  );
 
   it('finds the bug of a program that cannot be simulated on real processes', () =>
     assertRunsForReal(
@@ -90,23 +91,26 @@ describe('grading with a fallback', () => {
 
 describe('the work of an interpreted program', () => {
   for (const name of ['quorum-python', 'eventual-node'])
-    it(`is the same in each run, and ends one at the limit: ${name}`, async function () {
-      needs(this, missingProgram('python3'));
-      const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
-      const options = {
-        submission: `test/submissions/${name}`,
-        test: 'write-and-read',
-        isolation: 'process',
-      };
-      const run = (atStart: number) =>
-        workers.add({ options, seed: 1, callLimit: { atStart, perSecond: 0 } }).result();
-      try {
-        const { calls, isOverCallLimit } = await run(1e6);
-        assert.equal(isOverCallLimit, false);
-        assert.equal((await run(1e6)).calls, calls);
-        assert.equal((await run(calls / 2)).isOverCallLimit, true);
-      } finally {
-        workers.close();
-      }
-    });
+    itLongUnless(name === 'eventual-node')(
+      `is the same in each run, and ends one at the limit: ${name}`,
+      async function () {
+        needs(this, missingProgram('python3'));
+        const workers = new WorkerPool<SimTask, SimFinding>({ program: gradeJobProgram, workers: 1 });
+        const options = {
+          submission: `test/submissions/${name}`,
+          test: 'write-and-read',
+          isolation: 'process',
+        };
+        const run = (atStart: number) =>
+          workers.add({ options, seed: 1, callLimit: { atStart, perSecond: 0 } }).result();
+        try {
+          const { calls, isOverCallLimit } = await run(1e6);
+          assert.equal(isOverCallLimit, false);
+          assert.equal((await run(1e6)).calls, calls);
+          assert.equal((await run(calls / 2)).isOverCallLimit, true);
+        } finally {
+          workers.close();
+        }
+      },
+    );
 });

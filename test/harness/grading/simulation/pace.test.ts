@@ -37,7 +37,7 @@ describe('grading at the pace of a program', () => {
     assert.doesNotMatch(items[0]!.trials[0]!.repeat, /pace/);
   });
 
-  it('charges a speed limit to availability alone, and says by how much it was missed', async () => {
+  itLong('charges a speed limit to availability alone, and says by how much it was missed', async () => {
     const items = [item('lost', 'leader-lost'), item('available', 'leader-away')];
     const one = await graded({ withinSeconds: 2, items }, raft.source, 3000);
     assert.deepEqual(one.statuses, ['lost passed', 'available failed']);
@@ -53,7 +53,6 @@ describe('grading at the pace of a program', () => {
 
   for (const [define, mistake, source, test] of [
     [it, 'a leader that is never replaced', fixedLeader, 'leader-away'],
-    // In CI, directed/attempts.test.ts plays the same test on the same mistake.
     [itLong, 'a leader that waits for every node', needsAll, 'one-node-away'],
   ] as const)
     define(`finds ${mistake} unavailable`, async () => {

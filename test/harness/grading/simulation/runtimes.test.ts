@@ -79,7 +79,7 @@ describe('grading in virtual time', () => {
     "  if (command.op !== 'get' && log.length > 12) return [503, {}];\n$&",
   );
 
-  it('finds a stall in a program that stops working', async () => {
+  itLong('finds a stall in a program that stops working', async () => {
     const submission = submit('quits', { source: quits });
     const seeds = { seed: 1000, seeds: 3, timeLimit: 3, faults: 'pause', stopsAtFailure: true };
     const { failures } = await simulate({ ...store.rules, ...seeds, submission, jobs: 1 });

@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { runCommand } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import {
@@ -109,7 +110,7 @@ print(call.code(), round(time.monotonic() - start))`);
   for (const [source, name] of refusals)
     it(`rejects ${source}`, () => assert.rejects(outcomeOf(source), name));
 
-  it('finds the bug of a submission with its own .proto file', async () => {
+  itLong('finds the bug of a submission with its own .proto file', async () => {
     const [submission, out] = [copyWithStubs(), join(folder(), 'runs')];
     const manifest = JSON.parse(readFileSync(join(submission, 'submission.json'), 'utf8')) as {
       run: string[];

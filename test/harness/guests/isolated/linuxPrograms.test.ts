@@ -10,6 +10,7 @@ import {
   processTreeOf,
   within,
 } from '../../../../harness/runtime/process/supervisor/processGroup.ts';
+import { itLongUnless } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 import { missingFor } from '../native/running.ts';
@@ -41,25 +42,28 @@ describe('an isolated Linux program', () => {
     ));
 
   for (const isolation of ['sandbox', 'process'] as const)
-    it(`leaves no process and no folder when its worker is killed during a run: ${isolation}`, () =>
-      withFiles({ 'node.sh': 'sleep 100 & while :; do echo busy >file; done' }, async (folder) => {
-        const args = [
-          '--import=tsx',
-          join(import.meta.dirname, 'killedWorker.ts'),
-          isolation,
-          dirname(folder),
-          folder,
-        ];
-        const worker = spawn(process.execPath, [...args, ...command], {
-          stdio: ['pipe', 'ignore', 'inherit'],
-        });
-        const tree = (): number[] => processTreeOf(worker.pid!, allProcesses()).map(({ id }) => id);
-        const scratches = (): string[] => tree().flatMap((id) => scratchOf(id) ?? []);
-        await within(120_000, () => scratches().length === 2);
-        const [all, folders] = [tree(), scratches()];
-        worker.kill('SIGKILL');
-        assert.equal(folders.length, 2, 'the shell and its child');
-        assert.ok(await within(60_000, () => !all.some(isAlive)));
-        assert.deepEqual(folders.filter(existsSync), []);
-      }));
+    itLongUnless(isolation === 'sandbox')(
+      `leaves no process and no folder when its worker is killed during a run: ${isolation}`,
+      () =>
+        withFiles({ 'node.sh': 'sleep 100 & while :; do echo busy >file; done' }, async (folder) => {
+          const args = [
+            '--import=tsx',
+            join(import.meta.dirname, 'killedWorker.ts'),
+            isolation,
+            dirname(folder),
+            folder,
+          ];
+          const worker = spawn(process.execPath, [...args, ...command], {
+            stdio: ['pipe', 'ignore', 'inherit'],
+          });
+          const tree = (): number[] => processTreeOf(worker.pid!, allProcesses()).map(({ id }) => id);
+          const scratches = (): string[] => tree().flatMap((id) => scratchOf(id) ?? []);
+          await within(120_000, () => scratches().length === 2);
+          const [all, folders] = [tree(), scratches()];
+          worker.kill('SIGKILL');
+          assert.equal(folders.length, 2, 'the shell and its child');
+          assert.ok(await within(60_000, () => !all.some(isAlive)));
+          assert.deepEqual(folders.filter(existsSync), []);
+        }),
+    );
 });

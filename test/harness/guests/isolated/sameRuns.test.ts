@@ -6,6 +6,7 @@ import type { CampaignOptions } from '../../../../harness/campaign/campaign.ts';
 import { Workers } from '../../../../harness/campaign/workers.ts';
 import { whyNoSandbox } from '../../../../harness/runtime/netns/machine.ts';
 import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder.ts';
+import { itLongUnless } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../native/running.ts';
 import { missingPython, withFiles } from '../python/running.ts';
@@ -47,7 +48,7 @@ describe('an isolated program runs as it does without isolation', () => {
     ['quorum-python-wrong', 'stale-read'],
     ['counter-c-wrong'],
   ])
-    it(`${name}, from another folder`, async function () {
+    itLongUnless(name === 'quorum-node-forgets')(`${name}, from another folder`, async function () {
       if (name?.includes('python')) needs(this, missingPython());
       if (name === 'counter-c-wrong') needs(this, await missingFor());
       const submission = `test/submissions/${name}`;

@@ -63,7 +63,7 @@ describe('sim with a Python program', function () {
     });
   });
 
-  it('finds a wrong echo, shrinks the failure, and replays it', async function () {
+  itLong('finds a wrong echo, shrinks the failure, and replays it', async function () {
     needs(this, missingPython());
     const source = `#!/usr/bin/env ${pythonWith()}${echo.replace('"missing"', '"type"')}`;
     await withFiles({ 'program/echo.py': source }, async (out) => {
@@ -81,7 +81,7 @@ describe('sim with a Python program', function () {
     });
   });
 
-  it('gives the same hash in a second process', async function () {
+  itLong('gives the same hash in a second process', async function () {
     needs(this, missingPython('flask'));
     const manifest = { name: 'store', model: 'eventual', run: [pythonWith('flask'), 'store.py', '{port}'] };
     await withFiles({ 'store.py': store, 'submission.json': JSON.stringify(manifest) }, async (folder) => {

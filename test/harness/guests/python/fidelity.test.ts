@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { freePort } from '../../../../harness/runtime/process/freePort.ts';
+import { itLongUnless } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import {
   missingPython,
@@ -39,7 +40,7 @@ describe('a Python guest', function () {
   this.timeout(120_000);
 
   for (const [script, packages] of Object.entries(programs))
-    it(`prints what Python prints: ${script}`, async function () {
+    itLongUnless(packages.length < 3)(`prints what Python prints: ${script}`, async function () {
       needs(this, missingPython(...packages));
       const command = [pythonWith(...packages) ?? '', script];
       const program = { folder, stdin: 'first\nsecond é\nthird\n' };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand, type CommandResult } from '../../../command.ts';
-import { isLong } from '../../../depth.ts';
+import { isLong, itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { missingFor } from '../native/running.ts';
@@ -65,14 +65,14 @@ describe('a Python program in the simulator', function () {
     assert.equal(await exitCodeOf([], flags(isLong ? 8 : 3)), 0);
   });
 
-  it('loses what it has not synced in a power loss, but not in a kill', async () => {
-    const flags = (fault: string): string => `--faults ${fault} --seed 1 --seeds ${isLong ? 2 : 1}`;
+  itLong('loses what it has not synced in a power loss, but not in a kill', async () => {
+    const flags = (fault: string): string => `--faults ${fault} --seed 1 --seeds 2`;
     assert.equal(await exitCodeOf(['no-fsync'], flags('disk')), 1);
     assert.equal(await exitCodeOf(['no-fsync'], flags('kill')), 0);
     assert.equal(await exitCodeOf([], flags('disk')), 0);
   });
 
-  it('needs the native guest for a power loss if it imports a store that syncs in C', async () => {
+  itLong('needs the native guest for a power loss if it imports a store that syncs in C', async () => {
     const source = counter.replace('os, sys', 'os, shelve, sys');
     const { code, stdout, stderr } = await campaignOf([], '--faults disk --seed 1 --seeds 1', source);
     assert.match(stdout + stderr, /the disk fault with/);
@@ -88,18 +88,8 @@ describe('a Python program in the simulator', function () {
     );
   });
 
-  it('shares a folder between its nodes only if the manifest says so', async () => {
-    const flags = [
-      '--seeds',
-      isLong ? '2' : '1',
-      '--seed',
-      '1',
-      '--jobs',
-      '1',
-      '--no-store',
-      '--faults',
-      'none',
-    ];
+  itLong('shares a folder between its nodes only if the manifest says so', async () => {
+    const flags = ['--seeds', '2', '--seed', '1', '--jobs', '1', '--no-store', '--faults', 'none'];
     const codes = [];
     for (const sharedFolder of [true, false]) {
       const run = [pythonWith(), 'node.py', '{port}', '.'];

@@ -92,16 +92,19 @@ describe('a way to save a file', function () {
       });
     }
 
-  it('is torn on request, and again in a replay, but not in a scenario of an earlier release', async () => {
-    const { stdout } = await run('javascript', 'overwrite-late', '--faults', 'disk', '--torn-writes');
-    assert.match(stdout.replace(/\s+/g, ' '), torn);
-    assert.match(stdout, /--faults disk --torn-writes/);
-    const latest = join(folder(), 'latest');
-    assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
+  itLong(
+    'is torn on request, and again in a replay, but not in a scenario of an earlier release',
+    async () => {
+      const { stdout } = await run('javascript', 'overwrite-late', '--faults', 'disk', '--torn-writes');
+      assert.match(stdout.replace(/\s+/g, ' '), torn);
+      assert.match(stdout, /--faults disk --torn-writes/);
+      const latest = join(folder(), 'latest');
+      assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
 
-    const stored = readScenario(latest);
-    const { breaksFiles: _, ...scenario } = stored.scenario;
-    const earlier = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
-    assert.equal((await runCommand(['sim', '--replay', earlier, '--exact', '--no-store'])).code, 0);
-  });
+      const stored = readScenario(latest);
+      const { breaksFiles: _, ...scenario } = stored.scenario;
+      const earlier = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
+      assert.equal((await runCommand(['sim', '--replay', earlier, '--exact', '--no-store'])).code, 0);
+    },
+  );
 });

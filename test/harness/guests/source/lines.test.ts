@@ -8,7 +8,7 @@ import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { mergeShards } from '../../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../../harness/campaign/simulate.ts';
 import { simulateTests } from '../../../../harness/campaign/simulateTests.ts';
-import { isLong } from '../../../depth.ts';
+import { itLong, itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
@@ -51,32 +51,38 @@ describe('the lines of a program', function () {
     return { submission, seed: 1, jobs: 1, out: join(folder(), 'runs') };
   }
 
-  const traced: [file: string, isolation?: 'sandbox'][] = [['threads.py'], ['promises.ts', 'sandbox']];
-  if (isLong) traced.push(['tasks.py']);
+  const traced: [file: string, isolation?: 'sandbox'][] = [
+    ['threads.py'],
+    ['promises.ts', 'sandbox'],
+    ['tasks.py'],
+  ];
   for (const [file, isolation] of traced)
-    it(`names what sent, caught and responded in ${file}, and leaves the run as it is`, async function () {
-      if (isolation) needsSandbox(this);
-      const options = { ...optionsFor(this, file), ...(isolation && { isolation }) };
-      const results: SimResult[] = [];
-      await simulateTests({ ...options, test: 'missed-while-away', shrink: true }, (one) =>
-        results.push(one),
-      );
-      const result = results[0]!;
-      const { folder: stored = '' } = result.failures[0]!;
-      const place = (comment: string): string => `${file}:${lineOf(file, comment)} `;
-      const printed = campaignSummary(result);
-      assert.match(printed, new RegExp(`at ${place('sends')}\\(call\\) ← ${place('calls')}`));
-      assert.match(printed, new RegExp(`caught \\w+ at ${place('catches')}`));
-      for (const comment of ['produces', 'responds'])
-        assert.match(printed, new RegExp(`responded \\(read.* after .*${place(comment)}`));
-      assertValidJson(result);
+    itLongUnless(file === 'promises.ts')(
+      `names what sent, caught and responded in ${file}, and leaves the run as it is`,
+      async function () {
+        if (isolation) needsSandbox(this);
+        const options = { ...optionsFor(this, file), ...(isolation && { isolation }) };
+        const results: SimResult[] = [];
+        await simulateTests({ ...options, test: 'missed-while-away', shrink: true }, (one) =>
+          results.push(one),
+        );
+        const result = results[0]!;
+        const { folder: stored = '' } = result.failures[0]!;
+        const place = (comment: string): string => `${file}:${lineOf(file, comment)} `;
+        const printed = campaignSummary(result);
+        assert.match(printed, new RegExp(`at ${place('sends')}\\(call\\) ← ${place('calls')}`));
+        assert.match(printed, new RegExp(`caught \\w+ at ${place('catches')}`));
+        for (const comment of ['produces', 'responds'])
+          assert.match(printed, new RegExp(`responded \\(read.* after .*${place(comment)}`));
+        assertValidJson(result);
 
-      const report = readFileSync(join(stored, 'report.html'), 'utf8');
-      for (const comment of ['sends', 'calls', 'catches', 'produces', 'responds'])
-        assert.ok(report.includes(` ${comment} <i>step`), comment);
-      assert.ok(!report.includes('</pre><script>'));
-      assert.equal((await simulate({ replay: stored, out: join(folder(), 'again') })).hash, result.hash);
-    });
+        const report = readFileSync(join(stored, 'report.html'), 'utf8');
+        for (const comment of ['sends', 'calls', 'catches', 'produces', 'responds'])
+          assert.ok(report.includes(` ${comment} <i>step`), comment);
+        assert.ok(!report.includes('</pre><script>'));
+        assert.equal((await simulate({ replay: stored, out: join(folder(), 'again') })).hash, result.hash);
+      },
+    );
 
   const calm = { faults: 'none', profile: 'partition', timeLimit: 2, rate: 5, concurrency: 1, nodes: 3 };
 
@@ -88,7 +94,7 @@ describe('the lines of a program', function () {
     assert.match(campaignSummary(result), /2 of 21 statements never ran:\n {4}threads\.py:15, 20\n/);
   });
 
-  it('lists those of TypeScript, also from shards', async function () {
+  itLong('lists those of TypeScript, also from shards', async function () {
     const file = 'promises.ts';
     const options = { ...optionsFor(this, file), ...calm, seeds: 4 };
     const shards = [];

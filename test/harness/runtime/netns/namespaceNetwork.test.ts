@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
+import { itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { inNamespaces } from './inNamespaces.ts';
 import { needsNamespaces } from './needsNamespaces.ts';
@@ -34,7 +35,10 @@ describe('a node in its own network namespace', () => {
   });
 
   for (const layout of ['hosts', 'one host', 'direct', 'direct without links'])
-    it(`has an ordinary network on every TCP and UDP port: ${layout}`, async () => {
-      assert.equal(await inNamespaces('ordinaryMain.ts', folder(), layout), 'as expected');
-    });
+    itLongUnless(layout === 'hosts')(
+      `has an ordinary network on every TCP and UDP port: ${layout}`,
+      async () => {
+        assert.equal(await inNamespaces('ordinaryMain.ts', folder(), layout), 'as expected');
+      },
+    );
 });

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { listenOnFreePort } from '../../../../harness/runtime/process/freePort.ts';
 import { commandLine } from '../../../command.ts';
+import { itLong } from '../../../depth.ts';
 import { eventually } from '../../../eventually.ts';
 import { isAlive, processesOf } from './toyNode.ts';
 
@@ -85,7 +86,7 @@ describe('npm run cluster', () => {
     assert.match(session.said(), said);
   });
 
-  it('adds no node if the membership is fixed', async () => {
+  itLong('adds no node if the membership is fixed', async () => {
     const session = start('--set', 'proxy=on');
     session.child.stdin?.end('add\nstatus\n');
     assert.equal(await session.code, 0, session.complained());
@@ -93,7 +94,7 @@ describe('npm run cluster', () => {
     assert.doesNotMatch(session.said(), /n6/);
   });
 
-  it('uses gRPC if the nodes do, and shows how to call them', async () => {
+  itLong('uses gRPC if the nodes do, and shows how to call them', async () => {
     const session = start('--set', 'transport=grpc');
     const lines = [
       'write k 1',
@@ -117,7 +118,7 @@ describe('npm run cluster', () => {
       assert.match(session.said(), expected);
   });
 
-  it('prints the actual state of a node after a command that had no effect', async () => {
+  itLong('prints the actual state of a node after a command that had no effect', async () => {
     const session = start();
     const lines = ['kill 2', 'resume 2', 'start 2', 'pause 2', 'start 2', 'resume 2'];
     session.child.stdin?.end(lines.join('\n') + '\n');

@@ -36,7 +36,7 @@ describe('a built-in database in virtual time', function () {
     return runCommand([...line.split(' '), '--schedule', schedule, '--out', folder()], 240);
   }
 
-  it("finds etcd's stale serializable read", async function () {
+  itLong("finds etcd's stale serializable read", async function () {
     needs(this, missingProgram('etcd'));
     const stale = await withLeaderCutOff(
       '--system etcd --set reads=serializable --guarantee linearizable --no-store',
@@ -44,7 +44,7 @@ describe('a built-in database in virtual time', function () {
     assert.match(stale.stdout, /seed 1 \(partition\): linearizable/, stale.stderr);
   });
 
-  // In CI, the test above simulates etcd, and e2e/hosts.root.test.ts passes it by default.
+  // In CI, e2e/hosts.root.test.ts passes it on real processes.
   itLong('finds no stale read in etcd by default', async function () {
     needs(this, missingProgram('etcd'));
     const safe = await withLeaderCutOff('--system etcd --no-store');
@@ -63,7 +63,7 @@ describe('a built-in database in virtual time', function () {
     assert.equal(replayed.code, 1, replayed.stdout + replayed.stderr);
   });
 
-  it('has formed before the next role of a test starts', async () => {
+  itLong('has formed before the next role of a test starts', async () => {
     const app = String.raw`import { once } from 'node:events'; import { createServer } from 'node:http'; import { connect } from 'node:net';
       const { hostname, port } = new URL(process.argv[2]);
       const socket = connect(port, hostname);

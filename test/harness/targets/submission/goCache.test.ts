@@ -6,6 +6,7 @@ import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import type { JobEnd } from '../../../../harness/runtime/process/job.ts';
 import { build } from '../../../../harness/targets/submission/build.ts';
 import { provideGoCache } from '../../../../harness/targets/submission/goCache.ts';
+import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { needs } from '../../../programs.ts';
 import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
@@ -13,7 +14,7 @@ import { needsSandbox } from '../../runtime/sandbox/needsSandbox.ts';
 describe("Go's cache in a sandboxed build", () => {
   const folder = temporaryFolder();
 
-  it('holds the standard packages, and nothing that an earlier build wrote', async function () {
+  itLong('holds the standard packages, and nothing that an earlier build wrote', async function () {
     needsSandbox(this);
     needs(this, findProgram('go') === null ? ['go'] : []);
     this.timeout(300_000);

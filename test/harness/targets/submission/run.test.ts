@@ -132,7 +132,7 @@ describe('a run of a submission', () => {
     await assertCaught('eventual-grpc-wrong', ['lost-write', 'diverged'], ...calm);
   });
 
-  it('over gRPC with a custom .proto maps operations to its methods', async () => {
+  itLong('over gRPC with a custom .proto maps operations to its methods', async () => {
     const proto = `syntax = "proto3"; package tienda;
       service Almacen { rpc Leer(Clave) returns (Respuesta); rpc Guardar(Dato) returns (Respuesta); }
       message Clave { string nombre = 1; } message Dato { Clave clave = 1; int64 valor = 2; }
@@ -166,7 +166,7 @@ describe('a run of a submission', () => {
     );
   });
 
-  it('with a proxy starts the proxy after the nodes, and sends clients only to it', async () => {
+  itLong('with a proxy starts the proxy after the nodes, and sends clients only to it', async () => {
     const proxy = `
       import http from 'node:http';
       const [id, nodes, port, peers] = process.argv.slice(2);
@@ -268,7 +268,7 @@ describe('a run of a submission', () => {
     assert.ok(isGroupGone(Number(readFileSync(mark, 'utf8'))));
   });
 
-  it('stops at once, with all its processes, when start-up is interrupted', async () => {
+  itLong('stops at once, with all its processes, when start-up is interrupted', async () => {
     const mark = join(folder(), 'starting');
     const run = ['sh', '-c', `echo $$ > ${mark}.{id}; sleep 90 & sleep 90`];
     const marks = [1, 2, 3].map((id) => `${mark}.${id}`);

@@ -33,7 +33,7 @@ describe('a submission with a non-standard layout or API', () => {
     assertValid(await run('strings'));
   });
 
-  it('finds its peers at hard-coded hosts, on one port, and only through the links', async function () {
+  itLong('finds its peers at hard-coded hosts, on one port, and only through the links', async function () {
     needsNamespaces(this);
     const result = await run('hosts', { faults: 'partition', timeLimit: 2, faultInterval: 0.5 });
     assertValid(result);
@@ -68,16 +68,19 @@ describe('a submission with a non-standard layout or API', () => {
     assertValid(await run('tcp'));
   });
 
-  it('needs only its code if --manifest supplies the rest, and its own manifest is then ignored', async () => {
-    const submission = join(folder(), 'student');
-    cpSync('test/submissions/shape-log', submission, { recursive: true });
-    rmSync(join(submission, 'submission.json'));
-    writeFileSync(
-      join(submission, 'adapter.ts'),
-      "throw new Error('the adapter of the submission was loaded');",
-    );
-    const result = await run('log', { submission, manifest: 'test/submissions/shape-log/submission.json' });
-    assertValid(result);
-    assert.match(result.repro, / --manifest \/\S+\/shape-log\/submission\.json /);
-  });
+  itLong(
+    'needs only its code if --manifest supplies the rest, and its own manifest is then ignored',
+    async () => {
+      const submission = join(folder(), 'student');
+      cpSync('test/submissions/shape-log', submission, { recursive: true });
+      rmSync(join(submission, 'submission.json'));
+      writeFileSync(
+        join(submission, 'adapter.ts'),
+        "throw new Error('the adapter of the submission was loaded');",
+      );
+      const result = await run('log', { submission, manifest: 'test/submissions/shape-log/submission.json' });
+      assertValid(result);
+      assert.match(result.repro, / --manifest \/\S+\/shape-log\/submission\.json /);
+    },
+  );
 });

@@ -7,7 +7,7 @@ import { definitionOf } from '../../../../../harness/targets/custom/load.ts';
 import { decodeContent, encodeContent } from '../../../../../harness/targets/custom/replicas/content.ts';
 import { realPlatform } from '../../../../../harness/targets/custom/replicas/platform.ts';
 import { runCommand } from '../../../../command.ts';
-import { isLong, itLong } from '../../../../depth.ts';
+import { isLong, itLong, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { errorOf, passingSeeds, searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
@@ -54,11 +54,16 @@ describe('defineReplicas', function () {
     ],
   } as const;
   for (const [what, [view, expected]] of Object.entries(unreadable))
-    it(`does not pass a view that ${what}`, async () => {
-      const file = fileWith(`start: ({ name }) => name, operations: { add() {} }, faults: [], view: ${view}`);
-      const { message } = await errorOf(simulated(file, brief));
-      assert.match(message, expected);
-    });
+    itLongUnless(['returns nothing', 'fails at one replica'].includes(what))(
+      `does not pass a view that ${what}`,
+      async () => {
+        const file = fileWith(
+          `start: ({ name }) => name, operations: { add() {} }, faults: [], view: ${view}`,
+        );
+        const { message } = await errorOf(simulated(file, brief));
+        assert.match(message, expected);
+      },
+    );
 
   const alike = {
     'covers all keys at once': 'view: (logs) => Object.values(logs).flat().length',
@@ -67,7 +72,7 @@ describe('defineReplicas', function () {
       view: (keys, key) => keys.has(key)`,
   };
   for (const [what, fields] of Object.entries(alike))
-    it(`passes a view that ${what}`, async () => {
+    itLongUnless(what === 'covers all keys at once')(`passes a view that ${what}`, async () => {
       const file = fileWith(`faults: [], ${fields}`);
       assert.equal((await searched(file, brief)).valid, true);
     });
@@ -107,7 +112,7 @@ describe('defineReplicas', function () {
       operations: { add({ counts, queue }, _, key) { counts[key] = (counts[key] ?? 0) + 1; queue.push(key); } },
       view: ({ counts }, key) => counts[key] ?? 0`;
 
-  it('waits for a key whose updates are queued behind those of other keys', async () => {
+  itLong('waits for a key whose updates are queued behind those of other keys', async () => {
     const file = fileWith(queues(60));
     // An eighth of this time would leave no room for a fault.
     assert.equal((await searched(file, { seeds: 1, timeLimit: 0.5, shrink: false })).valid, true);
@@ -118,7 +123,7 @@ describe('defineReplicas', function () {
     assert.deepEqual([failures, unknown], [[], 1]);
   });
 
-  it('waits for its own transport, however soon the replicas claim to converge', async () => {
+  itLong('waits for its own transport, however soon the replicas claim to converge', async () => {
     const file = fileWith('convergeSeconds: 0.01, transport: { reorders: true }');
     assert.equal((await searched(file, { ...brief, set: ['repair=reorders'] })).valid, true);
   });

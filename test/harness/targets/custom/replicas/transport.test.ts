@@ -1,7 +1,7 @@
 /** `defineReplicas`: its transport keeps its promises, and takes every liberty that it is given. */
 import assert from 'node:assert/strict';
 import { openCampaign } from '../../../../../harness/campaign/workers.ts';
-import { isLong } from '../../../../depth.ts';
+import { isLong, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { searched, simulated, written } from '../virtual/simulated.ts';
 import { logs } from './logs.ts';
@@ -16,19 +16,22 @@ describe('defineReplicas', function () {
   });
 
   for (const liberty of ['loses', 'duplicates', 'reorders'])
-    it(`${liberty} messages if it may, and does nothing else to them`, async () => {
-      const file = fileWith(`transport: { ${liberty}: true }`);
-      // With a fixed concurrency, every seed goes to the profiles with long faults.
-      const concurrency = 6;
-      const { failures, seeds } = await searched(file, { concurrency });
-      assert.equal(failures[0]?.kind, 'convergence');
-      const repaired = await searched(file, {
-        concurrency,
-        set: [`repair=${liberty}`],
-        ...(!isLong && { seeds }),
-      });
-      assert.equal(repaired.valid, true);
-    });
+    itLongUnless(liberty === 'loses')(
+      `${liberty} messages if it may, and does nothing else to them`,
+      async () => {
+        const file = fileWith(`transport: { ${liberty}: true }`);
+        // With a fixed concurrency, every seed goes to the profiles with long faults.
+        const concurrency = 6;
+        const { failures, seeds } = await searched(file, { concurrency });
+        assert.equal(failures[0]?.kind, 'convergence');
+        const repaired = await searched(file, {
+          concurrency,
+          set: [`repair=${liberty}`],
+          ...(!isLong && { seeds }),
+        });
+        assert.equal(repaired.valid, true);
+      },
+    );
 
   it('kills replicas only if messages may be lost', async () => {
     const system = fileWith('');

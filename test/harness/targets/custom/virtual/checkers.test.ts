@@ -5,6 +5,7 @@ import { resultsIn } from '../../../../../harness/campaign/findings.ts';
 import { endAtFailure } from '../../../../../harness/campaign/trials/roundReductions.ts';
 import type { Scenario } from '../../../../../harness/campaign/trials/scenario.ts';
 import { signatureOf } from '../../../../../harness/campaign/trials/signature.ts';
+import { itLong, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { errorOf, simulated, written } from './simulated.ts';
 
@@ -28,13 +29,16 @@ describe('own checkers in virtual time', function () {
       anomalies: calls > 0 ? [{ kind: 'idle', explanation: 'called', ops: [], minimal: [] }] : [] }) }]`,
   };
   for (const [form, checkers] of Object.entries(forms))
-    it(`stores the violation of ${form} that shares a variable with the operations`, async () => {
-      const { result, message } = await errorOf(simulated(fileWith(checkers), { seeds: 1, shrink: false }));
-      assert.equal(resultsIn(result.failures[0]?.folder ?? '').valid, false);
-      assert.match(message, /Violates idle\n +Called/);
-    });
+    itLongUnless(form === 'a function')(
+      `stores the violation of ${form} that shares a variable with the operations`,
+      async () => {
+        const { result, message } = await errorOf(simulated(fileWith(checkers), { seeds: 1, shrink: false }));
+        assert.equal(resultsIn(result.failures[0]?.folder ?? '').valid, false);
+        assert.match(message, /Violates idle\n +Called/);
+      },
+    );
 
-  it('does not shrink one complaint into another', async () => {
+  itLong('does not shrink one complaint into another', async () => {
     const file = fileWith(
       `{ count: ({ length }) => [{ message: length < 3 ? 'too few' : length + ' are too many' }] }`,
     );

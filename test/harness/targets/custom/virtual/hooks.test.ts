@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { itLong, itLongUnless } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../../programs.ts';
 import { missingFor } from '../../../guests/native/running.ts';
@@ -72,7 +73,7 @@ describe('start hooks in virtual time', function () {
     assert.equal(seeds, 2);
   });
 
-  it("change no real file through a node's link", async () => {
+  itLong("change no real file through a node's link", async () => {
     const fields = `command: ({ folder }) => ['sh', '-c', 'ln -sfn "$PWD" $0/link; sleep 1000', folder], started() {},
       prepare({ folder }) { if (fs.existsSync(folder + '/link')) fs.writeFileSync(folder + '/link/stray', ''); }`;
     await assert.rejects(
@@ -96,7 +97,7 @@ describe('start hooks in virtual time', function () {
     "command: () => ['touch', 'stray']": '.*stray',
   };
   for (const [fields, feature] of Object.entries(unsupported))
-    it(`refuse ${fields}`, async () => {
+    itLongUnless(feature === 'this change to a file')(`refuse ${fields}`, async () => {
       await assert.rejects(
         simulated(hooked(fields)),
         new RegExp(`sim does not support ${feature}.*\n.*jepsen`),
@@ -104,7 +105,7 @@ describe('start hooks in virtual time', function () {
       assert.equal(existsSync(join(folder(), 'stray')), false);
     });
 
-  it('start a system definition in its data folder', async function () {
+  itLong('start a system definition in its data folder', async function () {
     needs(this, missingProgram('redis-server'));
     const text = String.raw`import { writeFileSync } from 'node:fs'; import { once } from 'node:events'; import { connect } from 'node:net';
       async function send(socket, line) {

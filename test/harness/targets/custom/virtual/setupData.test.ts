@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readScenario } from '../../../../../harness/campaign/failureFolder.ts';
 import { simulate } from '../../../../../harness/campaign/simulate.ts';
+import { itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../../programs.ts';
 import { missingFor } from '../../../guests/native/running.ts';
@@ -57,7 +58,7 @@ describe('a power loss in a simulated test', function () {
   }
 
   for (const program of ['python3', 'sh'] as const)
-    it(`takes only what ${program} wrote after the setup`, async function () {
+    itLong(`takes only what ${program} wrote after the setup`, async function () {
       needs(this, program === 'sh' ? await missingFor() : missingProgram(program));
       assert.match((await failureOf(program)).message, /n1 exited with code 13/);
     });

@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { planTrial } from '../../../../../harness/campaign/trials/trialPlan.ts';
 import { openCampaign } from '../../../../../harness/campaign/workers.ts';
 import { runCommand } from '../../../../command.ts';
-import { isLong } from '../../../../depth.ts';
+import { isLong, itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';
 import { needs } from '../../../../programs.ts';
 import { missingFor } from '../../../guests/native/running.ts';
@@ -55,7 +55,7 @@ describe('an own test in virtual time', function () {
     assert.equal((await runCommand(isLong ? replay : [...replay, '--exact'])).code, 0);
   });
 
-  it('passes a server without a disk while a worker is killed', async () => {
+  itLong('passes a server without a disk while a worker is killed', async () => {
     const file = tickets(`nodes: { worker, app }, faults: ['pause', { kind: 'kill', role: 'worker' }]`);
     assert.deepEqual((await simulated(file, { seeds: passingSeeds })).warnings, []);
   });
@@ -75,14 +75,17 @@ describe('an own test in virtual time', function () {
     assert.deepEqual(campaign.target.onlyFaults, ['kill', 'pause']);
   });
 
-  it('gives each seed fresh variables, shared by generate and the checkers, and seeds Math.random', async () => {
-    const file = tickets(
-      `generate: () => ({ f: 'take', value: sent[sent.push([Math.random()]) - 1] }),
+  itLong(
+    'gives each seed fresh variables, shared by generate and the checkers, and seeds Math.random',
+    async () => {
+      const file = tickets(
+        `generate: () => ({ f: 'take', value: sent[sent.push([Math.random()]) - 1] }),
        checkers: { same: (history) => (isDeepStrictEqual(history[0].value, sent[0]) ? [] : [{ message: 'differs' }]) }`,
-      `import { isDeepStrictEqual } from 'node:util'; const sent = [];`,
-    );
-    assert.equal((await simulated(file, { seeds: 3 })).hash, (await simulated(file, { seeds: 3 })).hash);
-  });
+        `import { isDeepStrictEqual } from 'node:util'; const sent = [];`,
+      );
+      assert.equal((await simulated(file, { seeds: 3 })).hash, (await simulated(file, { seeds: 3 })).hash);
+    },
+  );
 
   const unsupported: Readonly<Record<string, string>> = {
     "nodes: ['http://127.0.0.1:8080']": 'a cluster that is already running',
@@ -98,13 +101,13 @@ describe('an own test in virtual time', function () {
       });
     });
 
-  it('falls back to the native guest for the command of a role', async function () {
+  itLong('falls back to the native guest for the command of a role', async function () {
     needs(this, await missingFor());
     written(folder(), '.env', 'A=1');
     const file = tickets(
       "nodes: { app: { ...app, command: () => ['node', '--env-file=.env', 'server.mjs'] } }",
     );
-    const { warnings } = await simulated(file, { seeds: isLong ? 10 : 1 });
+    const { warnings } = await simulated(file, { seeds: 10 });
     assert.match(warnings.join('\n'), /^fell back .* the role app, which needs --env-file$/m);
   });
 
