@@ -107,7 +107,7 @@ describe('the installed package', () => {
     assert.equal(ordeal('check', 'runs/latest', '--spec', 'one.ordeal.ts').code, 1);
   });
 
-  it('simulates replicas from a test runner', () => {
+  itLong('simulates replicas from a test runner', () => {
     if (!existsSync(join(project, 'node_modules/esbuild')))
       symlinkSync(resolve('node_modules/esbuild'), join(project, 'node_modules/esbuild'));
     const test = `import { defineReplicas } from 'ordeal';
@@ -166,7 +166,7 @@ describe('the installed package', () => {
     assert.ok(readFileSync(join(project, 'playground.html')).equals(readFileSync(ofSources)));
   });
 
-  it('compares configurations in virtual time', () => {
+  itLong('compares configurations in virtual time', () => {
     const { code, stdout, stderr } = ordeal(
       'bench',
       '--sim',

@@ -102,7 +102,7 @@ describe("a program's mistake", () => {
     },
   );
 
-  it('of missing a final read at one node is no lost write', async () => {
+  itLong('of missing a final read at one node is no lost write', async () => {
     const hidesKey = above(
       'if node.role != "leader":',
       'if command["op"] == "get" and command["key"] == "another":',

@@ -84,7 +84,7 @@ describe('rounds', () => {
     }
   });
 
-  it('shrink Figure 8 to a few rounds, and tell each', async () => {
+  itLong('shrink Figure 8 to a few rounds, and tell each', async () => {
     const subject = subjectOf({ bug: 'old-term-committed-by-count' });
     const scenario = await shrinkSeed(subject, firstFailure(subject.campaign, 50)!.seed);
     const { history, trial } = await record(subject, scenario);

@@ -48,7 +48,7 @@ describe('grading in virtual time', () => {
     assert.deepEqual([alone.trial, alone.history], [together.trial, together.history]);
   });
 
-  it('shrinks a failure, and gives a command that replays it', async () => {
+  itLong('shrinks a failure, and gives a command that replays it', async () => {
     const path = submit('forgets', forgetful);
     const first = await restarted([path], 1);
     assert.equal(first.trial.outcome, 'violated');
