@@ -80,6 +80,8 @@ export interface ClientOperation {
   readonly timeoutMs?: number | undefined;
   /** A field that the request leaves out. */
   readonly omits?: string | undefined;
+  /** See `WireRequest`. */
+  readonly isOfLog?: true | undefined;
 }
 
 export type ClientResult =
@@ -163,7 +165,8 @@ export class Client {
     const requestId = repeatable ? `${operation.process}/${++this.sequence}` : undefined;
     const duplicate = repeatable && prng.chance(duplicateRatio) ? prng.pick(resends) : 'no';
     const contexts = this.contexts.of(operation.process, keyOf(operation.action));
-    const request = toWire(profile, operation.action, requestId, contexts);
+    const wired = toWire(profile, operation.action, requestId, contexts);
+    const request = operation.isOfLog === true ? { ...wired, isOfLog: operation.isOfLog } : wired;
     this.current = {
       operation,
       request: operation.omits === undefined ? request : withoutField(request, operation.omits),

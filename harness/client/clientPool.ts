@@ -342,9 +342,9 @@ export class ClientPool {
     const { hasChanged } = thread;
     const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    const { timeoutMs, omits } = invocation;
+    const { timeoutMs, omits, isOfLog } = invocation;
     thread.client.invoke(
-      { process, action, isObserver: isReadOnly, hasChanged, node, isPinned, timeoutMs, omits },
+      { process, action, isObserver: isReadOnly, hasChanged, node, isPinned, timeoutMs, omits, isOfLog },
       nowNs,
     );
     this.options.setTimer(number, thread.client.timerNs);

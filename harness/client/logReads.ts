@@ -1,6 +1,7 @@
 /**
  * Reads of the `escribir` profile, for a storage node that has a log file instead of a read route. Every read is still sent
- * to `/leer`, so a node that is down or frozen serves none. The log only takes the place of a response that lacks the value.
+ * to `/leer`, so a node that is down or frozen serves none. The log only takes the place of a response that lacks the value,
+ * or of any response to a read that is `isOfLog`.
  */
 import { nodeId, type NodeId } from '../base/ids.ts';
 import { fieldsOf, type Json } from '../base/json.ts';
@@ -27,6 +28,7 @@ interface Read {
   /** A write of the key had succeeded when the read was sent. */
   readonly isAcknowledged: boolean;
   readonly isOfOwnCopy: boolean | undefined;
+  readonly isOfLog: boolean | undefined;
 }
 
 /** Follows the requests of one run. */
@@ -46,12 +48,13 @@ export class LogReads {
   }
 
   /** Call it as a request is sent. The result turns the request's outcome into the one to record. */
-  onRequest(node: NodeId, { path, body, isOfOwnCopy }: WireRequest): (outcome: WireOutcome) => WireOutcome {
+  onRequest(node: NodeId, request: WireRequest): (outcome: WireOutcome) => WireOutcome {
+    const { path, body, isOfOwnCopy, isOfLog } = request;
     if (path === '/escribir') return (outcome) => this.afterWrite(node, Object.keys(fieldsOf(body)), outcome);
     if (!path.startsWith(readPrefix)) return (outcome) => outcome;
     const key = decodeURIComponent(path.slice(readPrefix.length));
     const isAcknowledged = this.acknowledgedKeys.has(key);
-    return (outcome) => this.afterRead({ node, key, isAcknowledged, isOfOwnCopy }, outcome);
+    return (outcome) => this.afterRead({ node, key, isAcknowledged, isOfOwnCopy, isOfLog }, outcome);
   }
 
   private afterWrite(node: NodeId, keys: readonly string[], outcome: WireOutcome): WireOutcome {
@@ -63,9 +66,12 @@ export class LogReads {
     return outcome;
   }
 
-  private afterRead({ node, key, isAcknowledged, isOfOwnCopy }: Read, outcome: WireOutcome): WireOutcome {
+  private afterRead(read: Read, outcome: WireOutcome): WireOutcome {
+    const { node, key, isAcknowledged, isOfOwnCopy, isOfLog } = read;
     if (outcome.kind !== 'answer') return outcome;
     this.hasRoute ||= successStatuses.has(outcome.status);
+    const logged = isOfLog === true && isAcknowledged ? lastValueIn(this.logOf(node), key) : undefined;
+    if (logged !== undefined) return { kind: 'answer', status: 200, body: { valor: logged } };
     const mayLackRoute = !this.hasRoute && noRouteStatuses.has(outcome.status);
     const readsAnyLog = this.followersServe || (isOfOwnCopy === true && this.logsLikeLeader(node, key));
     const isRefused = readsAnyLog && notLeaderStatuses.has(outcome.status);

@@ -16,6 +16,8 @@ export interface WireRequest {
   readonly requestId?: string;
   /** A read that asks what the node itself holds, so that a follower's log file may answer it. The mark is not sent. */
   readonly isOfOwnCopy?: true;
+  /** A read that asks what the node has logged, which it need not show to clients yet. The mark is not sent. */
+  readonly isOfLog?: true;
   readonly body?: Json;
 }
 

@@ -86,6 +86,8 @@ export interface OperationStep {
   readonly clock?: { readonly is: ClockOrder; readonly to: readonly Json[] };
   /** An optional field that the request leaves out, so that the program has to use its default. */
   readonly omits?: string;
+  /** A read of what a storage node has logged. Its read route may show a write only once the leader has confirmed it. */
+  readonly isOfLog?: true;
   /**
    * A read that must be fresh at once, like one that expects `anything`, unless a node has already been late to show its own
    * write. Other reads wait for the last write to appear (lateReads.ts).
@@ -100,14 +102,11 @@ export interface OperationStep {
   readonly awaitsFailover?: true;
   /** It is skipped in a run that does not meet this. */
   readonly onlyIf?: RunCondition;
-  /** An `answer` or a `repair` that gets no second attempt. */
+  /** It gets no second attempt. */
   readonly isSentOnce?: true;
   /** It is skipped unless the previous operation succeeded, and returned its `until`. */
   readonly needsSuccess?: true;
-  /**
-   * Replaces the test's remaining steps if no attempt succeeds: another way to see the same property. It may use only faults and
-   * operations that the other steps use.
-   */
+  /** Replaces the test's remaining steps if no attempt succeeds: another way to see the same property. */
   readonly otherwise?: readonly Step[];
   /** It only adds volume, and is skipped once such steps have failed or taken long. */
   readonly isFiller?: true;
@@ -236,9 +235,10 @@ export interface Hold {
   readonly hold: { readonly node: number; readonly after: Boundary } | null;
 }
 
-/** A test's steps, including those inside sweeps, turns and interruptions. */
+/** A test's steps, including those inside sweeps, turns, interruptions and alternatives. */
 export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[] {
   return steps
+    .flatMap((step): readonly Step[] => [step, ...(('ask' in step ? step.otherwise : undefined) ?? [])])
     .flatMap((step): readonly Step[] => ('sweep' in step ? step.sweep : [step]))
     .flatMap((step) => ('withoutEachNode' in step ? [step.withoutEachNode, ...step.steps] : [step]))
     .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);

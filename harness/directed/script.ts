@@ -265,7 +265,7 @@ export class Script {
   private startOperation(step: OperationStep): void {
     const { port, clients, entrances } = this.run;
     const { patience, timeoutMs, warn } = this.options;
-    const { ask: f, value = null, at, by, until, interrupt, omits } = step;
+    const { ask: f, value = null, at, by, until, interrupt, omits, isOfLog } = step;
     const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
     if (step.needsSuccess === true && !this.hasSucceeded) return;
     if (step.onlyIf !== undefined && !this.options.conditions.includes(step.onlyIf)) return;
@@ -289,8 +289,9 @@ export class Script {
         const index = entrances.indexOf(by === undefined ? attempt.node : this.entranceOf(by));
         const op = fromFunction(({ free }) => {
           const thread = free.find((each) => each % entrances.length === index);
-          const request = { f, ...(key !== null && { key }), ...(omits !== undefined && { omits }) };
-          return { ...request, ...attempt, ...(thread !== undefined && { thread }) };
+          const request = { f, ...(key !== null && { key }) };
+          const marks = { ...(omits !== undefined && { omits }), ...(isOfLog && { isOfLog }) };
+          return { ...request, ...marks, ...attempt, ...(thread !== undefined && { thread }) };
         });
         clients.play(limit(1, op));
         clients.dispatch(port.nowNs);

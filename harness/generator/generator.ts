@@ -37,6 +37,8 @@ export interface Invocation {
   readonly timeoutMs?: number;
   /** A field of the body, or a query parameter, that the request leaves out. */
   readonly omits?: string;
+  /** See `WireRequest`. */
+  readonly isOfLog?: true;
   /**
    * Retires the process after this operation, whatever its outcome. The thread's next operation starts a new session.
    */

@@ -121,13 +121,24 @@ function repairsBoth(shown: number, value: number): readonly Step[] {
   const reader = after(after(shown));
   const key = `both-${shown}`;
   return [
-    write(reader, key, value),
+    { ...write(reader, key, value), ...byDefault },
+    delivery,
     { start: 'kill', nodes: [shown, after(shown)], erases: true },
     { stop: 'kill' },
     read(reader, key),
     repairs,
     isolate(after(shown)),
     ...wasRepaired(shown, [{ key, value }]).map((step) => ('ask' in step ? { ...step, ...byDefault } : step)),
+  ];
+}
+
+/** The steps are played only by a program whose reads at level ALL ask every node. Another item pays for the levels. */
+function ifReadsAskAll(steps: readonly Step[]): readonly Step[] {
+  return [
+    { ask: 'write', key: 'asked', value: 70, at: 1, ...byDefault, otherwise: [] },
+    { ask: 'read', key: 'asked', at: 1, otherwise: [] },
+    isolate(3),
+    { ask: 'read', key: 'asked', at: 1, isSentOnce: true, otherwise: [heal, ...steps] },
   ];
 }
 
@@ -247,14 +258,6 @@ const tests: readonly DirectedTest[] = [
     ]),
   },
   {
-    name: 'read-repairs-each-copy',
-    mistake: message('mistake-read-repairs-each-copy'),
-    ...withoutLevel,
-    options: { level: 'ALL', readRepair: 'sync' },
-    // The node that is shown is the reader's first peer, and then its second.
-    steps: [...repairsBoth(2, 1), ...repairsBoth(3, 2)],
-  },
-  {
     name: 'one-and-default',
     mistake: message('mistake-one-and-default'),
     ...withoutLevel,
@@ -323,8 +326,15 @@ const tests: readonly DirectedTest[] = [
   },
 ];
 
-/** A program that cannot write with all nodes up has a mistake, whatever the level. So the first step demands that too. */
-export const readWriteQuorumTests: readonly DirectedTest[] = tests.map((test) => ({
-  ...test,
-  steps: [write(1, 'another', 71), ...test.steps],
-}));
+export const readWriteQuorumTests: readonly DirectedTest[] = [
+  // A program that cannot write with all nodes up has a mistake, whatever the level. So the first step demands that too.
+  ...tests.map((test) => ({ ...test, steps: [write(1, 'another', 71), ...test.steps] })),
+  {
+    name: 'read-repairs-each-copy',
+    mistake: message('mistake-read-repairs-each-copy'),
+    ...withoutLevel,
+    options: { level: 'ALL', readRepair: 'sync' },
+    // The node that is shown is the reader's first peer, and then its second.
+    steps: ifReadsAskAll([...repairsBoth(2, 1), ...repairsBoth(3, 2)]),
+  },
+];

@@ -30,6 +30,11 @@ const arrives = (key: string, value: number, at: OperationStep['at']): Operation
   ...{ ask: 'read', key, at, until: value, expect: 'repair', since: message('long-acknowledged') },
 });
 
+const isLogged = (key: string, value: number, at: number): OperationStep => ({
+  ...arrives(key, value, at),
+  isOfLog: true,
+});
+
 const refused = (value: number): OperationStep => ({
   ...{ ...write('refused', value), expect: 'refusal', since: message('no-follower') },
 });
@@ -37,7 +42,12 @@ const refused = (value: number): OperationStep => ({
 /** While no other follower is within reach. */
 const confirmedBy = (follower: number, value: number): readonly Step[] => [
   { ...write('x', value), expect: 'anything' },
-  { ...arrives('x', value, follower), since: message('only-follower'), isSentOnce: true, needsSuccess: true },
+  {
+    ...isLogged('x', value, follower),
+    since: message('only-follower'),
+    isSentOnce: true,
+    needsSuccess: true,
+  },
 ];
 
 /** The second write would wait behind a first that still holds a lock or a thread. */
@@ -177,15 +187,15 @@ export const storageNodeTests: readonly DirectedTest[] = [
       arrives('x', 7, 1),
       { ask: 'read', at: 2, until: 7 },
       ...restartApart,
-      { ...arrives('x', 7, 2), since: message('had-logged'), needsSuccess: true },
-      arrives('x', 7, 1),
-      arrives('y', 8, 1),
+      { ...isLogged('x', 7, 2), since: message('had-logged'), needsSuccess: true },
+      isLogged('x', 7, 1),
+      isLogged('y', 8, 1),
       heal,
       // The first write after a restart must add to the log, and not replace it.
       write('x', 6),
       ...restartApart,
-      arrives('x', 6, 1),
-      arrives('y', 8, 1),
+      isLogged('x', 6, 1),
+      isLogged('y', 8, 1),
     ],
   },
   {

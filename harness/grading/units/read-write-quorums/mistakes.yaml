@@ -221,7 +221,6 @@
     en: uses R and W at every level
     es: usa R y W en todos los niveles
   must: [levels]
-  may: [repair]
   edits:
     - replace: '{"ONE": 1, "ALL": len(peers) + 1}.get(level, quorum)'
       with: quorum
@@ -231,7 +230,6 @@
     en: uses R for a read at every level
     es: usa R en las lecturas de todos los niveles
   must: [levels]
-  may: [repair]
   edits:
     - replace: request.query.get("level")
       with: None
@@ -241,7 +239,6 @@
     en: does not count itself among the N of level ALL
     es: no se cuenta entre los N del nivel ALL
   must: [levels]
-  may: [repair]
   edits:
     - replace: '"ALL": len(peers) + 1'
       with: '"ALL": len(peers)'

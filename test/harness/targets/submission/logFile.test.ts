@@ -22,7 +22,12 @@ function readerOf(files: Record<string, string>, reads = 'leader', env = {}) {
   )!;
   const write = { method: 'POST', path: '/escribir', body: { x: 1 } } as const;
   logReads.onRequest(nodeId(1), write)({ kind: 'answer', status: 200, body: {} });
-  return (node: number, status: number, key = 'x', marks: Pick<WireRequest, 'isOfOwnCopy'> = {}): unknown => {
+  return (
+    node: number,
+    status: number,
+    key = 'x',
+    marks: Pick<WireRequest, 'isOfOwnCopy' | 'isOfLog'> = {},
+  ): unknown => {
     const given = { kind: 'answer', status, body: {} } as const;
     const outcome = logReads.onRequest(nodeId(node), { method: 'GET', path: `/leer/${key}`, ...marks })(
       given,
@@ -56,6 +61,13 @@ describe("a storage node's log", () => {
       readerOf(files)(node, 404, 'x', { isOfOwnCopy: true });
     assert.deepEqual([own(logs, 2), own(logs, 3)], [1, 403]);
     assert.equal(own({ ...logs, 'log_n2.txt': '{"entry":{"x":1}}\n' }, 2), 403);
+  });
+
+  it('shows what a follower has logged before its read route does, but only to a read that asks for it', () => {
+    const read = readerOf(logs, 'any');
+    assert.deepEqual([read(1, 200), read(2, 404)], ['unchanged', 'unchanged']);
+    const isOfLog = true;
+    assert.deepEqual([read(2, 404, 'x', { isOfLog }), read(3, 404, 'x', { isOfLog })], [1, 'unchanged']);
   });
 
   it('does not hide that a read route has lost a key', () => {
