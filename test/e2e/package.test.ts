@@ -19,6 +19,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
+import { unpack } from '../../harness/grading/submissions/unpack.ts';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
 import { itLong } from '../depth.ts';
 import { missingFor } from '../harness/guests/native/running.ts';
@@ -156,6 +157,17 @@ describe('the installed package', () => {
     assert.match(errorOf('sim', 'test/submissions/quorum-python'), /not in the students' package/);
     errorOf('grade', 'init', '--rubric', 'g-counter');
     assert(existsSync(join(home, 'handout/node.py')));
+  });
+
+  itLong("puts the students' package into a Gradescope autograder", async () => {
+    assert.equal(ordeal('grade', 'export', 'gradescope', '--rubric', 'g-counter').code, 0);
+    const unpacked = join(project, 'autograder');
+    await unpack(join(project, 'autograder.zip'), unpacked);
+    const paths = execFileSync('tar', ['-tf', join(unpacked, 'ordeal.tgz')], { encoding: 'utf8' });
+    assert.match(paths, /units\/g-counter\/starter\/node\.py/);
+    assert.doesNotMatch(paths, /solution|mistakes\.yaml/);
+    const beside = readdirSync(unpacked, { recursive: true, encoding: 'utf8' });
+    assert.doesNotMatch(beside.join('\n'), /solution|mistakes\.yaml/);
   });
 
   it('writes the same playground as the sources', () => {

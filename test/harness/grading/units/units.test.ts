@@ -4,7 +4,12 @@ import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { textIn, type Rubric, type SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { compareLosses } from '../../../../harness/grading/calibration/misattributions.ts';
-import { unitPrograms, type UnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
+import { replace } from '../../../../harness/grading/catalogue/edits.ts';
+import {
+  unitPrograms,
+  unitSources,
+  type UnitProgram,
+} from '../../../../harness/grading/catalogue/unitPrograms.ts';
 import { writeHandout } from '../../../../harness/grading/handout/writeHandout.ts';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
@@ -35,6 +40,30 @@ function usePythonFor(unit: string, context: Mocha.Context): void {
   const python = pythonWith(...modules)!;
   if (isAbsolute(python)) process.env['PATH'] = dirname(python) + delimiter + process.env['PATH'];
 }
+
+describe('a storage node whose followers show a write only after the next heartbeat', () => {
+  itLong('keeps its full marks', async function () {
+    needs(this, missingPython());
+    this.timeout(600_000);
+    const route = `shown = []
+
+
+@web.route("GET", "/leer")
+def leer(request):
+    values = [entry[request.key] for entry in (log if ES_LIDER else shown) if request.key in entry]
+    return (200, {"valor": values[-1]}) if values else (404, {})
+
+
+@web.route("GET", "/heartbeat")
+def heartbeat(request):
+    shown[:] = log
+`;
+    const edit = replace('@web.route("GET", "/heartbeat")\ndef heartbeat(request):\n', route);
+    const sources = edit(unitSources(builtInUnitFolder('storage-node'), 'solution'));
+    const { score, items } = await gradeInHandout('storage-node', { name: 'shows-late', sources });
+    assert.equal(score, 100, items.map(({ why = '' }) => textIn(why, 'en')).join('\n'));
+  });
+});
 
 for (const unit of unitNames)
   describe(`the unit ${unit}`, () => {
