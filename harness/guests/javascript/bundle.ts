@@ -4,7 +4,6 @@ import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
-import * as esbuild from 'esbuild';
 import type { BuildFailure, Loader, Metafile, Plugin, PluginBuild } from 'esbuild';
 import type { ProgramError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
@@ -51,6 +50,8 @@ export async function bundle(
   { isLibrary = false, isProbed = !isLibrary }: BundleOptions = {},
 ): Promise<Bundle> {
   await loadRealHandle();
+  // An installation may lack this optional package, which programs in other languages do not need.
+  const esbuild = await import('esbuild');
   const folder = dirname(entry);
   const rejected: string[] = [];
   const built = esbuild.build({
