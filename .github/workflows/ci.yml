@@ -26,7 +26,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: .ci/run
       - name: Run the tests that need root
-        run: sudo env "PATH=$PATH" CI=true npm test -- .root.
+        run: sudo env "PATH=$PATH" CI=true ORDEAL_LONG=yes npm test -- .root.
 
   macos:
     runs-on: macos-15

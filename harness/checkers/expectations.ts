@@ -47,6 +47,8 @@ export interface Expected {
 
 export interface Responded {
   readonly node: string;
+  /** Default: POST. */
+  readonly method?: 'GET' | 'POST';
   readonly path: string;
   /** Null without a response. */
   readonly status: number | null;
@@ -167,13 +169,13 @@ function anomalyOf(operation: Operation, kind: AnomalyKind, end: Phrase, since: 
 
 function wrongStatusIn({ process, f, value }: Op): readonly Anomaly[] {
   if (process !== 'nemesis' || f !== respondedName) return [];
-  const { node, path, status, expected, since } = fieldsOf(value);
+  const { node, method, path, status, expected, since } = fieldsOf(value);
   if (typeof node !== 'string' || typeof path !== 'string' || typeof since !== 'string') return [];
   const hasResponse = typeof status === 'number';
   const isSuccess = hasResponse && status < 300;
   if (expected === 'error' ? !isSuccess : status === expected) return [];
   const explanation = message('although', {
-    operation: message('post-at', { path, node }),
+    operation: message(method === 'GET' ? 'get-at' : 'post-at', { path, node }),
     end: hasResponse ? message('got-status', { status }) : message('got-no-response'),
     since: storedPhrase(since),
   });

@@ -7,13 +7,17 @@ import { waitUntil, type Waits } from '../run/waits.ts';
 import type { Call } from './directedTest.ts';
 
 export function* playCall(call: Call, node: NodeId, { port, requests, clients }: DirectedRun): Waits {
-  const { post: path, body, status: expected, since, timeoutMs } = call;
+  const { call: path, body, status: expected, since, timeoutMs } = call;
   const outcomes: WireOutcome[] = [];
-  const request = { method: 'POST', path, body } as const;
+  const method = body === undefined ? 'GET' : 'POST';
+  const request = { method, path, ...(body !== undefined && { body }) } as const;
   const onOutcome = (outcome: WireOutcome): void => void outcomes.push(outcome);
   requests.request({ purpose: `call ${node}`, node, request, timeoutMs, onOutcome }, port.nowNs);
   yield* waitUntil(port, () => outcomes.length > 0, port.inMs(2 * timeoutMs));
   const [outcome] = outcomes;
   const status = outcome?.kind === 'answer' ? outcome.status : null;
-  clients.recordNemesis(respondedEvent({ node, path, status, expected, since: since.text }), port.nowNs);
+  clients.recordNemesis(
+    respondedEvent({ node, method, path, status, expected, since: since.text }),
+    port.nowNs,
+  );
 }

@@ -163,8 +163,9 @@ export type Expectation = 'done' | 'answer' | 'eventually' | 'repair' | 'result'
 /** A request that is no operation of the workload. Only the status of its response is checked. */
 export interface Call {
   /** The path. */
-  readonly post: string;
-  readonly body: Json;
+  readonly call: string;
+  /** With a body the request is a POST, and otherwise a GET. */
+  readonly body?: Json;
   readonly at: number;
   /** With `error`, anything but a success will do. */
   readonly status: number | 'error';

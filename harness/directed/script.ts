@@ -238,7 +238,7 @@ export class Script {
     const { patience, leadership, hasFixedLeader } = this.options;
     this.changedNs ??= port.nowNs;
     if ('ask' in step) this.startOperation(step);
-    else if ('post' in step) this.call = playCall(step, this.entranceOf(step.at), this.run);
+    else if ('call' in step) this.call = playCall(step, this.entranceOf(step.at), this.run);
     else if ('repeat' in step) this.repeat(step);
     else if ('start' in step || 'stop' in step) this.changeFault(step);
     else if ('sweep' in step)

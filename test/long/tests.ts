@@ -46,8 +46,9 @@ const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
 /** The test files that do more in the long run. */
 export const deeperUnits: readonly Unit[] = allTestFiles()
   .filter((file) => deeper.has(file) && !file.startsWith('test/long/'))
+  // As in `npm test`. GitHub runs these files in depth for every commit, with sudo.
+  .filter((file) => !file.includes(rootMark) || process.getuid?.() === 0)
   .map((file) => {
     const unit = mochaUnit(`in depth: ${file}`, file, { ORDEAL_LONG: 'yes' });
-    const lacking = (): string[] => (file.includes(rootMark) && process.getuid?.() !== 0 ? ['root'] : []);
-    return { ...unit, seconds: slowFiles[file] ?? unit.seconds, lacking };
+    return { ...unit, seconds: slowFiles[file] ?? unit.seconds };
   });

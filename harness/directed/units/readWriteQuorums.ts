@@ -227,6 +227,15 @@ const tests: readonly DirectedTest[] = [
     steps: [
       ...nodes.flatMap((node) => [...readsWhileOutdated(node, unjudged), heal]),
       ...nodes.flatMap((node) => refusedAlone(node, () => [read(node, 'another'), read(node, 'missing')])),
+      // A response without a value counts as a refusal above, whatever its status.
+      isolate(1),
+      {
+        call: '/client_read/another',
+        at: 1,
+        status: 'error',
+        since: refused.since,
+        timeoutMs: 5000 + marginMs,
+      },
     ],
   },
   {

@@ -2,6 +2,7 @@
  * The tests of the unit `storage-node`: a fixed leader, and two followers that show their own copies. Each test needs only
  * its own requirement, so a step that another requirement could spoil is conditional.
  */
+import type { Json } from '../../base/json.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { Call, DirectedTest, OperationStep, Step } from '../directedTest.ts';
 import { heal, isolate, rejoin } from '../tests/raftSteps.ts';
@@ -62,12 +63,12 @@ const servedDuring = (fault: Step, value: number): readonly Step[] => [
 ];
 
 const writeStatus = (at: number, status: number, since: Call['since']): Call => ({
-  ...{ post: '/escribir', body: { probe: status }, at, status, since, timeoutMs: responseMs },
+  ...{ call: '/escribir', body: { probe: status }, at, status, since, timeoutMs: responseMs },
 });
 
 /** A program chooses the body of this request, and may reject any other with any status. */
-const replicateAtLeader = (body: Call['body']): Call => ({
-  ...{ post: '/replicar', body, at: 1, status: 'error', since: message('is-leader'), timeoutMs: responseMs },
+const replicateAtLeader = (body: Json): Call => ({
+  ...{ call: '/replicar', body, at: 1, status: 'error', since: message('is-leader'), timeoutMs: responseMs },
 });
 
 /** More writes than a leader can send in time, at one for each heartbeat. */

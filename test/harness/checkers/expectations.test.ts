@@ -101,6 +101,14 @@ describe('the expectations checker', () => {
     );
   });
 
+  it('names the method of such a request', () => {
+    const responded = { node: 'n1', path: '/k', status: 200, expected: 'error', since: 'alone' } as const;
+    const event = respondedEvent({ ...responded, method: 'GET' });
+    const history = History.of([{ index: 0, timeNs: 0, process: 'nemesis', type: 'info', ...event }]);
+    const [anomaly] = expectations.check(history, nodeBudget(1000)).anomalies;
+    assert.match(anomaly.explanation, /^GET \/k at n1/);
+  });
+
   it('returns unknown if an operation that the test depends on fails', () => {
     assert.equal(verdictOf({ type: 'ok' }, 'done').valid, true);
     assert.equal(verdictOf({ type: 'fail', error: '503' }, 'done').valid, 'unknown');

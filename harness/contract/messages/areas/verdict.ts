@@ -324,6 +324,10 @@ export const verdictMessages = {
     en: ({ clock, other }) => `returned the clock ${clock}, which is not later than another write's ${other}`,
     es: ({ clock, other }) => `devolvió el reloj ${clock}, que no es posterior al ${other} de otra escritura`,
   }),
+  'get-at': entry<Texts<'path' | 'node'>>({
+    en: ({ path, node }) => `GET ${path} at ${node}`,
+    es: ({ path, node }) => `GET ${path} en ${node}`,
+  }),
   'post-at': entry<Texts<'path' | 'node'>>({
     en: ({ path, node }) => `POST ${path} at ${node}`,
     es: ({ path, node }) => `POST ${path} en ${node}`,

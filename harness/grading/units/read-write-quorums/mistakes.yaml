@@ -97,6 +97,15 @@
     - replace: 'if len(copies) < others:'
       with: 'if False:'
 
+- name: refuses-with-200
+  description:
+    en: responds to a read without a quorum with an error, but with status 200
+    es: responde con un error a una lectura sin quórum, pero con el estado 200
+  must: [reads]
+  edits:
+    - replace: "len(copies) < others:\n        return 503"
+      with: "len(copies) < others:\n        return 200"
+
 - name: missing-without-quorum
   description:
     en: says that a key is missing without having asked a quorum
