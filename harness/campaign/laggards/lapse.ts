@@ -15,23 +15,35 @@ export interface Lapse extends Pick<Round, 'pick' | 'group' | 'absence' | 'resta
   readonly backlog: number;
 }
 
-/** The second and third let a node lead that has only just caught up. */
-const lapsesPerSeed = 3;
 /** Few systems are tested with longer intervals between snapshots, and every write costs time. */
-const backlogs = [16, 64];
+const backlogs = { short: 16, long: 64 };
 /** A long tail reaches beyond the backlog, and beyond the few other entries of the group, so it covers any snapshot's index. */
 const tailMargin = 16;
 
-/** `faults` are those that may be injected. */
+/**
+ * A slow program gets few of these seeds, so each starts with the longest tail and backlog. The other two lapses vary, and let a
+ * node lead that has only just caught up. `faults` are those that may be injected.
+ */
 export function randomLapses(prng: Prng, faults: readonly string[]): readonly Lapse[] {
-  return Array.from({ length: lapsesPerSeed }, () => {
-    const backlog = prng.pick(backlogs);
-    const round = limitedTo(faults, {
-      pick: prng.int(0, 1e6),
-      group: pickWeighted(prng, { others: 5, majority: 1 }),
-      absence: pickWeighted(prng, { drop: 6, hold: 2, kill: 1 }),
-      restarts: prng.chance(0.2),
-    });
-    return { ...round, tail: prng.chance(0.8) ? backlog + tailMargin : prng.pick([0, 4]), backlog };
-  });
+  const first: Lapse = {
+    pick: prng.int(0, 1e6),
+    group: 'others',
+    // Held messages would bring the node up to date without a snapshot.
+    absence: 'drop',
+    tail: backlogs.long + tailMargin,
+    backlog: backlogs.long,
+  };
+  return [first, randomLapse(prng), randomLapse(prng)].map((lapse) => limitedTo(faults, lapse));
+}
+
+function randomLapse(prng: Prng): Lapse {
+  const backlog = prng.chance(0.25) ? backlogs.long : backlogs.short;
+  return {
+    pick: prng.int(0, 1e6),
+    group: pickWeighted(prng, { others: 3, majority: 1 }),
+    absence: pickWeighted(prng, { drop: 2, hold: 1, kill: 1 }),
+    restarts: prng.chance(0.3),
+    tail: prng.pick([0, 4, backlog + tailMargin]),
+    backlog,
+  };
 }
