@@ -2,6 +2,7 @@
 import { distinct, joined, phraseOf, withCoded } from '../contract/messages/index.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
+import type { Runner } from '../run/runner.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { Unsupported } from '../guests/machine.ts';
 import { ProgramSimulator } from '../guests/simulateProgram.ts';
@@ -16,6 +17,7 @@ import { runnerOf } from '../engine/planned.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram, rethrowUnsupported } from './programCampaign.ts';
 import type { SimSubject } from './serve.ts';
+import { noteTaker } from './slowSeeds.ts';
 
 export interface ProgramSubject extends SimSubject {
   /** Simulates any kind of run, such as a benchmark's load. */
@@ -62,9 +64,18 @@ export async function programSubject(
     options,
     simulateRun: simulate,
     refuse: (feature) => rethrowUnsupported(new Unsupported(feature), options),
-    simulate: (each, trace) =>
-      simulate(each, { ...runSetupOf(each, runnerOf(each, { sampling: 'reported' })), trace }),
+    async simulate(each, trace, onNote) {
+      const run = runnerOf(each, { sampling: 'reported' });
+      const onStep = onNote && noteTaker(each.config.seed, run, onNote);
+      return withEveryFailure(await simulate(each, { ...runSetupOf(each, run), trace, onStep }), run);
+    },
   };
+}
+
+function withEveryFailure(simulated: Simulated, { stall, states }: Runner): Simulated {
+  const isChecked = simulated.failure !== null && simulated.sampled !== undefined;
+  const brokenInvariants = isChecked ? states?.brokenInvariants() : undefined;
+  return { ...simulated, ...(stall && { stall }), ...(brokenInvariants && { brokenInvariants }) };
 }
 
 function withBuild(program: VirtualProgram, folder: string | undefined): VirtualProgram {

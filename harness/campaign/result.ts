@@ -7,6 +7,7 @@ import type { Validity } from '../contract/verdict.ts';
 import { Tally, validityOf, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
+import { kindsOf, type FailureKind } from './kinds.ts';
 
 export interface SeedRange {
   readonly first: number;
@@ -86,6 +87,8 @@ export interface SimResult extends Omit<Summary, 'failures'> {
   readonly valid: Validity;
   /** In seed order. */
   readonly failures: readonly SimFailure[];
+  /** The same failures by kind. Absent if there is none. */
+  readonly kinds?: readonly FailureKind[];
   readonly seedsPerMinute: number;
   /** The command that reproduces the first seed without a verdict. */
   readonly unknownRepro?: string;
@@ -105,6 +108,7 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
       repro: simReproLine(options, { seed, profile }),
     }),
   );
+  const kinds = kindsOf(summary.failures, ({ seed, profile }) => simReproLine(options, { seed, profile }));
   const unknownRepro = summary.firstUnknown
     ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
     : undefined;
@@ -112,6 +116,7 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
     valid: validityOf(summary),
     ...summary,
     failures,
+    ...(kinds.length > 0 && { kinds }),
     seedsPerMinute,
     ...(unknownRepro !== undefined && { unknownRepro }),
   };
@@ -127,6 +132,12 @@ export function perMinute(seeds: number, sinceMs: number): number {
   return Math.round((seeds / (performance.now() - sinceMs)) * 60_000);
 }
 
+/** The same result, all of whose failures this command reproduces. */
+export function withRepro(result: SimResult, repro: string): SimResult {
+  const kinds = result.kinds?.map((kind) => ({ ...kind, repro }));
+  return { ...result, failures: result.failures.map((one) => ({ ...one, repro })), ...(kinds && { kinds }) };
+}
+
 /** `spell` adapts a command to how the user started Ordeal. */
 export function withSpelling(result: SimResult, spell: (command: string) => string): SimResult {
   const failures = result.failures.map(({ shrunk, unshrunk, ...failure }) => ({
@@ -135,5 +146,6 @@ export function withSpelling(result: SimResult, spell: (command: string) => stri
     ...(shrunk && { shrunk: { ...shrunk, repro: spell(shrunk.repro) } }),
     ...(unshrunk && { unshrunk: { ...unshrunk, repro: spell(unshrunk.repro) } }),
   }));
-  return { ...result, failures };
+  const kinds = result.kinds?.map((kind) => ({ ...kind, repro: spell(kind.repro) }));
+  return { ...result, failures, ...(kinds && { kinds }) };
 }

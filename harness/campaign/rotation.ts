@@ -28,8 +28,8 @@ const timingFlags = [
 const conflictsPerOtherSeed = 2;
 
 /**
- * Which turns of rounds go to `laggards`. Its seed costs as much as three of rounds in a reference model, and one and a half in a
- * program. With more turns, the other bugs would take over a fifth longer to find.
+ * Which turns of rounds go to `laggards`. A program's seed of it costs one and a half of rounds, so a third turn would make other
+ * bugs take over a fifth longer to find. A reference model gets so many seeds that one is enough.
  */
 const laggardsTurns = { model: [4], program: [4, 13] };
 

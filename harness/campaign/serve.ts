@@ -1,5 +1,5 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
-import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { message } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -19,29 +19,27 @@ import { shrink, shrinkHurried, type Attempt, type ShrinkBudget } from './trials
 import { signatureOf } from './trials/signature.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import { Trace } from '../simulator/trace.ts';
-import { isScripted, planTrial, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
-import { prepareCampaign, simulatePlan, trialOf, type Trial } from './trials/trial.ts';
+import { hurried, isScripted, profileOf, type Campaign, type TrialPlan } from './trials/trialPlan.ts';
+import { prepareCampaign, simulatePlan, trialOf, type StallShape, type Trial } from './trials/trial.ts';
 import { resultsOf } from '../engine/results.ts';
-import { serveTasks } from '../engine/workerPool.ts';
+import { sendNote, serveTasks } from '../engine/workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
 import { hasFallback } from './fallback.ts';
+import { runSeed } from './runSeed.ts';
+import type { SimSubject } from './subject.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
 
-/** A reference model or a user's program, ready to run. */
-export interface SimSubject<Model extends System = System> {
-  readonly campaign: Campaign<Model>;
-  /** With their defaults. */
-  readonly options: CampaignOptions;
-  simulate(plan: TrialPlan<Model>, trace?: Trace): Simulated | Promise<Simulated>;
-  /** For a user's program: ends the campaign, because this cannot be simulated. */
-  refuse?(feature: Phrase): never;
-}
+export type { SimSubject } from './subject.ts';
 
 export type Work =
-  | { readonly kind: 'seeds'; readonly seeds: readonly number[] }
+  | {
+      readonly kind: 'seeds';
+      readonly seeds: readonly number[];
+      readonly provenStalls?: readonly StallShape[];
+    }
   | { readonly kind: 'shrink'; readonly seed: number }
   | { readonly kind: 'record'; readonly seed: number }
   | { readonly kind: 'replay'; readonly scenario: Scenario };
@@ -118,30 +116,15 @@ async function performWork(subject: SimSubject, task: Task): Promise<readonly Tr
     return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
   if (task.kind === 'replay') return record(subject, task.scenario);
   if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
+  const noting = { ...subject, simulate: (plan: TrialPlan) => subject.simulate(plan, undefined, sendNote) };
   const trials: Trial[] = [];
   for (const seed of task.seeds)
     trials.push(
-      await runSeed(subject, seed).catch((error: unknown) =>
+      await runSeed(noting, seed, task.provenStalls).catch((error: unknown) =>
         rethrowWithRepro(error, subject, task.options, seed),
       ),
     );
   return trials;
-}
-
-async function runSeed(subject: SimSubject, seed: number): Promise<Trial> {
-  const { campaign } = subject;
-  const plan = planTrial(campaign, seed);
-  const { statements, ...simulated } = await subject.simulate(plan);
-  const trial = { ...trialOf(plan, simulated), ...(statements && { statements }) };
-  // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
-  if (trial.kind === null || campaign.target.isSimulatable) return trial;
-  if ((await subject.simulate(plan)).hash === trial.hash) return trial;
-  if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed }));
-  const explanation = message('nondeterminism', {
-    kind: trial.kind,
-    explanation: phraseOf(trial, trial.explanation),
-  });
-  return withCoded({ ...trial, kind: 'nondeterminism', explanation });
 }
 
 function rethrowWithRepro(
@@ -180,7 +163,7 @@ export async function shrinkRun<Model extends System>(
   const wanted = signatureOf(trial, original.history, ownCheckers);
   const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
     const planned = planScenario(campaign, scenario);
-    const candidate = { ...planned, stalls: planned.stalls && { ...planned.stalls, isHurried } };
+    const candidate = isHurried ? hurried(planned) : planned;
     const simulated = await unlessRefused(subject, candidate);
     if (simulated === undefined)
       return { hasFailed: false, history: [], steps: costOf(subject, original, scenario) };

@@ -8,6 +8,7 @@ import type { Trial } from './trials/trial.ts';
 import { Tally } from './trials/tally.ts';
 import { refusalCaveatOf, withCaveat } from './fallback.ts';
 import { simResultOf, type SeedRange, type SimResult, type SimShard } from './result.ts';
+import { ProvenStalls } from './stallSearch.ts';
 
 type ShardResult = Required<Pick<SimResult, 'shard' | 'seedsPerMinute'>> & Coded;
 
@@ -62,7 +63,9 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
     throw new UsageError(`shards are missing: ${missing.map((number) => `${number}/${of}`).join(', ')}`);
   if (shards.length > of) throw new UsageError('a shard is given twice');
   const tally = new Tally();
-  for (const trial of shards.flatMap(({ trials }) => trials)) tally.add(trial);
+  const stalls = new ProvenStalls();
+  const trials = shards.flatMap((shard) => shard.trials).sort((one, other) => one.seed - other.seed);
+  for (const trial of trials) tally.add(stalls.settle(trial));
   if (tally.seeds < first.seeds.count)
     throw new UsageError(
       `${first.seeds.count - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,

@@ -10,6 +10,9 @@ import { profileOf } from './trials/trialPlan.ts';
 import { selectsProgram, simDefaults, type CampaignOptions } from './campaign.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
+import { SlowSeeds } from './slowSeeds.ts';
+import { ProvenStalls } from './stallSearch.ts';
+import { FailureLimit } from './failureLimit.ts';
 import { hasFallback, withCaveat } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
 import { replayScenario, type ReplayOptions } from './replay/replay.ts';
@@ -30,6 +33,8 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   /** End the campaign at its first failure. */
   readonly stopsAtFailure?: boolean;
   readonly onProgress?: (progress: SimProgress) => void;
+  /** Called about once a second for each seed that takes longer, with what it is doing. */
+  readonly onSlowSeed?: (status: Phrase) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
 }
 
@@ -57,9 +62,6 @@ export const simBounds = {
 
 /** The upper bound of `timeLimit` and `faultInterval`. */
 export const simSecondsMax = 3600;
-
-/** As many as the summary shows. Unless `seeds` is given, the campaign of a slow program stops there. */
-const enoughFailures = 5;
 
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
@@ -100,18 +102,32 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     });
   report();
   const enough = new AbortController();
-  const failuresMax = failuresMaxOf(options, flags);
-  const add = (trial: Trial): void => {
+  const limit = failureLimitOf(options, flags);
+  const stalls = new ProvenStalls();
+  const slow = new SlowSeeds(options.onSlowSeed);
+  const add = (given: Trial): void => {
     if (enough.signal.aborted) return;
+    const trial = stalls.settle(given);
     tally.add(trial);
     if (shard !== undefined) addToShard(trials, trial);
     report();
-    if (tally.failureCount === failuresMax && tally.seeds < range.count) enough.abort();
+    if (limit?.isReachedWith(trial) === true && tally.seeds < range.count) enough.abort();
   };
-  const onTrial = failuresMax < Infinity || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
+  const inTurn = limit !== undefined || selectsProgram(flags) ? inSeedOrder(range.first, add) : add;
+  const onTrial = (trial: Trial): void => {
+    slow.onEnded(trial.seed);
+    inTurn(trial);
+  };
+  // A reference model's stall is cheap, and the first has to be proved anyway.
+  const mayStallTwice = all.count > 1 && options.stopsAtFailure !== true;
+  const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
   const notes: Phrase[] = [];
   try {
-    await workers.runSeeds(range, jobs, onTrial, enough.signal);
+    await workers.runSeeds(range, jobs, onTrial, {
+      enough: enough.signal,
+      provenStalls,
+      onNote: slow.onNote,
+    });
     if (shard === undefined) notes.push(...(await addFailoverSeed(workers, range, tally)));
   } catch (error) {
     // The native guest might miss a failure that has already been found.
@@ -120,8 +136,8 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
       message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
     );
   }
-  if (enough.signal.aborted && !options.stopsAtFailure)
-    notes.push(message('enough-failures', { failures: enoughFailures, seeds: all.count }));
+  if (enough.signal.aborted && !options.stopsAtFailure) notes.push(limit!.note(all.count));
+  if (options.signal?.aborted) notes.push(...slow.interruptions());
   const summary = tally.summary();
   const caveats = [...summary.caveats, ...notes];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
@@ -144,9 +160,13 @@ async function addFailoverSeed(workers: Workers, range: SeedRange, tally: Tally)
   return [message('failover-seed-added', { seed })];
 }
 
-function failuresMaxOf({ stopsAtFailure, seeds, shard }: SimOptions, { isSlow }: CampaignOptions): number {
-  if (stopsAtFailure) return 1;
-  return isSlow === true && seeds === undefined && shard === undefined ? enoughFailures : Infinity;
+/** Undefined if every seed runs. */
+function failureLimitOf(
+  { stopsAtFailure, seeds, shard }: SimOptions,
+  { isSlow }: CampaignOptions,
+): FailureLimit | undefined {
+  if (stopsAtFailure) return new FailureLimit({ plain: 1, all: 1 });
+  return isSlow === true && seeds === undefined && shard === undefined ? new FailureLimit() : undefined;
 }
 
 /** Holds back a trial until those of all earlier seeds have come, so that where a campaign stops does not depend on `jobs`. */

@@ -10,7 +10,7 @@ import { describeTarget } from '../contract/target.ts';
 import { HarnessError } from '../contract/exit.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
 import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
-import type { Trial } from './trials/trial.ts';
+import type { StallShape, Trial } from './trials/trial.ts';
 import {
   runInPool,
   runTasks,
@@ -24,6 +24,8 @@ import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOpt
 import { withFallback } from './fallback.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
+import type { SeedNote } from './slowSeeds.ts';
+import type { OnNote } from '../engine/poolWorker.ts';
 import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { simRuntime } from '../simulator/abilities.ts';
@@ -50,6 +52,14 @@ interface Subject {
   readonly perform: Perform;
   /** Without it, each call of `runSeeds` starts its own workers. */
   readonly pool?: SeedsPool;
+}
+
+interface SeedsControl {
+  /** Ends only these seeds, not the campaign. */
+  readonly enough?: AbortSignal;
+  /** If set, seeds give up early on a stall (stallSearch.ts). It may grow while they run. */
+  readonly provenStalls?: ReadonlySet<StallShape> | undefined;
+  readonly onNote?: (note: SeedNote) => void;
 }
 
 /** The program looped or allocated without end, so nothing of its run was recorded. */
@@ -157,12 +167,12 @@ export class Workers {
     return describeTarget(planTrial(this.campaign, 0).config).name;
   }
 
-  /** Runs the seeds of the campaign, or of one test. Aborting `enough` ends only these seeds, not the campaign. */
+  /** Runs the seeds of the campaign, or of one test. */
   async runSeeds(
     range: SeedRange,
     jobs: number,
     onTrial: (trial: Trial) => void,
-    enough?: AbortSignal,
+    { enough, provenStalls, onNote }: SeedsControl = {},
   ): Promise<void> {
     const { campaign, options, folder, pool } = this.subject;
     const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
@@ -170,7 +180,8 @@ export class Workers {
     const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
     const work: PoolWork<SeedsTask, readonly Trial[]> = {
       ...this.poolFor(range.count, jobs),
-      tasks: batchesOf(options, folder, range, size),
+      tasks: batchesOf({ options, folder }, range, size, provenStalls),
+      onNote: onNote as OnNote | undefined,
       signal,
       onResult: (trials) => trials.forEach((trial) => onTrial(trial)),
       resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
@@ -256,13 +267,13 @@ export async function openCampaign(
 }
 
 function* batchesOf(
-  options: CampaignOptions,
-  folder: string | undefined,
+  program: Pick<Task, 'options' | 'folder'>,
   { first, count }: SeedRange,
   size: number,
+  provenStalls: SeedsControl['provenStalls'],
 ): Generator<SeedsTask> {
   for (let done = 0; done < count; done += size) {
     const seeds = Array.from({ length: Math.min(size, count - done) }, (_, at) => first + done + at);
-    yield { kind: 'seeds', options, folder, seeds };
+    yield { kind: 'seeds', ...program, seeds, ...(provenStalls && { provenStalls: [...provenStalls] }) };
   }
 }

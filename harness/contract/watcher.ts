@@ -19,12 +19,18 @@ export interface NodeView {
   readonly describe: () => string;
 }
 
+/** What a run needs of its cluster before it goes on. */
+export type Wait =
+  | { readonly what: 'write'; readonly group: readonly NodeId[] }
+  | { readonly what: 'catch-up'; readonly node: NodeId };
+
 /** These events are too frequent to be reports. Each method returns true if the run now wants a `wake` report. */
 export interface Watcher {
   /** Whether it wants to hear of messages. */
   readonly isWatching: boolean;
   /** It has long been waiting for progress, so the state need not be sampled after each message. */
   readonly isOverdue: boolean;
+  readonly waitsFor?: Wait | undefined;
   /** Called only if the network tells the kinds of messages apart. */
   onSend(from: NodeId, to: NodeId, kind: string): boolean;
   onArrival(from: NodeId, to: NodeId, text: () => string): boolean;

@@ -22,18 +22,21 @@ export type Response<Result> =
   | { readonly result: Result }
   | { readonly error: SerializedError; readonly stderr?: string };
 
+/** Receives what a worker says in the middle of a task. */
+export type OnNote = (note: unknown) => void;
+
 const resetTimeoutMs = 30_000;
 
 /** These simulate users' programs. */
 const programsWithGuests = ['programMain.cjs', 'gradeSimMain.cjs'];
 
-export function startWorker<Task, Result>(program: string): PoolWorker<Task, Result> {
+export function startWorker<Task, Result>(program: string, onNote?: OnNote): PoolWorker<Task, Result> {
   const child = fork(program, [String(process.pid)], {
     execArgv: nodeArguments(program),
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
-  const send = connectTo(child);
+  const send = connectTo(child, onNote);
   const kill = (): void => void child.kill('SIGKILL');
   const reset = async (): Promise<boolean> => {
     const timer = setTimeout(kill, resetTimeoutMs);
@@ -51,14 +54,19 @@ function nodeArguments(program: string): string[] {
   return [...jobFlags, ...heapFlags, ...starter];
 }
 
-function connectTo(worker: ChildProcess): (request: Request<unknown>) => Promise<Response<unknown>> {
+function connectTo(
+  worker: ChildProcess,
+  onNote?: OnNote,
+): (request: Request<unknown>) => Promise<Response<unknown>> {
   let respond = (_: Response<unknown>): void => undefined;
   let stderr = '';
   /** Set once the worker is gone, which may happen between two requests. */
   let failure: Response<unknown> | undefined;
   const fail = (error: Error): void => respond((failure = { error: serializeError(error), stderr }));
   worker.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
-  worker.on('message', (response: Response<unknown>) => respond(response));
+  worker.on('message', (sent: Response<unknown> | { readonly note: unknown }) =>
+    'note' in sent ? onNote?.(sent.note) : respond(sent),
+  );
   worker.on('error', fail);
   worker.on('close', (code, killedBy) =>
     fail(new HarnessError(`a simulation worker exited with ${killedBy ?? code}\n${stderr}`.trimEnd())),

@@ -35,6 +35,8 @@ export interface RunSetup {
   /** Skips invariants and the hash, which latency measurements do not need. */
   readonly isUnmonitored?: true;
   readonly callLimit?: CallLimit | undefined;
+  /** Gets the time on the run's clock before each event. It must not change the run. */
+  readonly onStep?: ((nowNs: number) => void) | undefined;
 }
 
 /**
@@ -73,6 +75,9 @@ export interface Simulated extends Recorded {
   readonly caveats?: readonly Phrase[];
   /** When its epilogue began, if it failed or was abandoned after that. */
   readonly epilogueFromNs?: number;
+  /** For a user's program, even if `failure` is something else: the stall that ended the run, and each broken invariant. */
+  readonly stall?: InternalFailure;
+  readonly brokenInvariants?: readonly InternalFailure[];
   /** How much virtual time it took. */
   readonly timeNs: number;
 }
@@ -99,12 +104,14 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   private readonly run: Run;
   private readonly limitMs: number;
   private readonly driver: SimDriver;
+  private readonly onStep: RunSetup['onStep'];
   private beforeEpilogue: Simulated | undefined;
 
   constructor(setup: RunSetup, createCluster: (simulation: Simulation) => Cluster) {
     const { run, limitMs, trace, isUnmonitored } = setup;
     this.limitMs = limitMs;
     this.run = run;
+    this.onStep = setup.onStep;
     this.feed =
       run.watcher && new WatcherFeed(run.watcher, this.scheduler, () => this.report({ kind: 'wake' }));
     this.cluster = createCluster(this);
@@ -138,6 +145,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   /** Handles the next event. Throws StuckRun. */
   step(): void {
     const { scheduler, limitMs } = this;
+    this.onStep?.(this.nowNs);
     if (this.run.isInEpilogue === true) this.beforeEpilogue ??= this.recorded();
     if (!scheduler.step()) throw new StuckRun('the run has not finished, but no events are scheduled');
     if (scheduler.count > limitMs * eventsPerMsMax)

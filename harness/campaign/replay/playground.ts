@@ -2,7 +2,7 @@
 import { withCoded } from '../../contract/messages/index.ts';
 import { replayLine, writeRunFolder, type Storage } from '../failureFolder.ts';
 import { diagnosisOf, resultsIn, type FindingOptions } from '../findings.ts';
-import { perMinute, simResultOf, summaryOf, type SimResult } from '../result.ts';
+import { perMinute, simResultOf, summaryOf, withRepro, type SimResult } from '../result.ts';
 import type { RecordedRun } from '../serve.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { Workers } from '../workers.ts';
@@ -21,7 +21,7 @@ export async function replayPlayground(
   const speed = perMinute(summary.seeds, startedMs);
   const { unknownRepro: _, ...result } = simResultOf({ ...summary, gaps }, speed, workers.options);
   if (run !== undefined && options.store !== false) return storeSession(result, run, workers, options);
-  return { ...result, failures: result.failures.map((failure) => ({ ...failure, repro: replayLine(path) })) };
+  return withRepro(result, replayLine(path));
 }
 
 /** The verdict is that of the folder. */
@@ -37,7 +37,7 @@ async function storeSession(
   const diagnosis = valid === false ? diagnosisOf(run, folder, results, storage.describeIn) : undefined;
   const moves = run.scenario.moves?.length ?? 0;
   return {
-    ...result,
+    ...withRepro(result, repro),
     valid,
     gaps,
     failures: result.failures.map((failure) => ({ ...failure, repro, folder })),

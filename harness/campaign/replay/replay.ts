@@ -7,7 +7,7 @@ import type { CampaignOptions } from '../campaign.ts';
 import { originalSchedulePath, readScenario, replayLine, type ScenarioFile } from '../failureFolder.ts';
 import { withCaveat } from '../fallback.ts';
 import { storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
-import { perMinute, simResultOf, summaryOf, type ReplayStage, type SimResult } from '../result.ts';
+import { perMinute, simResultOf, withRepro, summaryOf, type ReplayStage, type SimResult } from '../result.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { Summary } from '../trials/tally.ts';
 import { Workers } from '../workers.ts';
@@ -74,7 +74,7 @@ async function replayFailure(
     store && failing.failed
       ? await storeRun(failing.failed, form, workers, options).catch(warn(message('run-not-stored'), options))
       : undefined;
-  return { ...result, failures: [{ ...result.failures[0]!, repro: replayLine(path), ...stored }] };
+  return withRepro({ ...result, failures: [{ ...result.failures[0]!, ...stored }] }, replayLine(path));
 }
 
 /** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */

@@ -12,7 +12,7 @@ import {
   withCoded,
   type Coded,
 } from '../../contract/messages/index.ts';
-import type { Ledger, Results } from '../../contract/results.ts';
+import type { InternalFailure, Ledger, Results } from '../../contract/results.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
@@ -31,8 +31,27 @@ import { replaySession } from '../session/sessionRun.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
+import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { decidingVerdicts, standingOf } from '../../results/standing.ts';
+
+export type StallShape = 'no-write' | 'left-behind';
+
+/** A seed seemed to stall, and ran again with the full limit (../stallSearch.ts). */
+export interface Suspicion {
+  readonly shape: StallShape;
+  readonly isProven: boolean;
+  /** What the seed counts as if it need not have run again. */
+  readonly unproven: Trial;
+}
+
+/** One kind of failure in a seed. */
+export interface Finding extends Coded {
+  readonly kind: string;
+  readonly explanation: string;
+  /** A checker found it in the history. */
+  readonly isSeenByClients?: true;
+}
 
 /** The outcome of one seed. */
 export interface Trial extends Coded {
@@ -42,6 +61,9 @@ export interface Trial extends Coded {
   readonly kind: string | null;
   /** A sentence or two about the violation; empty if there is none. */
   readonly explanation: string;
+  readonly isSeenByClients?: true;
+  /** Its failures of other kinds, if it has any. */
+  readonly others?: readonly Finding[];
   /** Why there is no verdict; null if there is one. */
   readonly unknown: string | null;
   /** There was nothing to check: some kind of operation never succeeded. */
@@ -49,6 +71,9 @@ export interface Trial extends Coded {
   readonly whyVacuous?: string;
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
+  /** The reason in `unknown` is a stall that was not waited out. */
+  readonly seemsStalled?: true;
+  readonly suspicion?: Suspicion;
   readonly operations: number;
   /** How long it ran after its nodes were ready. Only for the native guest, which can be slower than real time. */
   readonly virtualMs?: number;
@@ -151,18 +176,18 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     explanation: '',
     unknown: null,
     vacuous: false,
-    ...findingOf(results),
+    ...findingOf(results, simulated),
   });
 }
 
 /** The fields that depend on the verdict. */
-function findingOf(results: Results): Partial<Trial> {
+function findingOf(results: Results, simulated: Simulated): Partial<Trial> {
   const reasons = phrasesOf(results, results.reasons);
   switch (standingOf(results)) {
     case 'held':
       return { checked: checkedIn(results) };
     case 'violated':
-      return violationOf(results);
+      return violationOf(results, simulated);
     case 'vacuous':
       return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
     case 'abandoned':
@@ -172,13 +197,29 @@ function findingOf(results: Results): Partial<Trial> {
   }
 }
 
-function violationOf(results: Results): Pick<Trial, 'kind' | 'explanation' | 'coded'> {
-  const { internalFailure: failure } = results;
-  if (failure === undefined) {
-    const [kind, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
-    const [first] = anomalies;
-    return withCoded({ kind, explanation: first === undefined ? '' : phraseOf(first, first.explanation) });
-  }
+/** A failure inside the cluster comes first, as in the verdict. */
+function violationOf(results: Results, { brokenInvariants = [], stall }: Simulated): Partial<Trial> {
+  const { internalFailure } = results;
+  const { valid, reasons } = withoutFailure(results);
+  const isInHistory = internalFailure === undefined || (valid === false && reasons.length > 0);
+  const findings = [
+    ...(internalFailure === undefined ? [] : [internalFinding(internalFailure)]),
+    ...(isInHistory ? [violationIn(results)] : []),
+    ...[...brokenInvariants, ...(stall ? [stall] : [])].map(internalFinding),
+  ];
+  const [first, ...others] = findings.filter((one) => one === findings.find(({ kind }) => kind === one.kind));
+  return { ...first, ...(others.length > 0 && { others }) };
+}
+
+/** Only that of the first checker, since weaker guarantees fail along with it. */
+function violationIn(results: Results): Finding {
+  const [kind, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
+  const [first] = anomalies;
+  const explanation = first === undefined ? '' : phraseOf(first, first.explanation);
+  return withCoded({ kind, explanation, isSeenByClients: true });
+}
+
+function internalFinding(failure: InternalFailure): Finding {
   const text = phraseOf(failure, failure.explanation);
   const explanation = message('at-time', { text, ms: Math.round(failure.timeNs / 1e6) });
   return withCoded({ kind: failure.kind, explanation });

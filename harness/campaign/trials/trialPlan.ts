@@ -168,6 +168,11 @@ export function withLapses<Model extends System>(
   return { ...plan, lapses, scripted: (options) => laggardsRun(lapses, options) };
 }
 
+/** The same plan, which reports a stall early. */
+export function hurried<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
+  return plan.stalls === undefined ? plan : { ...plan, stalls: { ...plan.stalls, isHurried: true } };
+}
+
 /** Whether rounds or lapses drive the run, instead of a schedule. */
 export function isScripted({ script, lapses }: TrialPlan): boolean {
   return (script ?? lapses) !== undefined;

@@ -20,6 +20,8 @@ export type RaftSample = RaftReading & Pick<Shown, 'node' | 'life' | 'askedNs' |
 export interface RaftVerdict {
   /** The earliest violation. */
   readonly failure: InternalFailure | null;
+  /** Every violation, in order of time. */
+  readonly failures: readonly InternalFailure[];
   readonly invariants: readonly string[];
   /** Some logs were checked only in part, because one ended before its commit index. */
   readonly mayBeCompacted: boolean;
@@ -31,8 +33,6 @@ export interface RaftVerdict {
 
 /** What the samples prove under one reading. */
 interface Outcome extends Omit<RaftVerdict, 'failure'> {
-  /** In order of time. */
-  readonly failures: readonly InternalFailure[];
   /** The invariants that are broken if the reading is right, even where no commit index confirms it. */
   readonly broken: ReadonlySet<string>;
 }
@@ -126,5 +126,6 @@ export class RaftCheck {
 
 function verdictOf({ failures, broken: _, ...rest }: Outcome, others: readonly Outcome[]): RaftVerdict {
   const isProven = ({ kind }: InternalFailure): boolean => others.every(({ broken }) => broken.has(kind));
-  return { ...rest, failure: failures.find(isProven) ?? null };
+  const proven = failures.filter(isProven);
+  return { ...rest, failures: proven, failure: proven[0] ?? null };
 }

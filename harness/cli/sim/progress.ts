@@ -10,10 +10,10 @@ import { simWords } from './words.ts';
 export function progressPrinter(
   options: SimOptions,
   language: Language,
-): Pick<SimOptions, 'onProgress' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'> {
+): Pick<SimOptions, 'onProgress' | 'onSlowSeed' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'> {
   const words = simWords[language].progress;
   return {
-    onProgress: seedsPrinter(options, language),
+    ...seedsPrinter(options, language),
     onTestProgress: (done, count) => showStatus(`${done}/${count} ${words.tests}`),
     onShrink: (seed) => showProgress(words.shrinking(seed)),
     onRetry: () => showProgress(words.retrying),
@@ -21,10 +21,29 @@ export function progressPrinter(
   };
 }
 
-function seedsPrinter({ profile, bug }: SimOptions, language: Language): (progress: SimProgress) => void {
+function seedsPrinter(
+  { profile, bug }: SimOptions,
+  language: Language,
+): Pick<SimOptions, 'onProgress' | 'onSlowSeed'> {
   const { progress: words, seed, speed } = simWords[language];
   let printedMs = 0;
-  return ({ model, workload, seeds: { first, count }, isNative, done, failures, elapsedMs }) => {
+  let counts = '';
+  const showIfDue = (line: string): void => {
+    if (performance.now() - printedMs < (canRepaint() ? 100 : 10_000)) return;
+    printedMs = performance.now();
+    showProgress(line);
+  };
+  const onProgress = (progress: SimProgress): void => {
+    const {
+      model,
+      workload,
+      seeds: { first, count },
+      isNative,
+      done,
+      failures,
+      elapsedMs,
+    } = progress;
+    counts = words.done(done, count, failures);
     if (done === 0) {
       const range = count === 1 ? seed(first) : words.range(first, first + count - 1);
       const profiles = profile === undefined ? words.allProfiles : `${words.profile} ${profile}`;
@@ -35,14 +54,14 @@ function seedsPrinter({ profile, bug }: SimOptions, language: Language): (progre
         ...(isNative ? ['--native'] : []),
       ];
       printNote(legible(`${model}, ${workload}: ${details.join(', ')}`));
-      printedMs = 0;
-    } else if (elapsedMs - printedMs >= (canRepaint() ? 100 : 10_000)) {
-      printedMs = elapsedMs;
+      printedMs = performance.now();
+    } else {
       const perMinute = Math.round((done / elapsedMs) * 60_000);
       const leftSeconds = Math.ceil(((count - done) * elapsedMs) / done / 1000);
-      showProgress(`${words.done(done, count, failures)}, ${speed(perMinute)}, ${words.left(leftSeconds)}`);
+      showIfDue(`${counts}, ${speed(perMinute)}, ${words.left(leftSeconds)}`);
     }
   };
+  return { onProgress, onSlowSeed: (status) => showIfDue(`${counts}; ${phraseIn(status, language)}`) };
 }
 
 function showProgress(line: string): void {

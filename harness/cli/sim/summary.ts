@@ -73,14 +73,7 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
     result;
   const details = [
     ...(result.replay ? triedLines(result.replay, language).map((line) => `  ${line}`) : []),
-    ...failures
-      .slice(0, failuresShown)
-      .flatMap((failure) => [
-        `  ${words.seed(failure.seed)} (${failure.profile}): ${failure.kind}`,
-        ...briefLines(failure, result).map((line) => `    ${line}`),
-        `    ${commandIn(failure.repro, language)}`,
-      ]),
-    ...(failures.length > failuresShown ? [`  ${words.campaign.more(failures.length - failuresShown)}`] : []),
+    ...failureLines(result, language).map((line) => `  ${line}`),
     ...whyUnknown(result, language)
       .slice(result.valid === 'unknown' ? 1 : 0)
       .map((why) => `  ${why}`),
@@ -107,6 +100,27 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
   const lines = [...details, ...totals, ...stored, `hash ${hash}`, ''];
   // Explanations quote the program, which may print terminal escapes.
   return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
+}
+
+/** By kind. Every kind shows its first seed, and the kinds share the rest of the room. */
+function failureLines(result: SimResult, language: Language): readonly string[] {
+  const words = simWords[language];
+  const { failures, kinds = [] } = result;
+  const shownEach = Math.max(1, Math.floor(failuresShown / kinds.length));
+  return kinds.flatMap((group) => {
+    const first = { ...group, seed: group.seeds[0]! };
+    const same = failures.filter(({ kind }) => kind === group.kind);
+    const shown = (same[0]?.seed === first.seed ? same : [first, ...same]).slice(0, shownEach);
+    const more = group.seeds.length - shown.length;
+    return [
+      ...shown.flatMap((failure) => [
+        `${words.seed(failure.seed)} (${failure.profile}): ${failure.kind}`,
+        ...briefLines(failure, result).map((line) => `  ${line}`),
+        `  ${commandIn(failure.repro, language)}`,
+      ]),
+      ...(more > 0 ? [words.campaign.more(more)] : []),
+    ];
+  });
 }
 
 /** A stall lists every node, which is done once, for the run that is stored. */

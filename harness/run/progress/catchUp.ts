@@ -82,7 +82,11 @@ function stepOf(run: FinishedRun, script: Waits): Step {
 function* awaitEveryNode(run: FinishedRun, gauge: Gauge): Waits {
   // The pause keeps the first request out of the event with which the run would have ended.
   let lag = yield* gauge(1);
-  while (lag !== undefined) lag = yield* awaitProgress(run, gauge, lag);
+  while (lag !== undefined) {
+    run.progress.watch.waitsFor = { what: 'catch-up', node: lag.node };
+    lag = yield* awaitProgress(run, gauge, lag);
+  }
+  run.progress.watch.waitsFor = undefined;
 }
 
 function* awaitMissedWrite(run: FinishedRun): Waits {
@@ -100,7 +104,8 @@ function* awaitProgress(run: FinishedRun, gauge: Gauge, first: Lag): Waits<Lag |
   const { port, progress, roster } = run;
   const { watch, paceMs } = progress;
   const limitMs = patienceMs(run, first.entries);
-  const endMs = port.elapsedMs() + limitMs;
+  const startMs = port.elapsedMs();
+  const endMs = startMs + limitMs;
   const repeated = new RepeatedMessages(first.node);
   let pauseMs = paceMs;
   for (let writes = 0, round = 1; ; round++) {
@@ -109,10 +114,11 @@ function* awaitProgress(run: FinishedRun, gauge: Gauge, first: Lag): Waits<Lag |
       watch.repeated = undefined;
       return lag;
     }
-    if (port.elapsedMs() >= endMs) {
-      if (lag.isProven && writes >= extraWrites) report(run, lag, limitMs, repeated);
+    if (lag.isProven && writes >= extraWrites && port.elapsedMs() >= startMs + progress.hurried(limitMs)) {
+      report(run, lag, progress.hurried(limitMs), repeated);
       return undefined;
     }
+    if (port.elapsedMs() >= endMs) return undefined;
     watch.isWatching = true;
     watch.repeated = repeated;
     if ((yield* progress.awaitService(roster.nodes, pacesPerWrite * paceMs)) !== undefined) writes++;

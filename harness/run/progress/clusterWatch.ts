@@ -1,6 +1,6 @@
 /** Follows the messages and the nodes' states in a simulated cluster, so that a run can wait for them. */
 import type { NodeId } from '../../base/ids.ts';
-import type { NodeView, Watcher } from '../../contract/watcher.ts';
+import type { NodeView, Wait, Watcher } from '../../contract/watcher.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 import type { RepeatedMessages } from './repeatedMessages.ts';
@@ -14,6 +14,7 @@ export class ClusterWatch implements Watcher {
   showsFollowersCommit = false;
   /** Receives the messages while it is set. */
   repeated: RepeatedMessages | undefined;
+  waitsFor: Wait | undefined;
   readonly traffic = new TrafficLeader();
   readonly views = new Map<NodeId, NodeView>();
   private readonly port: RuntimePort;

@@ -24,7 +24,7 @@ import { RepeatedMessages } from './repeatedMessages.ts';
 export interface StallSearch {
   /** When the healed cluster has to accept a write after the final reads. By default, only a director demands progress. */
   readonly atEnd?: 'if-stuck' | 'always';
-  /** Gives up early. Shrinking uses that for its attempts, and confirms its result without it. */
+  /** Reports a stall early, which then proves nothing. A run that does not stall is the same without it. */
   readonly isHurried?: boolean;
 }
 
@@ -99,7 +99,12 @@ export class ProgressCheck {
     const { config } = this.options;
     const pacedMs = pacesMax * Math.max(this.paceMs, assumedPaceMs.withLeader);
     const leastMs = this.isPaceKnown ? programLimitMinMs : unmeasuredLimitMs;
-    return this.hurried(testsReferenceModel(config) ? pacedMs : Math.max(pacedMs, leastMs));
+    return testsReferenceModel(config) ? pacedMs : Math.max(pacedMs, leastMs);
+  }
+
+  /** The part of a limit after which this run reports a stall. */
+  hurried(limitMs: number): number {
+    return this.options.stalls?.isHurried === true ? Math.ceil(hurriedShare * limitMs) : limitMs;
   }
 
   isDemandedOf(group: readonly NodeId[]): boolean {
@@ -136,7 +141,7 @@ export class ProgressCheck {
    */
   *demand(group: readonly NodeId[], entries = 0): Waits<NodeId | undefined> {
     const { watch } = this;
-    const limitMs = this.limitMs + this.hurried(entries * this.paceMs);
+    const limitMs = this.hurried(this.limitMs + entries * this.paceMs);
     const probes = this.newProbes();
     const repeated = new RepeatedMessages();
     watch.isWatching = true;
@@ -159,10 +164,6 @@ export class ProgressCheck {
     this.stall = { ...this.stallAt(node, lines), isLeftBehind: true };
   }
 
-  private hurried(limitMs: number): number {
-    return this.options.stalls?.isHurried === true ? Math.ceil(hurriedShare * limitMs) : limitMs;
-  }
-
   private newProbes(): Probes {
     const { requests, profile } = this.options;
     const nextAction = (): Action => probeAction(this.options, this.sent++)!;
@@ -174,6 +175,8 @@ export class ProgressCheck {
     const { watch } = this;
     const { port, timings } = this.options;
     const startMs = port.elapsedMs();
+    const outer = watch.waitsFor;
+    watch.waitsFor ??= { what: 'write', group };
     for (let spentMs = 0; probes.servedBy === undefined && spentMs < limitMs;) {
       // The timeouts grow, so that a slow response is heard in the end, and a lost one does not use up the limit.
       const timeoutMs = Math.max(timings.attemptTimeoutMs, this.paceMs, 2 * spentMs);
@@ -184,6 +187,7 @@ export class ProgressCheck {
       yield* watch.until(isDue, this.paceMs / probesPerPace);
       spentMs = port.elapsedMs() - startMs;
     }
+    watch.waitsFor = outer;
   }
 
   private entrancesOf(group: readonly NodeId[]): readonly NodeId[] {

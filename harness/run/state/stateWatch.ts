@@ -7,6 +7,7 @@ import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import { hookCallIn } from '../../contract/memberHooks.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
+import type { InternalFailure } from '../../contract/results.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Command, StateSample, WireOutcome } from '../../contract/runtime.ts';
 import {
@@ -123,6 +124,11 @@ export class StateWatch implements SampledStates {
       // Those of the samples say what they left unchecked, which the nodes' record covers.
       warnings: ofNodes.warnings,
     };
+  }
+
+  /** All that the samples prove, of which `findings` has the earliest. */
+  brokenInvariants(): readonly InternalFailure[] {
+    return this.lives.size === 0 || this.source.raft === undefined ? [] : this.check.verdict().failures;
   }
 
   private ofSamples(): StateFindings {

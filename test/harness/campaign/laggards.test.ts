@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { fieldsOf } from '../../../harness/base/json.ts';
 import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { record, shrinkSeed } from '../../../harness/campaign/serve.ts';
-import { simulate } from '../../../harness/campaign/simulate.ts';
+import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';
 import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
 import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { inEnglish, type Phrase } from '../../../harness/contract/messages/index.ts';
 import { roundEvents } from '../../../harness/contract/round.ts';
 import { schemaProblems } from '../../../harness/contract/schemas/validate.ts';
 import { models } from '../../../nodes/index.ts';
@@ -77,8 +78,9 @@ describe('laggards', () => {
 
   describe('of a Raft with snapshots', () => {
     const out = temporaryFolder();
-    const run = (env: object, seeds: number, shrink = false) =>
+    const run = (env: object, seeds: number, shrink = false, more: SimOptions = {}) =>
       simulate({
+        ...more,
         submission: 'test/harness/campaign/snapshots',
         rules: JSON.stringify({ env }),
         ...{ profile: 'laggards', seed: 1, seeds, jobs: 1, shrink, store: shrink, out: out() },
@@ -92,6 +94,26 @@ describe('laggards', () => {
       const { failures } = await run({ MISTAKE: 'stale-tail-kept', SNAPSHOT: '50' }, 1, true);
       assert.deepEqual([failures[0]?.kind, failures[0]?.shrunk?.rounds], ['stall', 2]);
       assert.match(failures[0]!.explanation, /\d+× n\d → n\d: reject/);
+    });
+
+    itLong('wait out only the first of two such stalls', async () => {
+      const { failures, firstUnknown } = await run({ MISTAKE: 'stale-tail-kept', SNAPSHOT: '50' }, 2);
+      assert.deepEqual([failures.map(({ seed }) => seed), firstUnknown?.seed], [[1], 2]);
+    });
+
+    itLong('write until the log is compacted, if the state shows that', async () => {
+      const { failures } = await run({ MISTAKE: 'stale-tail-kept', SNAPSHOT: '75', SHOWS_LOG: '1' }, 1);
+      assert.equal(failures.length, 1);
+    });
+
+    itLong('say what they were waiting for when they are interrupted', async () => {
+      const stop = new AbortController();
+      const onSlowSeed = (status: Phrase): void => {
+        if (inEnglish(status).includes('to accept a write')) stop.abort();
+      };
+      const env = { MISTAKE: 'stale-tail-kept', SNAPSHOT: '50' };
+      const { caveats } = await run(env, 1, false, { onSlowSeed, signal: stop.signal });
+      assert.match(caveats.join(), /^interrupted in seed 1, at .* to accept a write$/);
     });
   });
 });

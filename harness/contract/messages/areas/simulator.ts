@@ -197,6 +197,45 @@ export const simulatorMessages = {
     es: ({ failures, seeds }) =>
       `se detuvo tras ${failures} fallos; --seeds ${seeds} ejecuta todas las semillas`,
   }),
+  'enough-suspects': entry<Texts<'count' | 'seeds'>>({
+    en: ({ count, seeds }) =>
+      `stopped after ${count} seeds that failed or seemed to stall; --seeds ${seeds} runs every seed`,
+    es: ({ count, seeds }) =>
+      `se detuvo tras ${count} semillas que fallaron o parecieron estancarse; --seeds ${seeds} ejecuta todas las semillas`,
+  }),
+  'seemed-to-stall': entry({
+    en: () => 'it seemed to stall. An earlier seed has proved such a stall, so this one was not waited out',
+    es: () =>
+      'pareció estancarse. Una semilla anterior ya demostró un estancamiento así, de modo que no se esperó hasta el límite',
+  }),
+  'seed-under-way': entry<Texts<'seed' | 'seconds' | 'doing'>>({
+    en: ({ seed, seconds, doing }) => `seed ${seed}, at ${seconds} virtual s: ${doing}`,
+    es: ({ seed, seconds, doing }) => `semilla ${seed}, a los ${seconds} s virtuales: ${doing}`,
+  }),
+  'seed-interrupted': entry<Texts<'status'>>({
+    en: ({ status }) => `interrupted in ${status}`,
+    es: ({ status }) => `se interrumpió la ${status}`,
+  }),
+  'plays-seed': entry({
+    en: () => 'running its operations and faults',
+    es: () => 'ejecutando sus operaciones y fallos',
+  }),
+  'awaits-write': entry<Texts<'group'>>({
+    en: ({ group }) => `waiting for ${group} to accept a write`,
+    es: ({ group }) => `esperando a que ${group} acepte una escritura`,
+  }),
+  'awaits-catch-up': entry<Texts<'node'>>({
+    en: ({ node }) => `waiting for ${node} to catch up`,
+    es: ({ node }) => `esperando a que ${node} se ponga al día`,
+  }),
+  'awaits-recovery': entry({
+    en: () => 'waiting for the cluster to recover',
+    es: () => 'esperando a que el clúster se recupere',
+  }),
+  'awaits-final-reads': entry({
+    en: () => 'waiting for the final reads',
+    es: () => 'esperando las lecturas finales',
+  }),
   'run-not-stored': entry({
     en: () => 'the run was not stored',
     es: () => 'no se guardó la ejecución',

@@ -1,0 +1,40 @@
+/** Says when a campaign has failed often enough to stop. */
+import { message, type Phrase } from '../contract/messages/index.ts';
+import { isOnlyInState } from './kinds.ts';
+import type { Trial } from './trials/trial.ts';
+
+interface Limits {
+  /** Failures that are more than a broken invariant of a program's state. */
+  readonly plain: number;
+  /** All failures, and the seeds that seemed to stall. */
+  readonly all: number;
+}
+
+/** As many as the summary shows. One shallow bug may show in every seed, so those that do no harm get most of a rotation. */
+const ofSlowPrograms: Limits = { plain: 5, all: 20 };
+
+export class FailureLimit {
+  private readonly limits: Limits;
+  private plain = 0;
+  private failures = 0;
+  private suspects = 0;
+
+  constructor(limits = ofSlowPrograms) {
+    this.limits = limits;
+  }
+
+  isReachedWith(trial: Trial): boolean {
+    if (trial.seemsStalled) this.suspects++;
+    if (trial.kind !== null) this.failures++;
+    if (trial.kind !== null && !isOnlyInState(trial)) this.plain++;
+    return this.plain >= this.limits.plain || this.failures + this.suspects >= this.limits.all;
+  }
+
+  /** Why not all `seeds` have run. */
+  note(seeds: number): Phrase {
+    const { failures, suspects } = this;
+    return suspects === 0
+      ? message('enough-failures', { failures, seeds })
+      : message('enough-suspects', { count: failures + suspects, seeds });
+  }
+}

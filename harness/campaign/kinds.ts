@@ -1,0 +1,48 @@
+/** Groups the failures of a campaign by kind, so that one shallow bug does not hide the rest. */
+import { withCoded, type Coded } from '../contract/messages/index.ts';
+import type { Finding, Trial } from './trials/trial.ts';
+
+/** One kind of failure. The explanation and the command are those of its first seed. */
+export interface FailureKind extends Coded {
+  readonly kind: string;
+  /** A checker found it in the history. The others were seen inside the cluster. */
+  readonly isSeenByClients: boolean;
+  /** In order. A seed may have several kinds. */
+  readonly seeds: readonly number[];
+  readonly profile: string;
+  readonly explanation: string;
+  readonly repro: string;
+}
+
+/** Those that clients saw come first. `failures` are in seed order. */
+export function kindsOf(
+  failures: readonly Trial[],
+  reproOf: (trial: Trial) => string,
+): readonly FailureKind[] {
+  const all = failures.flatMap((trial) => findingsOf(trial).map((finding) => ({ trial, finding })));
+  const kinds = [...new Set(all.map(({ finding }) => finding.kind))].map((kind): FailureKind => {
+    const same = all.filter(({ finding }) => finding.kind === kind);
+    const { trial, finding } = same[0]!;
+    const { explanation, coded, isSeenByClients = false } = finding;
+    const seeds = same.map((one) => one.trial.seed);
+    return withCoded({
+      kind,
+      isSeenByClients,
+      seeds,
+      profile: trial.profile,
+      explanation,
+      coded,
+      repro: reproOf(trial),
+    });
+  });
+  return kinds.sort((one, other) => Number(other.isSeenByClients) - Number(one.isSeenByClients));
+}
+
+/** Whether it broke only invariants of a program's state. Its run then went on, and other seeds may show the harm. */
+export function isOnlyInState(trial: Trial): boolean {
+  return findingsOf(trial).every(({ kind }) => trial.invariants?.includes(kind) === true);
+}
+
+function findingsOf(trial: Trial): readonly Finding[] {
+  return trial.kind === null ? [] : [{ ...trial, kind: trial.kind }, ...(trial.others ?? [])];
+}

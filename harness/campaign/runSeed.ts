@@ -1,0 +1,55 @@
+/** Runs one seed of a campaign in a worker, as often as its verdict needs. */
+import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { stallKind } from '../contract/results.ts';
+import type { Simulated } from '../simulator/simulation.ts';
+import type { SimSubject } from './subject.ts';
+import { shapeOf, unproven } from './stallSearch.ts';
+import { trialOf, type StallShape, type Trial } from './trials/trial.ts';
+import { hurried, planTrial, type TrialPlan } from './trials/trialPlan.ts';
+
+interface Ran {
+  readonly plan: TrialPlan;
+  readonly simulated: Simulated;
+  readonly trial: Trial;
+}
+
+/** With `proven`, it searches for stalls as stallSearch.ts says. Without, it has the full limit from the start. */
+export async function runSeed(
+  subject: SimSubject,
+  seed: number,
+  proven?: readonly StallShape[],
+): Promise<Trial> {
+  const plan = planTrial(subject.campaign, seed);
+  const first = await run(subject, proven === undefined ? plan : hurried(plan));
+  const { stall } = first.simulated;
+  if (proven === undefined || stall === undefined) return repeatable(subject, first);
+  const shape = shapeOf(stall);
+  const isOnlyStalled = first.trial.kind === stallKind && first.trial.others === undefined;
+  if (isOnlyStalled && proven.includes(shape)) return unproven(first.trial);
+  const full = await run(subject, plan);
+  const isProven = full.trial.kind === stallKind && shapeOf(full.simulated.stall ?? stall) === shape;
+  // A proven stall has shown twice already, so the shorter run is the one to repeat.
+  const trial = await repeatable(subject, full, isProven ? first : full);
+  if (!isOnlyStalled) return trial;
+  return { ...trial, suspicion: { shape, isProven, unproven: unproven(first.trial) } };
+}
+
+async function run(subject: SimSubject, plan: TrialPlan): Promise<Ran> {
+  const { statements, ...simulated } = await subject.simulate(plan);
+  return { plan, simulated, trial: { ...trialOf(plan, simulated), ...(statements && { statements }) } };
+}
+
+/** The trial, unless it failed and `repeated` gives another run the second time. */
+async function repeatable(subject: SimSubject, ran: Ran, repeated = ran): Promise<Trial> {
+  const { trial, simulated } = ran;
+  // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
+  if (trial.kind === null || subject.campaign.target.isSimulatable) return trial;
+  if ((await subject.simulate(repeated.plan)).hash === repeated.trial.hash) return trial;
+  if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed: trial.seed }));
+  const explanation = message('nondeterminism', {
+    kind: trial.kind,
+    explanation: phraseOf(trial, trial.explanation),
+  });
+  const { others: _, isSeenByClients: __, ...rest } = trial;
+  return withCoded({ ...rest, kind: 'nondeterminism', explanation });
+}

@@ -1,0 +1,23 @@
+/** What a worker runs its seeds on. */
+import type { Phrase } from '../contract/messages/index.ts';
+import type { System } from '../contract/system.ts';
+import type { Simulated } from '../simulator/simulation.ts';
+import type { Trace } from '../simulator/trace.ts';
+import type { CampaignOptions } from './campaign.ts';
+import type { SeedNote } from './slowSeeds.ts';
+import type { Campaign, TrialPlan } from './trials/trialPlan.ts';
+
+/** A reference model or a user's program, ready to run. */
+export interface SimSubject<Model extends System = System> {
+  readonly campaign: Campaign<Model>;
+  /** With their defaults. */
+  readonly options: CampaignOptions;
+  /** Only a user's program is slow enough to call `onNote`. */
+  simulate(
+    plan: TrialPlan<Model>,
+    trace?: Trace,
+    onNote?: (note: SeedNote) => void,
+  ): Simulated | Promise<Simulated>;
+  /** For a user's program: ends the campaign, because this cannot be simulated. */
+  refuse?(feature: Phrase): never;
+}
