@@ -52,12 +52,12 @@ async function shrinkAndReplay(flags: string, kind: string, out: string): Promis
   };
 }
 
-async function firstFailure(args: readonly string[], out: string): Promise<SimFailure | undefined> {
+export async function firstFailure(args: readonly string[], out: string): Promise<SimFailure | undefined> {
   const { stdout } = await npmRun('sim', [...args, '--json', '--out', out], limitSeconds);
   return (JSON.parse(stdout) as SimResult).failures[0];
 }
 
-function historyIn(folder: string): string {
+export function historyIn(folder: string): string {
   return readFileSync(join(folder, 'history.jsonl'), 'utf8');
 }
 

@@ -14,6 +14,7 @@ import { inventoryUnits, patroniUnit } from './ownTests.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
 import { processUnits } from './processes.ts';
+import { raftUnits } from './rafts.ts';
 import { simulate } from './runs.ts';
 import { simulatedServerUnits } from './simulatedServers.ts';
 import { simulationUnits } from './simulation.ts';
@@ -138,6 +139,7 @@ export const longUnits: readonly Unit[] = [
     nativeUnits,
     newestUnits,
     simulatedServerUnits,
+    raftUnits,
     tableUnits,
   ]),
   ...defaultRunUnits,
