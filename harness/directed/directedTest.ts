@@ -106,7 +106,10 @@ export interface OperationStep {
   readonly isSentOnce?: true;
   /** It is skipped unless the previous operation succeeded, and returned its `until`. */
   readonly needsSuccess?: true;
-  /** Replaces the test's remaining steps if no attempt succeeds: another way to see the same property. */
+  /**
+   * Replaces the test's remaining steps if no attempt succeeds: another way to see the same property. It may use only operations
+   * that the other steps use.
+   */
   readonly otherwise?: readonly Step[];
   /** It only adds volume, and is skipped once such steps have failed or taken long. */
   readonly isFiller?: true;
@@ -160,7 +163,7 @@ export type AnyOf = 'any' | 'others' | readonly number[];
  */
 export type Expectation = 'done' | 'answer' | 'eventually' | 'repair' | 'result' | 'refusal' | 'anything';
 
-/** A request that is no operation of the workload. Only the status of its response is checked. */
+/** A request that is no operation of the workload. Only the status of its response is checked. It is skipped behind a proxy. */
 export interface Call {
   /** The path. */
   readonly call: string;
@@ -236,10 +239,9 @@ export interface Hold {
   readonly hold: { readonly node: number; readonly after: Boundary } | null;
 }
 
-/** A test's steps, including those inside sweeps, turns, interruptions and alternatives. */
+/** A test's steps, including those inside sweeps, turns and interruptions. */
 export function stepsIn({ steps }: Pick<DirectedTest, 'steps'>): readonly Step[] {
   return steps
-    .flatMap((step): readonly Step[] => [step, ...(('ask' in step ? step.otherwise : undefined) ?? [])])
     .flatMap((step): readonly Step[] => ('sweep' in step ? step.sweep : [step]))
     .flatMap((step) => ('withoutEachNode' in step ? [step.withoutEachNode, ...step.steps] : [step]))
     .flatMap((step) => [step, ...(('ask' in step ? step.interrupt?.by : undefined) ?? [])]);
@@ -269,5 +271,6 @@ export function sendsDuplicates(test: Pick<DirectedTest, 'steps'>): boolean {
 
 /** The names of the faults that a test uses. */
 export function faultsIn(test: Pick<DirectedTest, 'steps'>): readonly string[] {
-  return [...new Set(stepsIn(test).flatMap((step) => ('start' in step ? [step.start] : [])))];
+  const steps = stepsIn(test).flatMap((step) => ('ask' in step ? (step.otherwise ?? []) : [step]));
+  return [...new Set(steps.flatMap((step) => ('start' in step ? [step.start] : [])))];
 }

@@ -29,6 +29,7 @@ import { stepsOfTurns } from './turns.ts';
 import type { Patience } from './patience.ts';
 import type {
   AnyOf,
+  Call,
   OperationStep,
   RunCondition,
   Group,
@@ -238,7 +239,7 @@ export class Script {
     const { patience, leadership, hasFixedLeader } = this.options;
     this.changedNs ??= port.nowNs;
     if ('ask' in step) this.startOperation(step);
-    else if ('call' in step) this.call = playCall(step, this.entranceOf(step.at), this.run);
+    else if ('call' in step) this.startCall(step);
     else if ('repeat' in step) this.repeat(step);
     else if ('start' in step || 'stop' in step) this.changeFault(step);
     else if ('sweep' in step)
@@ -249,6 +250,12 @@ export class Script {
     else if ('hold' in step) this.hold(step);
     else if (step.wait === 'answers') this.isAwaitingResponses = true;
     else this.untilNs = port.inMs(patience.durationMsOf(step));
+  }
+
+  /** A proxy may pass the request to any node, so no status can be required of it. */
+  private startCall(step: Call): void {
+    const node = this.entranceOf(step.at);
+    if (this.run.members.includes(node)) this.call = playCall(step, node, this.run);
   }
 
   /** Skips a fault if the cluster is too small to have any of its target nodes. */

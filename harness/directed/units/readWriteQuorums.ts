@@ -230,7 +230,7 @@ const tests: readonly DirectedTest[] = [
       // A response without a value counts as a refusal above, whatever its status.
       isolate(1),
       {
-        call: '/client_read/another',
+        call: '/client_read/another?level=QUORUM',
         at: 1,
         status: 'error',
         since: refused.since,

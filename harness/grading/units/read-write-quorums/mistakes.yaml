@@ -261,6 +261,16 @@
     - replace: request.body.get("level")
       with: request.body.get("level", "ONE")
 
+- name: reads-one-by-default
+  description:
+    en: takes a read without a level for one at level ONE
+    es: trata una lectura sin nivel como una de nivel ONE
+  must: [levels]
+  may: [repair]
+  edits:
+    - replace: request.query.get("level")
+      with: request.query.get("level", "ONE")
+
 - name: fixed-write-quorum
   description:
     en: has 2 in place of W
