@@ -29,8 +29,8 @@ interface Stall {
 const shortestMs = 100;
 /** A sync asks again after this time, so that a stall can be cut short. */
 const sliceUs = 50_000;
-/** More than a usual sync, which follows the stall. */
-const settlingUs = 5000;
+/** For the rest of a save after the stall. As long as the checks of Raft let a node take to step down (checkers/raft/facts.ts). */
+const settlingUs = 300_000;
 const listedMax = 8;
 
 export class SlowDisk {

@@ -37,6 +37,7 @@ const interfaceRules: readonly string[] = [
   'env',
   'hosts',
   'leader',
+  'peerPort',
   'ports',
   'processes',
   'proto',

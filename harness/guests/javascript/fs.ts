@@ -4,6 +4,7 @@
  */
 import realFs from 'node:fs';
 import { promisify } from 'node:util';
+import { orElse } from '../../base/orElse.ts';
 import { message } from '../../contract/messages/index.ts';
 import { sampleUs, type Latency } from '../../simulator/latency.ts';
 import type { Machine } from '../machine.ts';
@@ -66,24 +67,32 @@ function withBuffer(name: string, args: readonly unknown[]): readonly unknown[] 
 }
 
 /** Only an asynchronous sync can be slow, since a step cannot wait. */
-function afterStall(machine: Machine, sync: () => void, isNew = true): void {
-  const delayUs = machine.syncDelayUs?.(isNew) ?? 0;
+function afterStall(machine: Machine, delayUs: number, sync: () => void): void {
   if (delayUs === 0) sync();
-  else machine.schedule(delayUs, () => afterStall(machine, sync, false));
+  else machine.schedule(delayUs, () => afterStall(machine, machine.syncDelayUs?.(false) ?? 0, sync));
 }
 
 /** Runs the functions of `core` asynchronously, in the same system calls as Node. */
 function threadPoolOf(machine: Machine, core: Readonly<Record<string, Call>>): Later {
   const prng = machine.prng.fork('files');
-  const call: Later = (name, args, done) =>
-    name.endsWith('sync') ? afterStall(machine, () => perform(name, args, done)) : perform(name, args, done);
-  const perform: Later = (name, args, done) =>
+  const call: Later = (name, args, done) => {
+    const delayUs = name.endsWith('sync') ? (machine.syncDelayUs?.(true) ?? 0) : 0;
+    // With a bad descriptor, the call fails as usual.
+    const endSync = delayUs === 0 ? undefined : orElse(() => core['startSync']!(...args) as Call, undefined);
+    afterStall(machine, delayUs, () => perform(name, endSync ?? core[name]?.bind(core), args, done));
+  };
+  const perform = (
+    name: string,
+    action: Call | undefined,
+    args: readonly unknown[],
+    done: Parameters<Later>[2],
+  ): void =>
     machine.schedule(sampleUs(name.endsWith('sync') ? syncLatency : latency, prng), () => {
       const signal = signalOf(name, args);
       if (signal?.aborted) return done(abortError(signal));
       let result: unknown;
       try {
-        result = core[name]?.(...args);
+        result = action?.(...args);
       } catch (error) {
         return done(error as Error);
       }

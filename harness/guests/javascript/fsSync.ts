@@ -131,6 +131,15 @@ export class SyncFs {
     if (this.#open.get(fd)?.entry !== 'directory') this.#file(fd, 'fsync')[1].fsync();
   }
 
+  /** Returns the end of a sync that starts now. Closing the descriptor meanwhile does not disturb it. */
+  startSync(fd: number): () => void {
+    const file = this.#open.get(fd)?.entry === 'directory' ? undefined : this.#file(fd, 'fsync')[1];
+    return () => {
+      this.#requirePower();
+      file?.fsync();
+    };
+  }
+
   fdatasync(fd: number): void {
     this.fsync(fd);
   }

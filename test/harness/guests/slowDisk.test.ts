@@ -68,6 +68,8 @@ describe('a slow disk', () => {
     const tookMs = Math.round(sync() / 1000);
     assert.equal(disk.isBehind, true);
     scheduler.nowUs += 10_000;
+    assert.equal(disk.isBehind, true, 'a rename and further syncs may follow');
+    scheduler.nowUs += 300_000;
     assert.equal(disk.isBehind, false);
     assert.deepEqual(english(disk.warnings), [
       `the simulator held up the disk syncs of n1 at 0–${tookMs} ms`,

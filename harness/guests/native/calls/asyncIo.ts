@@ -28,6 +28,8 @@ const PROT_READ = 1;
 const MAP_PRIVATE_ANONYMOUS = 0x22;
 /** The default of /proc/sys/fs/aio-max-nr. */
 const requestsMax = 65_536;
+/** Linux doubles the size that is asked for, and fills whole pages with events. */
+const capacityMin = 127;
 
 /** The calls that move the data, by the command of a request. */
 const reads = { [IOCB_CMD.PREAD]: 'pread64', [IOCB_CMD.PREADV]: 'preadv' } as const;
@@ -91,6 +93,7 @@ function transfer(caller: Caller, { command, flags, file, args }: Request): [res
 function start(caller: Caller, context: IoContext, request: Request): Wait['isReady'] {
   const { kernel } = caller;
   const { tag, command, file, counter } = request;
+  if (context.running + context.events.length >= context.capacity) fail(errno.EAGAIN);
   const [result, syncs] = transfer(caller, request);
   if (syncs && kernel.machine.losesPowerAtCall()) return () => false;
   let hasEnded = false;
@@ -157,10 +160,12 @@ function getEvents(
 function setUp(caller: Caller, size: number, address: number): Outcome {
   const { process, memory, tracee } = caller;
   if (memory.long(address) !== 0 || size === 0) return -errno.EINVAL;
-  if (size > requestsMax) return -errno.EAGAIN;
+  const capacity = Math.max(capacityMin, 2 * size);
+  const reserved = [...process.ioContexts.values()].reduce((sum, context) => sum + context.capacity, 0);
+  if (reserved + capacity > 2 * requestsMax) return -errno.EAGAIN;
   const id = tracee.perform([0, pageBytes, PROT_READ, MAP_PRIVATE_ANONYMOUS, -1, 0], 'mmap');
   if (id < 0) return id;
-  process.ioContexts.set(id, { id, events: [], running: 0 });
+  process.ioContexts.set(id, { id, capacity, events: [], running: 0 });
   return answer(caller, address, longs(id));
 }
 

@@ -52,6 +52,8 @@ export interface IoContext {
   readonly id: number;
   /** A `struct io_event` for each request that has ended and has not been collected. */
   readonly events: Buffer[];
+  /** How many requests may be running or uncollected. */
+  readonly capacity: number;
   /** How many requests have not ended. */
   running: number;
 }

@@ -65,19 +65,13 @@ def start(folder: str, settings: FileSettings) -> None:
 
 def _sync(file: Any) -> None:
     """Only Python's own syncs can be slow, since no other thread can run while one waits in C."""
+    # Another thread may close the file during the wait, which would not disturb a real sync.
+    inode = syncs.inode_of(file)
     delay_us = host.ask("syncDelay", True) if _has_slow_syncs else 0
-    if delay_us == 0:
-        return syncs.sync(file)
-    # Another thread may close the file meanwhile, which would not disturb a real sync.
-    copy = None if file is None else os.dup(file if isinstance(file, int) else file.fileno())
-    try:
-        while delay_us > 0:
-            kernel.sleep(delay_us / 1e6)
-            delay_us = host.ask("syncDelay", False)
-        syncs.sync(copy)
-    finally:
-        if copy is not None:
-            os.close(copy)
+    while delay_us > 0:
+        kernel.sleep(delay_us / 1e6)
+        delay_us = host.ask("syncDelay", False)
+    syncs.sync_inode(inode)
 
 
 class _SortedEntries:

@@ -77,7 +77,14 @@ def require_power() -> None:
 
 def sync(file: Any) -> None:
     """Takes an open file or its descriptor. None stands for all files."""
-    inode = None if file is None else os.fstat(file if isinstance(file, int) else file.fileno()).st_ino
+    sync_inode(inode_of(file))
+
+
+def inode_of(file: Any) -> int | None:
+    return None if file is None else os.fstat(file if isinstance(file, int) else file.fileno()).st_ino
+
+
+def sync_inode(inode: int | None) -> None:
     require_power()
     if are_followed:
         host.ask("sync", inode if inode is None else str(inode))

@@ -95,4 +95,11 @@ int main(void) {
   SHOW(events(counter, 0));
   SHOW(syscall(SYS_io_destroy, context));
   SHOW(result());
+
+  /* Events that nobody collects fill the ring. */
+  struct iocb reading = request(IOCB_CMD_PREAD, open("file", O_RDONLY), block, 1, 0);
+  context = 0;
+  SHOW(syscall(SYS_io_setup, 8, &context));
+  for (int count = 0; count < 20000 && submit(reading) == 1; count++) continue;
+  SHOW(submit(reading));
 }
