@@ -1,5 +1,5 @@
 /**
- * Every `*.fuzz.test.ts` on ten times its default number of histories. The count is fixed, not the time, so every machine
+ * Every `*.fuzz.test.ts` on ten times as many histories as in `npm test`. The count is fixed, not the time, so every machine
  * tries the same histories.
  */
 import { glob } from 'zx';

@@ -96,16 +96,6 @@ const harnessBenchmark: Unit = {
   },
 };
 
-/** In CI, readme.test.ts checks the links and anchors of the pages that the site is made from. */
-const site: Unit = {
-  name: 'the site is built without a dead link',
-  seconds: 90,
-  run: async () => {
-    const { code, stdout, stderr } = await npmRun('site', [], 900);
-    return { passed: code === 0, figure: code === 0 ? 'no dead link' : (stdout + stderr).slice(-2_000) };
-  },
-};
-
 /** One of each kind, then a second of each, until there are no more. */
 function interleave(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
   const longest = Math.max(...kinds.map(({ length }) => length));
@@ -118,7 +108,6 @@ function interleave(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
 export const longUnits: readonly Unit[] = [
   ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
   ...deeperUnits,
-  site,
   mongodbUnit,
   patroniUnit,
   ...fuzzUnits,

@@ -3,7 +3,7 @@ import { glob } from 'zx';
 import { costOf, type Costs } from './costs.ts';
 
 /** The npm scripts that `test:all` runs before the tests. */
-export const checks: readonly string[] = ['typecheck', 'lint'];
+export const checks: readonly string[] = ['typecheck', 'lint', 'site'];
 
 /** Testing a model, comparing quorum sizes, and grading. They start processes, but only Node's. */
 const mainUses = ['test/e2e/mainUses.test.ts', 'test/e2e/grade.test.ts'];

@@ -5,11 +5,8 @@
  * shrunk, and prints the seed and path that reproduce it.
  */
 import fc from 'fast-check';
-import { isLong } from '../../depth.ts';
 
 const seedDefault = 20_241_109;
-/** CI tries the first half of the histories. */
-const scaleDefault = isLong ? 1 : 0.5;
 
 /** Defines a mocha test. `property` must throw if the checker and its reference disagree. */
 export function agreesOn<T>(
@@ -19,8 +16,8 @@ export function agreesOn<T>(
   runsByDefault = 1_000,
 ): void {
   it(title, function () {
-    const scale = Number(process.env['ORDEAL_FUZZ_SCALE'] ?? scaleDefault);
-    const numRuns = Number(process.env['ORDEAL_FUZZ_RUNS'] ?? Math.ceil(scale * runsByDefault));
+    const scale = Number(process.env['ORDEAL_FUZZ_SCALE'] ?? 1);
+    const numRuns = Number(process.env['ORDEAL_FUZZ_RUNS'] ?? scale * runsByDefault);
     const seed = Number(process.env['ORDEAL_FUZZ_SEED'] ?? seedDefault);
     this.timeout(180_000 + numRuns * 50);
     fc.assert(fc.property(arbitrary, property), { seed, numRuns });

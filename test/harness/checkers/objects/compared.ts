@@ -14,7 +14,7 @@ export function agreesWithReference(
   menu: Menu,
   checker: Checker,
   compare: (verdict: Verdict, sample: Sample) => void,
-  runs = 500,
+  runs = 250,
 ): void {
   agreesOn(
     title,
