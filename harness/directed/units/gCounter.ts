@@ -14,6 +14,7 @@ import {
   inTime,
   isolate,
   isolateAll,
+  keepsResponding,
   nodes,
   oneInterval,
   served,
@@ -63,10 +64,9 @@ const sumSteps: readonly Step[] = [
   // These also reach the others in a program that synchronizes only after an increment.
   ...nodes.map((node) => ({ ...add(node, 1), omits: 'amount' })),
   ...reaches(agreesAtLast, nodes, 1113),
-  isolate(1, 'drop'),
-  isolate(2, 'drop'),
-  // By now, a synchronization is waiting for its peer.
-  oneInterval,
+  isolate(1, 'hold'),
+  isolate(2, 'hold'),
+  ...keepsResponding(1, key),
   ...nodes.flatMap((node) => [
     { ...add(node, 2), ...inTime },
     { ...add(node, 2), ...inTime },
@@ -113,7 +113,7 @@ const arrivesInTime = atLeast(agreesInTime);
 /** The two other nodes agree on an increment of 1 while this one is away. `sum` includes it. */
 function addsWithout(away: number, sum: number): readonly Step[] {
   return [
-    isolate(away, away === 3 ? 'drop' : 'reset'),
+    isolate(away, away === 3 ? 'hold' : 'reset'),
     add(after(away), 1),
     ...reaches(arrivesInTime, [after(after(away))], sum),
     heal,
@@ -124,7 +124,7 @@ function addsWithout(away: number, sum: number): readonly Step[] {
 /** An increment of 1 gets out of the node that was away. `sum` includes it. */
 function addsAlone(away: number, sum: number): readonly Step[] {
   return [
-    isolate(away, away === 3 ? 'drop' : 'reset'),
+    isolate(away, away === 3 ? 'hold' : 'reset'),
     { ...add(away, 1), ...unjudged },
     oneInterval,
     heal,
@@ -154,6 +154,7 @@ export const gCounterTests: readonly DirectedTest[] = [
     name: 'increments-count-once',
     mistake: message('mistake-increments-count-once'),
     ...withoutLevel,
+    waivesRecovery: true,
     steps: onceSteps,
   },
   {

@@ -19,10 +19,10 @@ function read(at: number, key: string): OperationStep {
 
 /** Until a write has reached the nodes beyond its quorum, or has failed to. The next one then has a later timestamp too. */
 const delivery: Wait = { wait: 300 };
-/** Until a request to a silent node has timed out. */
+/** Until a request that was lost has failed. */
 const timeouts: Wait = { wait: 3000 };
 
-/** In its turn, the second node meets silence, and the others failed connections. */
+/** In its turn, the second node loses its requests, and the others cannot connect. */
 function modeOf(node: number): Start['mode'] {
   return node === 2 ? 'drop' : 'reset';
 }

@@ -10,7 +10,7 @@ export function after(node: number): number {
   return (node % nodes.length) + 1;
 }
 
-/** In mode `reset`, a connection fails at once. In mode `drop`, only the sender's timeout ends it. */
+/** In mode `reset`, a connection fails at once. In mode `drop`, it fails once its data is lost. In mode `hold`, the peer is silent. */
 export function isolate(node: number, mode: Start['mode'] = 'reset'): Start {
   return { start: 'partition', nodes: [node], mode, as: `isolate-${node}` };
 }
@@ -40,6 +40,15 @@ export const agreesAtLast = readsWithin(60);
 export const agreement: Wait = { wait: 1000 * agreementSeconds + marginMs };
 /** Until every node has tried to synchronize. */
 export const oneInterval: Wait = { wait: 6000 };
+
+/**
+ * Lasts as long as `oneInterval`. One of its reads comes just after a synchronization has started, and so meets the whole of any wait
+ * for a silent peer.
+ */
+export function keepsResponding(at: number, key: string): readonly Step[] {
+  const poll: readonly Step[] = [{ wait: 1000 }, { ask: 'read', key, at, ...served, ...inTime }];
+  return Array.from({ length: 6 }, () => poll).flat();
+}
 
 /** A read that has to return this at once. Null stands for a key that was never written. */
 export function holds(at: number, key: string, value: number | null): OperationStep {

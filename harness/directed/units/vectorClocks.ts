@@ -12,6 +12,7 @@ import {
   inTime,
   isolate,
   isolateAll,
+  keepsResponding,
   nodes,
   oneInterval,
   rejoin,
@@ -39,11 +40,10 @@ function servesAlone(node: number): readonly Step[] {
   const [first, second] = [10 * node + 1, 10 * node];
   const key = `own-${node}`;
   return [
-    isolate(node, node === 1 ? 'reset' : 'drop'),
+    isolate(node, node === 1 ? 'reset' : 'hold'),
     { ...write(node, key, first), ...inTime },
     holds(node, key, first),
-    // By now, a synchronization is waiting for its peer.
-    oneInterval,
+    ...keepsResponding(node, key),
     { ...write(node, key, second), ...inTime },
     { ask: 'read', key, at: node, ...served, ...inTime },
     holds(node, key, second),
@@ -58,7 +58,7 @@ function writesOnBothSides(away: number): readonly Step[] {
   const outside = { key: `outside-${away}`, value: away };
   const inside = { key: `inside-${away}`, value: 10 + away };
   return [
-    isolate(away, away === 3 ? 'drop' : 'reset'),
+    isolate(away, away === 3 ? 'hold' : 'reset'),
     write(writer, outside.key, outside.value),
     ...agreesInTime(reader, [outside]),
     { ...write(away, inside.key, inside.value), ...unjudged },

@@ -12,7 +12,8 @@
   description:
     en: passes every request on to the first node
     es: reenvía cada solicitud al primer nodo
-  must: [sum, once, catches-up]
+  must: [sum, catches-up]
+  may: [once]
   skips: subject
   edits:
     - replace: web.every(2, sync_with, peer)
@@ -114,6 +115,7 @@
     en: sends what it has counted since the last response, which the receiver adds
     es: envía lo que ha contado desde la última respuesta, y el receptor lo suma
   must: [once]
+  may: [sum]
   edits:
     - replace: lock = threading.Lock()
       with: |-
