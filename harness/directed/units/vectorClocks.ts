@@ -162,6 +162,19 @@ const plainConflicts: readonly Step[] = [
   heal,
 ];
 
+/** Two versions cross on their way, so both writers resolve the conflict before either hears of the other's choice. */
+const crossedConflict: readonly Step[] = [
+  write(1, 'crossed', 50),
+  ...arrives(2, 'crossed', 50),
+  ...arrives(3, 'crossed', 50),
+  isolate(1, 'hold'),
+  isolate(2, 'hold'),
+  write(2, 'crossed', 51),
+  write(3, 'crossed', 52),
+  oneInterval,
+  heal,
+];
+
 /**
  * An overwritten value meets a concurrent one. A rule for ties can bring it back, if it contradicts the order of the clocks or
  * gives the winner the clocks of both. `values` are the overwritten one, the concurrent one and the one that overwrites.
@@ -230,6 +243,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
     workload: 'register',
     level: 'no-lost-writes',
     steps: [
+      ...crossedConflict,
       ...plainConflicts,
       ...revivals(3, 1, [40, 30, 20]),
       ...revivals(1, 3, [22, 32, 42]),

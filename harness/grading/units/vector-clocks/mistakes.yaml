@@ -48,7 +48,7 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [alone]
-  may: [agrees]
+  may: [agrees, keeps]
   edits:
     - replace: |-
         snapshot = dict(versions)
@@ -124,7 +124,7 @@
     en: ends each round at the first node that does not respond
     es: termina cada ronda en el primer nodo que no responde
   must: [agrees]
-  may: [keeps]
+  may: [keeps, conflicts]
   edits:
     - replace: web.send(peer, "/sync", snapshot)
       with: return web.send(peer, "/sync", snapshot)[0]
