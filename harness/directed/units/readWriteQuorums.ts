@@ -1,6 +1,6 @@
 /** The tests of the unit `read-write-quorums`. Those of refusals and of fresh reads need no request served under a fault. */
 import { message } from '../../contract/messages/index.ts';
-import type { DirectedTest, OperationStep, Start, Step, Wait } from '../directedTest.ts';
+import type { Call, DirectedTest, OperationStep, Start, Step, Wait } from '../directedTest.ts';
 import { majority, slow } from '../tests/singleCopy.ts';
 import { marginMs, outageSteps, readsWithin, type Entry, type Look } from './outages.ts';
 import { after, heal, holds, inTime, isolate, nodes, rejoin, unjudged } from './steps.ts';
@@ -32,6 +32,15 @@ function refusedAlone(node: number, requests: (round: number) => readonly Operat
   const refusals = (round: number): readonly Step[] =>
     requests(round).map((step) => ({ ...step, ...refused }));
   return [isolate(node, modeOf(node)), ...refusals(0), { wait: 6000 }, ...refusals(1), heal];
+}
+
+/** A client takes an error in the body for a refusal, whatever the status. This looks at the status. */
+function failsAlone(request: Pick<Call, 'call' | 'body'>): readonly Step[] {
+  return [
+    isolate(1),
+    { ...request, at: 1, status: 'error', since: refused.since, timeoutMs: 5000 + marginMs },
+    heal,
+  ];
 }
 
 /** The keys that a node misses in its turn. It has an older and larger value of one, an older and smaller of the next, or none. */
@@ -205,6 +214,7 @@ const tests: readonly DirectedTest[] = [
     steps: [
       read(1, 'another'),
       ...nodes.flatMap((node) => refusedAlone(node, (round) => [write(node, 'x', 2 * node + round)])),
+      ...failsAlone({ call: '/client_write', body: { key: 'probe', value: 1, level: 'QUORUM' } }),
       // A program may take a while to notice that its peers are back.
       write(1, 'early', 11),
       delivery,
@@ -227,15 +237,7 @@ const tests: readonly DirectedTest[] = [
     steps: [
       ...nodes.flatMap((node) => [...readsWhileOutdated(node, unjudged), heal]),
       ...nodes.flatMap((node) => refusedAlone(node, () => [read(node, 'another'), read(node, 'missing')])),
-      // A response without a value counts as a refusal above, whatever its status.
-      isolate(1),
-      {
-        call: '/client_read/another?level=QUORUM',
-        at: 1,
-        status: 'error',
-        since: refused.since,
-        timeoutMs: 5000 + marginMs,
-      },
+      ...failsAlone({ call: '/client_read/another?level=QUORUM' }),
     ],
   },
   {

@@ -68,6 +68,15 @@
                 time.sleep(1)
                 return client_write(request)
 
+- name: fails-with-200
+  description:
+    en: responds to a write without a quorum with an error, but with status 200
+    es: responde con un error a una escritura sin quórum, pero con el estado 200
+  must: [majority]
+  edits:
+    - replace: "len(confirmed) < others:\n        return 503"
+      with: "len(confirmed) < others:\n        return 200"
+
 - name: first-copy-wins
   description:
     en: returns the first copy, instead of the newest
