@@ -7,7 +7,7 @@ import json
 import sys
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from pysyncobj import SyncObj, SyncObjConf, SyncObjException, replicated
+from pysyncobj import SyncObj, SyncObjConf, SyncObjConsumer, SyncObjException, replicated
 
 ROLES = "follower", "candidate", "leader"
 # Short enough for a test to see snapshots.
@@ -30,7 +30,14 @@ class Store(SyncObj):
             connectionRetryTime=0.3,
             connectionTimeout=1.5,
         )
-        super().__init__(own, [other for other in addresses if other != own], settings)
+        super().__init__(own, [other for other in addresses if other != own], settings, consumers=[table])
+
+
+class Table(SyncObjConsumer):
+    """The state machine. It has to be complete before the library's thread loads a snapshot into it."""
+
+    def __init__(self):
+        super().__init__()
         self.values = {}
 
     @replicated
@@ -77,7 +84,7 @@ class Api(BaseHTTPRequestHandler):
 
     def submit(self, name, request):
         try:
-            self.respond(*store.execute(name, request, sync=True, timeout=0.9))
+            self.respond(*table.execute(name, request, sync=True, timeout=0.9))
         except SyncObjException as error:
             self.respond(503, {"error": str(error.errorCode)})
 
@@ -86,6 +93,7 @@ class Api(BaseHTTPRequestHandler):
         self.wfile.write(b"HTTP/1.0 %d \r\nContent-Length: %d\r\n\r\n%s" % (status, len(text), text))
 
 
+table = Table()
 store = Store()
 store.addOnTickCallback(note_state)
 ThreadingHTTPServer((host, int(port)), Api).serve_forever()
