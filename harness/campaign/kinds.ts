@@ -1,8 +1,9 @@
 /** Groups the failures of a campaign by kind, so that one shallow bug does not hide the rest. */
 import { withCoded, type Coded } from '../contract/messages/index.ts';
+import { crashMessageOf } from './trials/signature.ts';
 import type { Finding, Trial } from './trials/trial.ts';
 
-/** One kind of failure. The explanation and the command are those of its first seed. */
+/** One kind of failure; crashes with different messages are several. The explanation and the command are those of its first seed. */
 export interface FailureKind extends Coded {
   readonly kind: string;
   /** A checker found it in the history. The others were seen inside the cluster. */
@@ -14,16 +15,26 @@ export interface FailureKind extends Coded {
   readonly repro: string;
 }
 
+/** A program's last words may be log lines that differ in every seed. Further crashes then share one group. */
+const crashMessagesMax = 6;
+
 /** Those that clients saw come first. `failures` are in seed order. */
 export function kindsOf(
   failures: readonly Trial[],
   reproOf: (trial: Trial) => string,
 ): readonly FailureKind[] {
   const all = failures.flatMap((trial) => findingsOf(trial).map((finding) => ({ trial, finding })));
-  const kinds = [...new Set(all.map(({ finding }) => finding.kind))].map((kind): FailureKind => {
-    const same = all.filter(({ finding }) => finding.kind === kind);
+  const crashes = all.filter(({ finding }) => finding.kind === 'crash');
+  const messages = [...new Set(crashes.map(({ finding }) => crashMessageOf(finding)))].slice(
+    0,
+    crashMessagesMax,
+  );
+  const groupOf = (finding: Finding): string =>
+    finding.kind === 'crash' ? `crash ${messages.indexOf(crashMessageOf(finding))}` : finding.kind;
+  const kinds = [...new Set(all.map(({ finding }) => groupOf(finding)))].map((group): FailureKind => {
+    const same = all.filter(({ finding }) => groupOf(finding) === group);
     const { trial, finding } = same[0]!;
-    const { explanation, coded, isSeenByClients = false } = finding;
+    const { kind, explanation, coded, isSeenByClients = false } = finding;
     const seeds = same.map((one) => one.trial.seed);
     return withCoded({
       kind,

@@ -12,8 +12,13 @@ export function signatureOf(
   ownCheckers: readonly string[],
 ): string | null {
   if (isAbandoned) return 'abandoned';
-  if (kind === 'crash') return explanation.replace(/\d+/g, '');
+  if (kind === 'crash') return crashMessageOf({ explanation });
   return kind !== null && ownCheckers.includes(kind) ? `${kind}: ${wordingOf(explanation, history)}` : kind;
+}
+
+/** What two crashes with one cause have in common. */
+export function crashMessageOf({ explanation }: Pick<Trial, 'explanation'>): string {
+  return explanation.replace(/\d+/g, '');
 }
 
 /** The distinct words of a message, without the numbers and values that it quotes, and without a plural's ending. */

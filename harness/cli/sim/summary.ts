@@ -109,7 +109,8 @@ function failureLines(result: SimResult, language: Language): readonly string[] 
   const shownEach = Math.max(1, Math.floor(failuresShown / kinds.length));
   return kinds.flatMap((group) => {
     const first = { ...group, seed: group.seeds[0]! };
-    const same = failures.filter(({ kind }) => kind === group.kind);
+    const seeds = new Set(group.seeds);
+    const same = failures.filter(({ kind, seed }) => kind === group.kind && seeds.has(seed));
     const shown = (same[0]?.seed === first.seed ? same : [first, ...same]).slice(0, shownEach);
     const more = group.seeds.length - shown.length;
     return [

@@ -66,6 +66,36 @@ describe('the kinds of failure in a campaign', () => {
     assert.match(lines[3]!, /--seeds 1 --seed 7 --profile laggards/);
   });
 
+  const crashesWith = (messages: readonly string[]) => {
+    const trials = messages.map((explanation, at) => ({
+      ...shallow,
+      seed: at + 1,
+      kind: 'crash',
+      explanation,
+    }));
+    return simResultOf(summaryOf(trials), 1, options);
+  };
+
+  it('tell crashes apart by their messages, so that a frequent one hides no other', () => {
+    const result = crashesWith([
+      ...[1, 2, 3, 1, 2, 3].map((node) => `n${node} was ended by SIGSEGV`),
+      'n2 exited with code 1',
+    ]);
+    assert.deepEqual(
+      result.kinds?.map(({ seeds }) => seeds),
+      [[1, 2, 3, 4, 5, 6], [7]],
+    );
+    assert.deepEqual(campaignSummary(result).match(/seed \d(?= \()/g), ['seed 1', 'seed 2', 'seed 7']);
+  });
+
+  it('stay few if every crash has other last words', () => {
+    const { kinds } = crashesWith([...'abcdefghij']);
+    assert.deepEqual(
+      kinds?.map(({ seeds }) => seeds.length),
+      [1, 1, 1, 1, 1, 1, 4],
+    );
+  });
+
   it('keep a slow campaign going for longer if they only break an invariant', () => {
     const seedsOf = (trial: Trial): number => {
       const limit = new FailureLimit();
