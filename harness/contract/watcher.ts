@@ -32,7 +32,7 @@ export interface Watcher {
   readonly isOverdue: boolean;
   readonly waitsFor?: Wait | undefined;
   /** Called only if the network tells the kinds of messages apart. */
-  onSend(from: NodeId, to: NodeId, kind: string): boolean;
+  onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): boolean;
   onArrival(from: NodeId, to: NodeId, text: () => string): boolean;
   onView(node: NodeId, view: NodeView): boolean;
 }

@@ -36,6 +36,8 @@ export interface NetworkConditions {
   readonly quietFromMs?: number;
   /** The run will set traps or watch for kinds of message, so every message is decoded and counted from the start. */
   readonly hasTraps?: true;
+  /** Binary messages get kinds of their own (../wire/binaryKinds.ts). Otherwise they all have the kind `bytes`. */
+  readonly learnsKinds?: true;
 }
 
 /** A quiet local network. */
@@ -57,7 +59,7 @@ export type OnFault = (
 
 export interface NetworkWatcher {
   /** Called only if the network has traps. */
-  onSend(from: NodeId, to: NodeId, kind: string): void;
+  onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): void;
   readonly onArrival: Deliver;
 }
 
@@ -73,6 +75,8 @@ export class Opaque {
   readonly decoded: Json;
   /** Its representation in a trace; null if it is left out. */
   shown: Json;
+  /** Set if it was learnt from the bytes, since `decoded` says too little. */
+  kind: string | undefined;
 
   constructor(payload: Opaque['payload'], decoded: Json) {
     this.payload = payload;
@@ -154,7 +158,7 @@ export class SimNetwork {
     const kind = this.traps && trappedKindOf(content);
     if (kind !== undefined) {
       this.traps?.onSend({ kind, from, to });
-      this.watcher?.onSend(from, to, kind);
+      this.watcher?.onSend(from, to, kind, content instanceof Opaque && content.kind !== undefined);
     }
     const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive, kind };
     const { prng, rule } = link;
@@ -304,7 +308,8 @@ export function textOf(content: unknown): string {
 
 /** Undefined for a protocol's own bookkeeping. */
 function trappedKindOf(content: unknown): string | undefined {
-  if (content instanceof Opaque) return content.decoded === null ? undefined : kindOf(content.decoded);
+  if (content instanceof Opaque)
+    return content.decoded === null ? undefined : (content.kind ?? kindOf(content.decoded));
   const { line } = fieldsOf(content);
   return kindOf(typeof line === 'string' ? JSON.parse(line) : content);
 }

@@ -16,8 +16,8 @@ export class WatcherFeed implements NetworkWatcher {
     this.wake = wake;
   }
 
-  onSend(from: NodeId, to: NodeId, kind: string): void {
-    if (this.watcher.isWatching) this.wakeIf(this.watcher.onSend(from, to, kind));
+  onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): void {
+    if (this.watcher.isWatching) this.wakeIf(this.watcher.onSend(from, to, kind, isLearnt));
   }
 
   onArrival(from: NodeId, to: NodeId, content: unknown): void {

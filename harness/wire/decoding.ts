@@ -43,6 +43,11 @@ export function isWhole(message: Json): boolean {
   return !isOnlySize && omittedBytes === undefined && !/"\d+ bytes"/.test(JSON.stringify([body, also]));
 }
 
+/** Whether decoding has found out nothing but a size. */
+export function isBinary({ type, ...rest }: JsonObject): boolean {
+  return typeof type === 'string' && size.test(type) && Object.keys(rest).length === 0;
+}
+
 /** A burst on one line, as far as it can be decoded alone. */
 export function lineOf(bytes: Buffer): string {
   return JSON.stringify(decoderOf([http])(bytes, 'client'));

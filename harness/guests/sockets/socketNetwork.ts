@@ -17,7 +17,16 @@ import {
   type Addresses,
   type Transport,
 } from './addresses.ts';
-import { decoderOf, lineOf, nameOf, undecoded, type Decoder, type Protocol } from '../../wire/decoding.ts';
+import { BinaryKinds } from '../../wire/binaryKinds.ts';
+import {
+  decoderOf,
+  isBinary,
+  lineOf,
+  nameOf,
+  undecoded,
+  type Decoder,
+  type Protocol,
+} from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
 import { PortRules } from './portRules.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
@@ -86,6 +95,12 @@ export class SocketNetwork {
   /** The connections between nodes that are open at the connecting end. */
   private readonly linked = new Set<Connection>();
   private readonly clientPrng: Prng;
+  /** Requests and responses often have different layouts. */
+  private readonly binaryKinds = {
+    client: new BinaryKinds('request'),
+    server: new BinaryKinds('response'),
+    datagram: new BinaryKinds('datagram'),
+  };
   private portsTaken = 0;
 
   constructor(parts: TransportParts, addresses: Addresses, protocols: readonly Protocol[]) {
@@ -278,6 +293,8 @@ export class SocketNetwork {
     const packet = (): Packet => {
       const decoded = (bytes && decode?.(bytes, sender)) ?? null;
       const sent = new Packet(bytes, decoded, () => this.abort(connection));
+      if (bytes && this.learnsKindOf(decoded))
+        sent.kind = this.binaryKinds[sender].kindOf(`${source}>${target}`, bytes);
       if (bytes && reassembly) sent.shown = reassembly.refine(bytes, sender, decoded);
       return sent;
     };
@@ -295,7 +312,13 @@ export class SocketNetwork {
     const [bound = '0.0.0.0'] = from.receivers.get(port)?.hosts ?? [];
     const showsBound = this.rules !== undefined && to === from.node && !isWildcard(bound);
     const source = { host: showsBound ? asDestination(bound) : this.sourceAddress(from, remote), port };
-    const packet = (): Packet => new Packet(bytes, this.decodes ? undecoded(bytes) : null);
+    const packet = (): Packet => {
+      const decoded = this.decodes ? undecoded(bytes) : null;
+      const sent = new Packet(bytes, decoded);
+      if (this.learnsKindOf(decoded))
+        sent.kind = this.binaryKinds.datagram.kindOf(`${from.node}>${to}`, bytes);
+      return sent;
+    };
     this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {
       const host = this.hosts.get(to);
       const receive = this.handlerIn(host?.receivers, from, to, remote);
@@ -331,6 +354,10 @@ export class SocketNetwork {
 
   private get decodes(): boolean {
     return this.parts.trace !== undefined || this.network.traps !== undefined;
+  }
+
+  private learnsKindOf(decoded: JsonObject | null): boolean {
+    return this.parts.personality.network.learnsKinds === true && decoded !== null && isBinary(decoded);
   }
 
   private hasLink(from: NodeId, to: NodeId): boolean {

@@ -68,8 +68,8 @@ export class ClusterWatch implements Watcher {
     yield* this.until(() => this.arrivals >= total, limitMs);
   }
 
-  onSend(from: NodeId, to: NodeId, kind: string): boolean {
-    this.traffic.onSend(from, to, kind);
+  onSend(from: NodeId, to: NodeId, kind: string, isLearnt: boolean): boolean {
+    this.traffic.onSend(from, to, kind, isLearnt);
     return this.isDue;
   }
 

@@ -10,10 +10,15 @@ interface Ends {
   readonly receivers: Set<NodeId>;
 }
 
+/** After this many binary messages without a leader's, its kinds are given up. A long election sends fewer. */
+const leaderlessMax = 100;
+
 export class TrafficLeader {
   /** By kind, while the calm cluster is observed. */
   private calm: Map<string, Ends> | undefined;
   private readonly leadersKinds = new Set<string>();
+  /** The messages of learnt kinds since the last of a leader. */
+  private leaderless = 0;
   /** The nodes whose last message was a leader's. A deposed leader stays here until it hears of its successor. */
   readonly claimants = new Set<NodeId>();
   /** The node that joined them last. */
@@ -36,17 +41,27 @@ export class TrafficLeader {
     this.calm = undefined;
   }
 
-  onSend(from: NodeId, to: NodeId, kind: string): void {
+  /** `isLearnt` marks the kind of a binary message. If those are compressed, their kinds drift, and soon show no leader. */
+  onSend(from: NodeId, to: NodeId, kind: string, isLearnt = false): void {
     if (this.calm !== undefined) {
       const ends = this.calm.get(kind) ?? { senders: new Set(), receivers: new Set() };
       ends.senders.add(from);
       ends.receivers.add(to);
       this.calm.set(kind, ends);
     } else if (this.leadersKinds.has(kind)) this.claim(from);
-    else this.claimants.delete(from);
+    else {
+      this.claimants.delete(from);
+      if (isLearnt && ++this.leaderless > leaderlessMax) this.forget();
+    }
+  }
+
+  private forget(): void {
+    this.leadersKinds.clear();
+    this.claimants.clear();
   }
 
   private claim(node: NodeId): void {
+    this.leaderless = 0;
     if (!this.claimants.has(node)) this.newest = node;
     this.claimants.add(node);
   }

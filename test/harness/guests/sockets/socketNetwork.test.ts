@@ -156,3 +156,35 @@ describe('a virtual machine', () => {
     assert.deepEqual(received, [['first', { host: '10.0.0.1', port: 5353 }]]);
   });
 });
+
+describe('the kinds of messages on a socket', () => {
+  function kindsSent(
+    conditions: Parameters<typeof world>[1],
+    messages: readonly Buffer[],
+  ): readonly string[] {
+    const { connect, network, settle } = world(1, { hasTraps: true, ...conditions });
+    const kinds: string[] = [];
+    network.watcher = { onSend: (_from, _to, kind) => kinds.push(kind), onArrival: () => undefined };
+    const stream = connect();
+    for (const message of messages) {
+      stream.write(message);
+      settle();
+    }
+    return kinds;
+  }
+  const binary = [3, 1, 1, 3].map((type) => Buffer.of(type, 0, 0, 0));
+
+  it('are learnt from binary messages only if the profile says so', () => {
+    assert.deepEqual(kindsSent({}, binary), ['bytes', 'bytes', 'bytes', 'bytes']);
+    assert.deepEqual(kindsSent({ learnsKinds: true }, binary).slice(1), [
+      'request 0x01',
+      'request 0x01',
+      'request 0x03',
+    ]);
+  });
+
+  it('are those of their content, if that can be read', () => {
+    const texts = ['{"type":"vote"}', '{"type":"append"}'].map((text) => Buffer.from(text));
+    assert.deepEqual(kindsSent({ learnsKinds: true }, texts), ['vote', 'append']);
+  });
+});

@@ -7,6 +7,7 @@ import { http } from '../../../../harness/wire/decoding.ts';
 import { SocketNetwork } from '../../../../harness/guests/sockets/socketNetwork.ts';
 import type { SocketAddress, Stream, StreamEvents } from '../../../../harness/guests/sockets/sockets.ts';
 import type { TransportParts } from '../../../../harness/guests/transport.ts';
+import type { NetworkConditions, SimNetwork } from '../../../../harness/simulator/network.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
 import { Trace } from '../../../../harness/simulator/trace.ts';
@@ -22,19 +23,20 @@ interface World {
   readonly accepted: readonly Stream[];
   readonly scheduler: Scheduler;
   readonly trace: Trace;
+  readonly network: SimNetwork;
   readonly connect: (to?: SocketAddress) => Stream;
   readonly settle: () => void;
   readonly rule: (from: NodeId, to: NodeId, rule: Partial<LinkRule>) => void;
 }
 
 /** Two machines on a network that reorders messages. n2 listens. */
-export function world(seed = 1): World {
+export function world(seed = 1, conditions: Partial<NetworkConditions> = {}): World {
   const scheduler = new Scheduler();
   const trace = new Trace();
   const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
   const personality = {
     ...quietPersonality,
-    network: { ...quietPersonality.network, latency, ordered: false },
+    network: { ...quietPersonality.network, latency, ordered: false, ...conditions },
   };
   const parts = {
     simulation: { scheduler, hash: new TraceHash() },
@@ -61,6 +63,7 @@ export function world(seed = 1): World {
   two.listen(server.port, (stream) => (accepted.push(stream), into(heard.server)));
   return {
     ...{ one, two, heard, accepted, scheduler, trace },
+    network: sockets.network,
     connect: (to = server) => one.connect(to, into(heard.client)),
     settle: () => scheduler.runUntil(scheduler.nowUs + 10e6),
     rule: (from: typeof n1, to: typeof n1, rule: Partial<LinkRule>) =>

@@ -28,4 +28,16 @@ describe('the leader according to the traffic', () => {
   it('does not exist where nodes gossip', () => {
     assert.equal(afterCalm(['n1', 'n2']).hasLearned, false);
   });
+
+  it("gives up on learnt kinds if none of the leader's comes any more", () => {
+    const hasLearnedAfter = (isLearnt: boolean): boolean => {
+      const traffic = new TrafficLeader();
+      traffic.startLearning();
+      for (const to of ['n2', 'n3'] as const) traffic.onSend('n1', to, 'request 0x71', isLearnt);
+      traffic.endLearning();
+      for (let sent = 0; sent < 200; sent++) traffic.onSend('n1', 'n2', 'request 0x70', isLearnt);
+      return traffic.hasLearned;
+    };
+    assert.deepEqual([hasLearnedAfter(true), hasLearnedAfter(false)], [false, true]);
+  });
 });
