@@ -7,8 +7,15 @@ import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
 import { laggardsProfile } from './laggards/profile.ts';
 import { suits } from './trials/ownFaults.ts';
-import { conflicts, failover, scriptedProfiles, simProfiles, timedProfiles } from './trials/profiles.ts';
-import { roundsProfile } from './trials/roundsProfile.ts';
+import {
+  bytes,
+  conflicts,
+  failover,
+  scriptedProfiles,
+  simProfiles,
+  timedProfiles,
+} from './trials/profiles.ts';
+import { roundsProfile, syncsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
 
 type Planned = Pick<Plan, 'target' | 'model' | 'config' | 'workload'>;
@@ -56,6 +63,7 @@ export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[
   const hasRounds = timing.length === 0 && planned.config.nodes > 1 && suits(roundsProfile, planned);
   let profiles = hasRounds ? withRounds(timed, planned, flags) : timed;
   if (suitsLaggards(planned, flags)) profiles = withLaggards(profiles, planned);
+  if (flags.hasDefaultTimeLimit === true && !planned.target.isSimulatable) profiles = withVariants(profiles);
   if (timing.length === 0 && mergesConflicts(planned))
     profiles = profiles.flatMap((profile) => [
       profile,
@@ -105,6 +113,18 @@ function withLaggards(profiles: readonly SimProfile[], { target }: Planned): rea
   return profiles.map((one) => (one === roundsProfile && taken.includes(turn++) ? laggardsProfile : one));
 }
 
+/**
+ * In a program, `bytes` takes every turn of `messages`, which changes no run without binary messages. With elections, `syncs` takes
+ * every second turn of rounds.
+ */
+function withVariants(profiles: readonly SimProfile[]): readonly SimProfile[] {
+  let turn = 0;
+  return profiles.map((one) => {
+    if (one === bytes.base) return bytes;
+    return one === syncsProfile.base && turn++ % 2 === 1 ? syncsProfile : one;
+  });
+}
+
 function hasElections({ model, config }: Planned): boolean {
   return (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
 }
@@ -121,7 +141,9 @@ function timedRotationOf({ target, model, config }: Planned, { isSlow }: Flags):
     name === 'crash' && !target.isSimulatable && !model.survives(config.options).includes('crashes');
   const profiles = timedProfiles.filter(
     (one) =>
-      ![failover, conflicts].includes(one) && (!one.changesMembers || model.membership) && !isIdle(one),
+      ![failover, conflicts, bytes].includes(one) &&
+      (!one.changesMembers || model.membership) &&
+      !isIdle(one),
   );
   // Invariants show at once what a misplaced message has done, and a slow program gets few seeds.
   const isRevealing = ({ name }: SimProfile): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Syncs that outlast an election. Now and then a node's disk stalls, and its syncs wait while its other threads run. That is less
- * than a pause does, so a system that claims to survive pauses has to survive it.
+ * Syncs that outlast an election. Now and then one sync of a node stalls, while its other threads and syncs go on, as they do
+ * beside the sync of a large file. That is less than a pause does, so a system that claims to survive pauses has to survive it.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
@@ -57,11 +57,17 @@ export class SlowDisk {
     return [message('slow-syncs', { node: this.setup.node, spans: joined(all, ', ') })];
   }
 
-  /** How long a sync waits before it asks again. 0 lets it go on. */
-  delayUs(mayStall: boolean): number {
+  /** How long a new sync waits before it asks for `furtherDelayUs`. 0 lets it go on. */
+  firstDelayUs(): number {
+    if (!this.isAllowed || !this.hasRested || !this.setup.prng.chance(this.setup.share)) return 0;
+    this.stall();
+    return this.furtherDelayUs();
+  }
+
+  /** How long the stalled sync waits before it asks again. */
+  furtherDelayUs(): number {
     const { nowUs } = this;
     if (!this.isAllowed) this.recover();
-    else if (mayStall && this.hasRested && this.setup.prng.chance(this.setup.share)) this.stall();
     const stall = this.stalls.at(-1);
     if (stall === undefined || nowUs >= stall.untilUs) return 0;
     stall.waitedUs = Math.min(stall.untilUs, nowUs + sliceUs);

@@ -172,7 +172,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const disk = this.setup.slowDisk;
     if (disk === undefined || this.instance !== instance) return 0;
     if (instance.isTerminating) disk.recover();
-    return disk.delayUs(isNew && instance.isReady && !instance.isTerminating && this.observedAt === null);
+    if (!isNew) return disk.furtherDelayUs();
+    return instance.isReady && !instance.isTerminating && this.observedAt === null ? disk.firstDelayUs() : 0;
   }
 
   syncDisk(): void {

@@ -13,7 +13,7 @@ import type { NetworkConditions } from '../../simulator/network.ts';
 import type { Personality } from '../../simulator/personality.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { laggardsProfile } from '../laggards/profile.ts';
-import { roundsProfile } from './roundsProfile.ts';
+import { roundsProfile, syncsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
 import { withTraps } from './trapEntries.ts';
 
@@ -132,6 +132,14 @@ const messages: SimProfile = {
   tune: (entries, prng, options) => withTraps(shortenKills(entries, prng), prng, options),
 };
 
+export const bytes: SimProfile = {
+  ...messages,
+  name: 'bytes',
+  meaning: 'the same as messages, with kinds for binary messages',
+  base: messages,
+  learnsKinds: true,
+};
+
 /** The faults of the other timed profiles end within seconds, before a system with long timeouts has reacted. */
 export const failover: SimProfile = {
   name: 'failover',
@@ -185,9 +193,10 @@ export const timedProfiles: readonly SimProfile[] = [
   messages,
   failover,
   conflicts,
+  bytes,
 ];
 /** The profiles that time their own operations and faults. */
-export const scriptedProfiles: readonly SimProfile[] = [roundsProfile, laggardsProfile];
+export const scriptedProfiles: readonly SimProfile[] = [roundsProfile, laggardsProfile, syncsProfile];
 export const simProfiles: readonly SimProfile[] = [...timedProfiles, ...scriptedProfiles];
 
 const fastClient = { minUs: 100, meanUs: 300, tailRatio: 0 };

@@ -103,6 +103,17 @@ export function randomRounds(
   );
 }
 
+/**
+ * The same rounds, with as many writes as a node has clients, so that logs are compacted and snapshots sent. A leader that was to
+ * get no write still gets none, since the deepest bugs need such leaders.
+ */
+export function busier(rounds: readonly Round[], prng: Prng): readonly Round[] {
+  return rounds.map((round) => {
+    if (round.writes === undefined) return round;
+    return withoutIdleFields({ ...round, writes: prng.pick([4, 6, 6]), messagesAfter: prng.int(0, 16) });
+  });
+}
+
 function fewMessages(prng: Prng, nodes: number): number {
   const count = prng.pick([0, 0, 0, 1, 2, 3, 4, 6, 8]);
   return nodes > 3 && prng.chance(0.5) ? 2 * count : count;

@@ -27,6 +27,16 @@ export const roundsProfile: SimProfile = {
   tune: () => [],
 };
 
+/** Leaders change while a node is still writing, which is where a library with asynchronous storage goes wrong. */
+export const syncsProfile: SimProfile = {
+  ...roundsProfile,
+  name: 'syncs',
+  meaning: "rounds with more writes, in which some of a program's syncs outlast an election",
+  base: roundsProfile,
+  learnsKinds: true,
+  slowSyncsShare: 1,
+};
+
 /** The deepest known bugs take four rounds in a row, and starting a cluster costs as much as several. */
 export function roundCount(timeLimitSeconds: number): number {
   return Math.max(16, Math.ceil(2 * timeLimitSeconds));

@@ -19,7 +19,7 @@ import type { TimedMove } from '../session/session.ts';
 import { planSession } from '../session/sessionPlan.ts';
 import { timedProfiles } from './profiles.ts';
 import { limitedTo } from './randomRounds.ts';
-import { roundsProfile } from './roundsProfile.ts';
+import { roundsProfile, syncsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
 import {
   admitsSlowSyncs,
@@ -73,8 +73,10 @@ export interface Scenario {
 }
 
 /** Undefined if the scenario follows a schedule. */
-export function scriptedProfileOf({ rounds, lapses }: Scenario): SimProfile | undefined {
-  return lapses === undefined ? rounds && roundsProfile : laggardsProfile;
+export function scriptedProfileOf({ profile, rounds, lapses }: Scenario): SimProfile | undefined {
+  if (lapses !== undefined) return laggardsProfile;
+  if (rounds === undefined) return undefined;
+  return profile === syncsProfile.name ? syncsProfile : roundsProfile;
 }
 
 /** The plan of a seed, and a function that turns the history of that plan into an equivalent scenario. */

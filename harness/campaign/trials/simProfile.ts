@@ -25,6 +25,12 @@ export interface SimProfile {
   readonly holdsFault?: true;
   /** Its seeds last only this share of the time limit, unless their schedule is given. */
   readonly timeShare?: number;
+  /** Its seeds draw the same as this profile's, so they differ only in a program that notices what is added. */
+  readonly base?: SimProfile;
+  /** Its seeds learn the kinds of binary messages. The older profiles do not, since that would change their runs. */
+  readonly learnsKinds?: true;
+  /** The share of a program's seeds in which some syncs outlast an election. */
+  readonly slowSyncsShare?: number;
   generate(prng: Prng): RunParameters;
   /** Makes the random schedule harsher, in ways that are practical only in simulation. */
   tune?(entries: readonly ScheduleEntry[], prng: Prng, options: ScheduleOptions): readonly ScheduleEntry[];

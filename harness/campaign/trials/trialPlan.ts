@@ -20,8 +20,8 @@ import { laggardsProfile } from '../laggards/profile.ts';
 import type { Session } from '../session/session.ts';
 import type { SimProfile } from './simProfile.ts';
 import { faultsOfSeed } from './ownFaults.ts';
-import { randomRounds } from './randomRounds.ts';
-import { networkFor, roundCount, roundsProfile } from './roundsProfile.ts';
+import { busier, randomRounds } from './randomRounds.ts';
+import { networkFor, roundCount, roundsProfile, syncsProfile } from './roundsProfile.ts';
 import { claimsToSurviveAll } from '../../faults/survival.ts';
 import { faultyPhase } from '../../faults/schedule.ts';
 import { isTrap } from '../../faults/triggered.ts';
@@ -86,9 +86,7 @@ const changingMembersShare = 0.15;
 const roundSecondsMax = 60;
 /** The same for all the lapses of a seed. */
 const laggardsSecondsMax = 3600;
-/** The share of a program's seeds of lapses in which some syncs outlast an election. */
-const slowSyncsShare = 1 / 3;
-const slowSyncs: SlowSyncs = { share: 0.04, longestMs: 3000 };
+const slowSyncs: SlowSyncs = { share: 0.08, longestMs: 3000 };
 
 /** A shorter seed may end before its first fault. */
 const shortenedSecondsMin = 0.375;
@@ -101,8 +99,10 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
-  if (profileOf(campaign, seed) === roundsProfile) return planRounds(campaign, seed);
-  if (profileOf(campaign, seed) === laggardsProfile) return planLaggards(campaign, seed);
+  const profile = profileOf(campaign, seed);
+  if (profile === roundsProfile) return planRounds(campaign, seed);
+  if (profile === syncsProfile) return withSlowSyncs(planRounds(campaign, seed), campaign);
+  if (profile === laggardsProfile) return withSlowSyncs(planLaggards(campaign, seed), campaign);
   const plan = planProfile(campaign, seed);
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
@@ -110,6 +110,18 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
 /** A slow sync stops a part of a node, so it needs the same claim as a pause. */
 export function admitsSlowSyncs(plan: TrialPlan): boolean {
   return isScripted(plan) && plan.model.survives(plan.config.options).includes('pauses');
+}
+
+function withSlowSyncs<Model extends System>(
+  plan: TrialPlan<Model>,
+  campaign: Campaign<Model>,
+): TrialPlan<Model> {
+  const { seed } = plan.config;
+  const { name, slowSyncsShare = 0 } = profileOf(campaign, seed);
+  if (campaign.target.isSimulatable || campaign.settings.faults !== undefined) return plan;
+  if (!admitsSlowSyncs(plan) || !createPrng(`${name}/${seed}`).fork('syncs').chance(slowSyncsShare))
+    return plan;
+  return { ...plan, personality: { ...plan.personality, slowSyncs } };
 }
 
 function planRounds<Model extends System>(
@@ -129,7 +141,8 @@ function planRounds<Model extends System>(
   const plan = planProfile({ ...campaign, settings: open }, seed);
   const { config, model, personality } = plan;
   const changesMembers = wantsChanges && model.survives(config.options).includes('members');
-  const rounds = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
+  const drawn = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
+  const rounds = plan.simProfile.name === syncsProfile.name ? busier(drawn, prng.fork('busier')) : drawn;
   const network = networkFor(target, personality.network, prng);
   return {
     ...plan,
@@ -150,14 +163,7 @@ function planLaggards<Model extends System>(
   const network = networkFor(campaign.target, plan.personality.network, prng);
   const personality = { ...plan.personality, network };
   const lapses = randomLapses(prng.fork('lapses'), plan.config.faults);
-  const planned = withLapses(
-    { ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) },
-    lapses,
-  );
-  const mayBeSlow =
-    !campaign.target.isSimulatable && settings.faults === undefined && admitsSlowSyncs(planned);
-  const isSlow = mayBeSlow && prng.fork('syncs').chance(slowSyncsShare);
-  return isSlow ? { ...planned, personality: { ...personality, slowSyncs } } : planned;
+  return withLapses({ ...plan, personality, stalls: {}, awaitsCatchUp: claimsToSurviveAll(plan) }, lapses);
 }
 
 /** The same plan, driven by these lapses. */
@@ -181,7 +187,7 @@ export function isScripted({ script, lapses }: TrialPlan): boolean {
 function planProfile<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   const { target, settings, burstSeconds, flaw } = campaign;
   const simProfile = profileOf(campaign, seed);
-  const prng = createPrng(`sim/${seed}/${simProfile.name}`);
+  const prng = createPrng(`sim/${seed}/${(simProfile.base ?? simProfile).name}`);
   const {
     personality,
     faults: wanted,
@@ -216,6 +222,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
     ...(latency !== undefined && { travel: networkNamed(latency) }),
     ...(plan.config.schedule.some(isTrap) && { hasTraps: true as const }),
+    ...(simProfile.learnsKinds && { learnsKinds: true as const }),
   };
   const isMixed = settings.faults === undefined && settings.entries === undefined;
   return {

@@ -30,7 +30,7 @@ describe('a slow disk', () => {
     /** Returns how long it took. */
     function sync(): number {
       const fromUs = scheduler.nowUs;
-      for (let us = disk.delayUs(true); us > 0; us = disk.delayUs(false)) scheduler.nowUs += us;
+      for (let us = disk.firstDelayUs(); us > 0; us = disk.furtherDelayUs()) scheduler.nowUs += us;
       return scheduler.nowUs - fromUs;
     }
     return { scheduler, simulation, run, disk, sync };
@@ -45,6 +45,11 @@ describe('a slow disk', () => {
     assert.ok(stallsUs.reduce((sum, us) => sum + us) < scheduler.nowUs / 2 + 2000e3);
   });
 
+  it('lets other syncs overtake the one that stalls', () => {
+    const { disk } = world();
+    assert.deepEqual([disk.firstDelayUs(), disk.firstDelayUs(), disk.furtherDelayUs()], [50e3, 0, 50e3]);
+  });
+
   const ends: Readonly<Record<string, (parts: ReturnType<typeof world>) => unknown>> = {
     'once progress is overdue': ({ run }) => (run.watcher.isOverdue = true),
     'after the rounds': ({ run }) => (run.watcher.isWatching = false),
@@ -54,10 +59,10 @@ describe('a slow disk', () => {
   for (const [when, end] of Object.entries(ends))
     it(`holds up no sync ${when}`, () => {
       const parts = world();
-      parts.scheduler.nowUs += parts.disk.delayUs(true);
+      parts.scheduler.nowUs += parts.disk.firstDelayUs();
       assert.equal(parts.scheduler.nowUs, 50e3);
       end(parts);
-      assert.equal(parts.disk.delayUs(false), 0);
+      assert.equal(parts.disk.furtherDelayUs(), 0);
       parts.scheduler.nowUs += 60e6;
       assert.equal(parts.sync(), 0);
     });
@@ -131,7 +136,7 @@ describe('a scenario with slow syncs', function () {
     assert.deepEqual([...noSlowSyncs(current)], [usual]);
   });
 
-  it('is that of some seeds of laggards, and of no other profile', async () => {
+  it('is that of every seed of syncs, of some of laggards, and of no other profile', async () => {
     const submission = 'test/submissions/quorum-node-forgets';
     const slowSeeds = async (profile: string): Promise<number> => {
       const { campaign } = await openProgram({ submission, set: [], profile });
@@ -142,6 +147,7 @@ describe('a scenario with slow syncs', function () {
     };
     const count = await slowSeeds('laggards');
     assert.ok(count > 0 && count < 12, `${count} seeds`);
+    assert.equal(await slowSeeds('syncs'), 12);
     for (const profile of ['rounds', 'swarm']) assert.equal(await slowSeeds(profile), 0);
   });
 

@@ -1,0 +1,75 @@
+/** The profiles that only programs get by default. */
+import assert from 'node:assert/strict';
+import { campaignOf, withDefaults, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
+import { openProgram } from '../../../harness/campaign/programCampaign.ts';
+import { record } from '../../../harness/campaign/serve.ts';
+import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
+import { runTrial, simulatePlan } from '../../../harness/campaign/trials/trial.ts';
+import { planTrial, type Campaign } from '../../../harness/campaign/trials/trialPlan.ts';
+import type { System } from '../../../harness/contract/system.ts';
+
+const namesOf = ({ profiles }: Campaign<System>): readonly string[] => profiles.map(({ name }) => name);
+
+function raftWith(profile: string) {
+  const options = withDefaults({ model: 'raft', profile });
+  return { campaign: campaignOf(options), options, simulate: simulatePlan };
+}
+
+describe('the rotation of a program with elections', () => {
+  const namesWith = async (flags: Partial<CampaignOptions>): Promise<readonly string[]> =>
+    namesOf(
+      (await openProgram({ submission: 'test/harness/campaign/snapshots', set: [], ...flags })).campaign,
+    );
+
+  it('gives bytes the turns of messages, and syncs half of those of rounds', async () => {
+    const [names, usual] = [
+      await namesWith({ hasDefaultTimeLimit: true }),
+      await namesWith({ timeLimit: 8 }),
+    ];
+    const replaced = new Map([
+      ['bytes', 'messages'],
+      ['syncs', 'rounds'],
+      ['laggards', 'rounds'],
+    ]);
+    assert.deepEqual(
+      names.map((name) => replaced.get(name) ?? name),
+      usual,
+    );
+    const countOf = (name: string): number => names.filter((one) => one === name).length;
+    assert.deepEqual([countOf('messages'), countOf('syncs')], [0, countOf('rounds')]);
+  });
+
+  it('has profiles that a reference model does not get', () => {
+    const names = namesOf(campaignOf(withDefaults({ model: 'raft' })));
+    assert(!names.includes('syncs') && !names.includes('bytes'));
+  });
+});
+
+describe('the profile bytes', () => {
+  it('gives the run of messages if no message is binary', () => {
+    const [bytes, messages] = ['bytes', 'messages'].map((name) => runTrial(raftWith(name).campaign, 1));
+    assert.deepEqual([bytes!.profile, bytes!.hash], ['bytes', messages!.hash]);
+  });
+});
+
+describe('the profile syncs', () => {
+  it('has more writes than rounds, but none for a leader that had none', () => {
+    const [busy, usual] = ['syncs', 'rounds'].map((name) =>
+      [1, 2, 3, 4].flatMap((seed) =>
+        planTrial(raftWith(name).campaign, seed).script!.rounds.map(({ writes = 0 }) => writes),
+      ),
+    );
+    assert(usual!.includes(0) && usual!.includes(1));
+    for (const [at, writes] of usual!.entries()) assert(writes === 0 ? busy![at] === 0 : busy![at]! > writes);
+  });
+
+  it('passes the reference Raft, and replays from its scenario with the same hash', async () => {
+    const subject = raftWith('syncs');
+    for (const seed of [1, 2, 3]) {
+      const { plan, scenarioOf } = recordSeed(subject.campaign, seed);
+      const { history, hash } = simulatePlan(plan);
+      const { trial } = await record(subject, scenarioOf(history));
+      assert.deepEqual([trial.profile, trial.kind, trial.hash], ['syncs', null, hash]);
+    }
+  });
+});
