@@ -114,8 +114,8 @@ function withLaggards(profiles: readonly SimProfile[], { target }: Planned): rea
 }
 
 /**
- * In a program, `bytes` takes every turn of `messages`, which changes no run without binary messages. With elections, `syncs` takes
- * every second turn of rounds.
+ * In a program, `bytes` takes every turn of `messages`, which changes no run without binary messages. `syncs` takes every second
+ * turn of rounds. A program without elections has only one such turn, and keeps it.
  */
 function withVariants(profiles: readonly SimProfile[]): readonly SimProfile[] {
   let turn = 0;

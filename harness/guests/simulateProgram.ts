@@ -99,7 +99,8 @@ export class ProgramSimulator {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const { preempts = false, revertsFiles } = personality;
-      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed, excusesExit };
+      const onSync = (node: NodeId): void => sampler?.soon(node);
+      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed, excusesExit, onSync };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, ...chanceAt(one.node, sim, setup) }),
       );

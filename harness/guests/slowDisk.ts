@@ -1,6 +1,6 @@
 /**
  * Syncs that outlast an election. Now and then one sync of a node stalls, while its other threads and syncs go on, as they do
- * beside the sync of a large file. That is less than a pause does, so a system that claims to survive pauses has to survive it.
+ * beside the sync of a large file. Concurrent syncs have no order, and a system that claims to survive pauses has to survive the wait.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';

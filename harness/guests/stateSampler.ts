@@ -46,7 +46,7 @@ export class StateSampler {
     this.onTimer();
   }
 
-  /** A peer's message has arrived at the node, or it has started. */
+  /** A peer's message has arrived at the node, or it has started, or it is saving its state. */
   soon(node: NodeId): void {
     const { isAtomic, simulation } = this.setup;
     if (isAtomic && simulation.feed?.watcher.isOverdue !== true) this.schedule(this.nodes.get(node), delayUs);

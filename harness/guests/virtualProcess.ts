@@ -28,6 +28,8 @@ export interface ProcessSetup
   /** As in `Personality`. */
   readonly revertsFiles?: boolean | undefined;
   readonly slowDisk?: SlowDisk | undefined;
+  /** Called when a sync begins on a `slowDisk`. */
+  readonly onSync?: (node: NodeId) => void;
   readonly prng: Prng;
   readonly simulation: Simulation;
   readonly transport: GuestTransport;
@@ -173,7 +175,9 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (disk === undefined || this.instance !== instance) return 0;
     if (instance.isTerminating) disk.recover();
     if (!isNew) return disk.furtherDelayUs();
-    return instance.isReady && !instance.isTerminating && this.observedAt === null ? disk.firstDelayUs() : 0;
+    if (!instance.isReady || instance.isTerminating || this.observedAt !== null) return 0;
+    this.setup.onSync?.(this.node);
+    return disk.firstDelayUs();
   }
 
   syncDisk(): void {

@@ -5,7 +5,7 @@ import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import { quietNetwork, type NetworkConditions } from './network.ts';
 
-/** Stalls of the disks of a user's program (guests/slowDisk.ts). */
+/** Stalls of the syncs of a user's program (guests/slowDisk.ts). */
 export interface SlowSyncs {
   /** The share of syncs at which one begins. */
   readonly share: number;

@@ -92,6 +92,7 @@ const members: Theme = (prng, nodes, index) => {
 
 const themes = { logs, elections, reads };
 const themeWeights = { logs: 4, elections: 1, reads: 1 };
+const busyWrites = 5;
 
 export function randomRounds(
   prng: Prng,
@@ -104,13 +105,14 @@ export function randomRounds(
 }
 
 /**
- * The same rounds, with as many writes as a node has clients, so that logs are compacted and snapshots sent. A leader that was to
- * get no write still gets none, since the deepest bugs need such leaders.
+ * The same rounds with more writes, so that logs are compacted and snapshots sent. One of a node's six clients remains for a read.
+ * A leader that was to get no write still gets none, since the deepest bugs need such leaders.
  */
 export function busier(rounds: readonly Round[], prng: Prng): readonly Round[] {
   return rounds.map((round) => {
     if (round.writes === undefined) return round;
-    return withoutIdleFields({ ...round, writes: prng.pick([4, 6, 6]), messagesAfter: prng.int(0, 16) });
+    const messagesAfter = (round.messagesAfter ?? 0) + prng.int(0, 2 * busyWrites);
+    return withoutIdleFields({ ...round, writes: busyWrites, messagesAfter });
   });
 }
 

@@ -142,7 +142,7 @@ function planRounds<Model extends System>(
   const { config, model, personality } = plan;
   const changesMembers = wantsChanges && model.survives(config.options).includes('members');
   const drawn = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
-  const rounds = plan.simProfile.name === syncsProfile.name ? busier(drawn, prng.fork('busier')) : drawn;
+  const rounds = profileOf(campaign, seed) === syncsProfile ? busier(drawn, prng.fork('busier')) : drawn;
   const network = networkFor(target, personality.network, prng);
   return {
     ...plan,

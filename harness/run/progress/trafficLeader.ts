@@ -10,7 +10,7 @@ interface Ends {
   readonly receivers: Set<NodeId>;
 }
 
-/** After this many binary messages without a leader's, its kinds are given up. A long election sends fewer. */
+/** After this many binary messages without a leader's, its kinds are given up, and the run goes on as if it had learnt none. */
 const leaderlessMax = 100;
 
 export class TrafficLeader {

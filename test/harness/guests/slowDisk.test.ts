@@ -76,9 +76,7 @@ describe('a slow disk', () => {
     assert.equal(disk.isBehind, true, 'a rename and further syncs may follow');
     scheduler.nowUs += 300_000;
     assert.equal(disk.isBehind, false);
-    assert.deepEqual(english(disk.warnings), [
-      `the simulator held up the disk syncs of n1 at 0–${tookMs} ms`,
-    ]);
+    assert.deepEqual(english(disk.warnings), [`the simulator held up a disk sync of n1 at 0–${tookMs} ms`]);
   });
 });
 
@@ -121,7 +119,7 @@ describe('a scenario with slow syncs', function () {
     try {
       const [fast, slow] = [await play(usual), await play({ ...usual, slowSyncs })];
       assert.ok(slowestWriteMs(fast.history) < 100 && slowestWriteMs(slow.history) >= 100);
-      assert.match(english(slow.warnings ?? []).join(), /held up the disk syncs of n1/);
+      assert.match(english(slow.warnings ?? []).join(), /held up a disk sync of n1/);
       assert.equal((await play({ ...usual, slowSyncs })).hash, slow.hash);
       return { usual, hash: slow.hash };
     } finally {

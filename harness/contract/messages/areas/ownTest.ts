@@ -67,9 +67,9 @@ export const ownTestMessages = {
   ...unsupported,
   'own.no-rounds': entry({
     en: () =>
-      'the profiles rounds and laggards need a test with one role, a built-in workload, and partition, kill or pause among faults that have no parameters',
+      'the profiles rounds, laggards and syncs need a test with one role, a built-in workload, and partition, kill or pause among faults that have no parameters',
     es: () =>
-      'los perfiles rounds y laggards necesitan una prueba con un solo rol, una carga integrada, y partition, kill o pause entre fallos sin parámetros',
+      'los perfiles rounds, laggards y syncs necesitan una prueba con un solo rol, una carga integrada, y partition, kill o pause entre fallos sin parámetros',
   }),
   'own.crash-loses-messages': entry<Texts<'fault'>>({
     en: ({ fault }) =>

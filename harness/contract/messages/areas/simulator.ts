@@ -56,8 +56,8 @@ export const simulatorMessages = {
     es: () => 'el fallo disk con una carpeta compartida',
   }),
   'slow-syncs': entry<Texts<'node' | 'spans'>>({
-    en: ({ node, spans }) => `the simulator held up the disk syncs of ${node} at ${spans}`,
-    es: ({ node, spans }) => `el simulador retuvo las sincronizaciones de disco de ${node} en ${spans}`,
+    en: ({ node, spans }) => `the simulator held up a disk sync of ${node} at ${spans}`,
+    es: ({ node, spans }) => `el simulador retuvo una sincronización de disco de ${node} en ${spans}`,
   }),
   'too-many-events': entry<Texts<'count'>>({
     en: ({ count }) =>
