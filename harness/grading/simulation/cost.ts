@@ -18,9 +18,9 @@ const weighedSeeds = 5;
 
 type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
 
-/** For each run of a trial that has this many. */
-export function callLimitFor(planned: number): CallLimit {
-  return planned > 1 ? seedLimit : runLimit;
+/** For each run of a trial that has this many. A second opinion counts only if it passes, so its waits earn it nothing either. */
+export function callLimitFor(planned: number, isSecondOpinion = false): CallLimit {
+  return planned > 1 || isSecondOpinion ? seedLimit : runLimit;
 }
 
 /** Why a trial of `planned` runs should be given up after these, if it should. */

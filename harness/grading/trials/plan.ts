@@ -21,6 +21,8 @@ export interface PlannedTrial {
   readonly needsBoth?: true;
   /** Its real run mostly waits, so simulations may use all cores meanwhile. */
   readonly isLight?: true;
+  /** A real run has served nothing, and its result stands if the simulation is too costly. */
+  readonly isSecondOpinion?: true;
   /** The options in virtual time, where every fault can be injected. */
   readonly simulated: TrialOptions;
   /** What a random run consists of in virtual time. */

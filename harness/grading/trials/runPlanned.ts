@@ -96,7 +96,7 @@ async function secondOpinion(
 ): Promise<readonly GradedTrial[] | undefined> {
   const isUntried = trial.runtimes[1] === 'sim' && context.language !== undefined;
   const simulated = isUntried
-    ? await runOnce(trial, 'sim', context)
+    ? await runOnce(asSecondOpinion(trial, context), 'sim', context)
     : passed.find(({ runtime }) => runtime === 'sim');
   if (isUntried && simulated === undefined) return undefined;
   if (simulated === undefined || 'whyNot' in simulated || simulated.outcome !== 'held')
@@ -105,6 +105,14 @@ async function secondOpinion(
   const hasNamespaces = (trial.options.network ?? context.program.network) === 'netns';
   const why = hasNamespaces ? worksOnlySimulated : worksOnlySimulatedWithoutNamespaces;
   return [simulated, { ...rest, outcome: 'undecided', why }];
+}
+
+/**
+ * A program that serves nothing may be in a storm of requests, which is too slow to simulate to its end. An executable gets no limit,
+ * since its start alone may exceed that.
+ */
+function asSecondOpinion(trial: PlannedTrial, { language }: ItemContext): PlannedTrial {
+  return hasOwnGuest(language) ? { ...trial, isSecondOpinion: true } : trial;
 }
 
 function* attemptsOf(

@@ -28,6 +28,10 @@ describe('a run over the limit of calls', () => {
     assert.match(inEnglish(why ?? ''), /a seed made over 400000 calls/);
   });
 
+  it('ends a second opinion, whose waits earn none either', () => {
+    assert.deepEqual(callLimitFor(1, true), callLimitFor(20));
+  });
+
   it('ends its trial at once', () => {
     const why = whyTooSlow([{ calls: 300_000, isOverCallLimit: true }], 1);
     assert.match(inEnglish(why ?? ''), /^real processes are much faster: a run made/);

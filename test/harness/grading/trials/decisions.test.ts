@@ -97,6 +97,12 @@ describe("the grade of a program's start", () => {
       unresponsive,
       'withheld, sim held, process undecided',
     ],
+    [
+      'is lost if real processes serve nothing, and a simulation would not end',
+      costly,
+      unresponsive,
+      'broken, process broken',
+    ],
     ['is lost if nothing works', diesWith('no settings'), unresponsive, 'broken, process broken'],
   ]);
   itGrades({ ...starts, runtime: 'sim' }, [
