@@ -89,7 +89,7 @@ describe('the kinds of failure in a campaign', () => {
   });
 
   it('stay few if every crash has other last words', () => {
-    const { kinds } = crashesWith([...'abcdefghij']);
+    const { kinds } = crashesWith('a b c d e f g h i j'.split(' '));
     assert.deepEqual(
       kinds?.map(({ seeds }) => seeds.length),
       [1, 1, 1, 1, 1, 1, 4],
