@@ -48,7 +48,7 @@
     en: holds its lock while it waits long for a silent node
     es: retiene su cerrojo mientras espera mucho a un nodo que calla
   must: [alone]
-  may: [agrees, keeps]
+  may: [agrees, keeps, conflicts]
   edits:
     - replace: |-
         snapshot = dict(versions)
