@@ -54,6 +54,11 @@ export function isOnlyInState(trial: Trial): boolean {
   return findingsOf(trial).every(({ kind }) => trial.invariants?.includes(kind) === true);
 }
 
+/** A name for each kind of failure in the seed. Findings with the same name are always listed together. */
+export function kindNamesOf(trial: Trial): readonly string[] {
+  return findingsOf(trial).map((one) => (one.kind === 'crash' ? `crash ${crashMessageOf(one)}` : one.kind));
+}
+
 function findingsOf(trial: Trial): readonly Finding[] {
   return trial.kind === null ? [] : [{ ...trial, kind: trial.kind }, ...(trial.others ?? [])];
 }

@@ -117,14 +117,25 @@ async function performWork(subject: SimSubject, task: Task): Promise<readonly Tr
   if (task.kind === 'replay') return record(subject, task.scenario);
   if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
   const noting = { ...subject, simulate: (plan: TrialPlan) => subject.simulate(plan, undefined, sendNote) };
+  // A task that is no part of a search asks about its own seeds, whatever came before.
+  const repeatedKinds = task.provenStalls === undefined ? undefined : repeatedKindsOf(subject);
   const trials: Trial[] = [];
   for (const seed of task.seeds)
     trials.push(
-      await runSeed(noting, seed, task.provenStalls).catch((error: unknown) =>
+      await runSeed(noting, seed, task.provenStalls, repeatedKinds).catch((error: unknown) =>
         rethrowWithRepro(error, subject, task.options, seed),
       ),
     );
   return trials;
+}
+
+/** A worker gets the seeds of a search in order, so it repeats at least the first failure of each kind (runSeed.ts). */
+const repeatedKindsBySubject = new WeakMap<SimSubject, Set<string>>();
+
+function repeatedKindsOf(subject: SimSubject): Set<string> {
+  const kinds = repeatedKindsBySubject.get(subject) ?? new Set<string>();
+  repeatedKindsBySubject.set(subject, kinds);
+  return kinds;
 }
 
 function rethrowWithRepro(
