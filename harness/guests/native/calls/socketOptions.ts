@@ -5,6 +5,8 @@
 import { ints, longAt, longs, padded } from '../bytes.ts';
 import { errno, fail, refuseCall } from '../errors.ts';
 import { AF, bufferBytes, SOCK, type Socket } from '../sockets/socket.ts';
+import { encodeTcpInfo } from '../sockets/tcpInfo.ts';
+import type { TcpSocket } from '../sockets/tcpSocket.ts';
 import { answer, call, int, pointer, type Calls } from './call.ts';
 import { anySocket, IPPROTO } from './sockets.ts';
 
@@ -16,7 +18,7 @@ interface Option {
   /** Its value until it is set, by default an `int` of 0. */
   readonly initial?: Buffer;
   /** For an option that cannot be set. */
-  readonly read?: (socket: Socket) => number;
+  readonly read?: (socket: Socket) => Buffer;
   /** The simulated Linux is one without it. Only for options that programs are prepared to miss. */
   readonly isAbsent?: boolean;
 }
@@ -25,8 +27,8 @@ interface Option {
 const options: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
   [SOL_SOCKET]: {
     2: { name: 'SO_REUSEADDR' },
-    3: { name: 'SO_TYPE', read: ({ type }) => type },
-    4: { name: 'SO_ERROR', read: (socket) => socket.takeError() },
+    3: { name: 'SO_TYPE', read: ({ type }) => ints(type) },
+    4: { name: 'SO_ERROR', read: (socket) => ints(socket.takeError()) },
     6: { name: 'SO_BROADCAST' },
     7: { name: 'SO_SNDBUF', initial: ints(bufferBytes) },
     8: { name: 'SO_RCVBUF', initial: ints(bufferBytes) },
@@ -37,9 +39,9 @@ const options: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
     15: { name: 'SO_REUSEPORT' },
     20: { name: 'SO_RCVTIMEO', initial: longs(0, 0) },
     21: { name: 'SO_SNDTIMEO', initial: longs(0, 0) },
-    30: { name: 'SO_ACCEPTCONN', read: ({ backlog }) => Number(backlog !== undefined) },
-    38: { name: 'SO_PROTOCOL', read: protocolOf },
-    39: { name: 'SO_DOMAIN', read: ({ family }) => family },
+    30: { name: 'SO_ACCEPTCONN', read: ({ backlog }) => ints(Number(backlog !== undefined)) },
+    38: { name: 'SO_PROTOCOL', read: (socket) => ints(protocolOf(socket)) },
+    39: { name: 'SO_DOMAIN', read: ({ family }) => ints(family) },
     56: { name: 'SO_INCOMING_NAPI_ID', isAbsent: true },
     60: { name: 'SO_ZEROCOPY', isAbsent: true },
   },
@@ -68,6 +70,7 @@ const options: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
     6: { name: 'TCP_KEEPCNT', initial: ints(9) },
     7: { name: 'TCP_SYNCNT', initial: ints(6) },
     9: { name: 'TCP_DEFER_ACCEPT' },
+    11: { name: 'TCP_INFO', read: (socket) => encodeTcpInfo((socket as TcpSocket).protocolState) },
     12: { name: 'TCP_QUICKACK', initial: ints(1) },
     18: { name: 'TCP_USER_TIMEOUT' },
     23: { name: 'TCP_FASTOPEN' },
@@ -129,7 +132,7 @@ export const socketOptionCalls: Calls = {
       const { name, initial = ints(0), read, isAbsent } = option;
       if (!hasLevel(socket, level)) return -errno.EOPNOTSUPP;
       if (isAbsent === true) return -errno.ENOPROTOOPT;
-      const value = read ? ints(read(socket)) : (socket.options.get(name) ?? initial);
+      const value = read?.(socket) ?? socket.options.get(name) ?? initial;
       const bytes = value.subarray(0, caller.memory.int(lengthAt));
       caller.memory.write(address, bytes);
       return answer(caller, lengthAt, ints(bytes.length));

@@ -6,6 +6,7 @@ import { errno } from '../errors.ts';
 import { decodeAddress, decodeDestination, encodeAddress, wildcardOf } from './inetAddress.ts';
 import type { Listener, Network } from './network.ts';
 import { SOCK, Socket } from './socket.ts';
+import { TCP_STATE } from './tcpInfo.ts';
 import { windowsOf, type Window } from './window.ts';
 
 export class TcpSocket extends Socket implements Listener {
@@ -18,6 +19,7 @@ export class TcpSocket extends Socket implements Listener {
   private state: 'unconnected' | 'connecting' | 'connected' | 'failed' = 'unconnected';
   /** Whether `connect` has yet to report how the attempt ended. */
   private owesResult = false;
+  private hasPeerEnded = false;
   private hasReadEnded = false;
   private hasWriteEnded = false;
 
@@ -25,6 +27,15 @@ export class TcpSocket extends Socket implements Listener {
     super(family, SOCK.STREAM);
     this.network = network;
     this.local = { host: wildcardOf(family), port: 0 };
+  }
+
+  /** One of `TCP_STATE`. Acknowledgements take no time, so the states that wait for one do not occur. */
+  get protocolState(): number {
+    if (this.backlog !== undefined) return TCP_STATE.LISTEN;
+    if (this.state === 'connecting') return TCP_STATE.SYN_SENT;
+    if (this.state !== 'connected') return TCP_STATE.CLOSE;
+    if (this.hasPeerEnded) return this.hasWriteEnded ? TCP_STATE.CLOSE : TCP_STATE.CLOSE_WAIT;
+    return this.hasWriteEnded ? TCP_STATE.FIN_WAIT2 : TCP_STATE.ESTABLISHED;
   }
 
   localAddress(): Buffer {
@@ -184,6 +195,7 @@ export class TcpSocket extends Socket implements Listener {
     this.stream!.close();
     this.detach();
     this.stream = undefined;
+    this.hasPeerEnded = false;
     this.hasReadEnded = false;
     this.state = 'unconnected';
     return -(this.takeError() || errno.ECONNABORTED);
@@ -200,6 +212,7 @@ export class TcpSocket extends Socket implements Listener {
         this.arrived(readable);
       },
       end: () => {
+        this.hasPeerEnded = true;
         this.hasReadEnded = true;
         this.arrived(anyEvent);
       },

@@ -88,8 +88,8 @@ describe('a Linux program in the simulator', () => {
     ['if (memfd_create("log", 0) < 0) perror("log");', /^the system call memfd_create$/],
     ['if (open("/proc/uptime", O_RDONLY) < 0) perror("open");', /needs this machine's \/proc\/uptime/],
     [
-      'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_INFO, 0, 0); abort();',
-      /^the system call getsockopt \(6, 11\)$/,
+      'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_MAXSEG, 0, 0); abort();',
+      /^the system call getsockopt \(6, 2\)$/,
     ],
     ['while (dup(0) > 0);', /^4095 open files/],
     // Its registers repeat, but its memory does not.
@@ -99,7 +99,7 @@ describe('a Linux program in the simulator', () => {
     it(`is refused for ${body}`, () => assert.rejects(outcomeOf(body), { name: 'Unsupported', message }));
 
   it('goes on after asking for a socket option that is not simulated', async () => {
-    const query = 'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_INFO, 0, 0)';
+    const query = 'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_MAXSEG, 0, 0)';
     const { stdout } = await outcomeOf(`show("query", ${query}); pause();`);
     assert.equal(stdout, 'query: Protocol not available\n');
   });
