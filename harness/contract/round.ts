@@ -51,6 +51,7 @@ export const roundEvents = {
   change: 'round-change',
   tail: 'round-tail',
   backlog: 'round-backlog',
+  slowSync: 'slow-sync',
 } as const;
 
 /** The value of a round's first event. */

@@ -202,6 +202,8 @@ export type Report =
   /** Follows each power loss and restart of a real program whose writes are watched. */
   | { readonly kind: 'writes'; readonly node: NodeId; readonly writes: DiskWrites }
   | ({ readonly kind: 'held' } & Held)
+  /** The simulator has begun to hold up a sync of the node, for at most `ms`. */
+  | { readonly kind: 'slow-sync'; readonly node: NodeId; readonly ms: number }
   /** A node exited without being killed or stopped. */
   | {
       readonly kind: 'exited';

@@ -130,7 +130,7 @@ export class ProgramSimulator {
       .run(stepperOf(simulation, loop, config, setup))
       .then(() => ({
         ...simulation.result(),
-        warnings: [...(transport?.problems?.() ?? []), ...processes.flatMap(({ warnings }) => warnings)],
+        warnings: transport?.problems?.() ?? [],
         caveats: [
           ...(setup.run.caveats ?? []),
           ...(transport?.caveats?.() ?? []),

@@ -4,7 +4,6 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
-import { joined, message, type Phrase } from '../contract/messages/index.ts';
 import type { Run } from '../contract/runtime.ts';
 import type { SlowSyncs } from '../simulator/personality.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -13,12 +12,10 @@ export interface SlowDiskSetup extends SlowSyncs {
   readonly node: NodeId;
   readonly prng: Prng;
   readonly run: Pick<Run, 'watcher' | 'isInEpilogue'>;
-  readonly simulation: Pick<Simulation, 'scheduler' | 'history' | 'nowNs'>;
+  readonly simulation: Pick<Simulation, 'scheduler' | 'history' | 'report'>;
 }
 
 interface Stall {
-  /** On the run's clock. */
-  readonly atMs: number;
   readonly fromUs: number;
   /** When the latest wait for it ends. */
   waitedUs: number;
@@ -31,11 +28,10 @@ const shortestMs = 100;
 const sliceUs = 50_000;
 /** For the rest of a save after the stall. As long as the checks of Raft let a node take to step down (checkers/raft/facts.ts). */
 const settlingUs = 300_000;
-const listedMax = 8;
 
 export class SlowDisk {
   private readonly setup: SlowDiskSetup;
-  private readonly stalls: Stall[] = [];
+  private latest: Stall | undefined;
 
   constructor(setup: SlowDiskSetup) {
     this.setup = setup;
@@ -43,18 +39,8 @@ export class SlowDisk {
 
   /** A sync is waiting, so the node's memory may be ahead of its files, and a kill would rightly undo what it shows. */
   get isBehind(): boolean {
-    const stall = this.stalls.at(-1);
+    const stall = this.latest;
     return stall !== undefined && this.nowUs <= stall.waitedUs + settlingUs;
-  }
-
-  /** For the report, where a node that falls silent would be a riddle. It lists the latest stalls. */
-  get warnings(): readonly Phrase[] {
-    const spans = this.stalls
-      .slice(-listedMax)
-      .map(({ atMs, fromUs, waitedUs }) => `${atMs}–${atMs + Math.round((waitedUs - fromUs) / 1000)} ms`);
-    if (spans.length === 0) return [];
-    const all = this.stalls.length > listedMax ? ['…', ...spans] : spans;
-    return [message('slow-syncs', { node: this.setup.node, spans: joined(all, ', ') })];
   }
 
   /** How long a new sync waits before it asks for `furtherDelayUs`. 0 lets it go on. */
@@ -68,7 +54,7 @@ export class SlowDisk {
   furtherDelayUs(): number {
     const { nowUs } = this;
     if (!this.isAllowed) this.recover();
-    const stall = this.stalls.at(-1);
+    const stall = this.latest;
     if (stall === undefined || nowUs >= stall.untilUs) return 0;
     stall.waitedUs = Math.min(stall.untilUs, nowUs + sliceUs);
     return stall.waitedUs - nowUs;
@@ -76,7 +62,7 @@ export class SlowDisk {
 
   /** Ends the current stall. */
   recover(): void {
-    const stall = this.stalls.at(-1);
+    const stall = this.latest;
     if (stall !== undefined) stall.untilUs = Math.min(stall.untilUs, this.nowUs);
   }
 
@@ -97,15 +83,17 @@ export class SlowDisk {
 
   /** A disk works for at least half of the time, however often it is synced. */
   private get hasRested(): boolean {
-    const stall = this.stalls.at(-1);
+    const stall = this.latest;
     return stall === undefined || this.nowUs - stall.untilUs > stall.untilUs - stall.fromUs;
   }
 
   private stall(): void {
-    const { prng, longestMs, simulation } = this.setup;
+    const { node, prng, longestMs, simulation } = this.setup;
     const { nowUs } = this;
     const lengthUs = Math.round(1000 * shortestMs * (longestMs / shortestMs) ** prng.next());
-    const atMs = Math.round(simulation.nowNs / 1e6);
-    this.stalls.push({ atMs, fromUs: nowUs, waitedUs: nowUs, untilUs: nowUs + lengthUs });
+    this.latest = { fromUs: nowUs, waitedUs: nowUs, untilUs: nowUs + lengthUs };
+    // The history says why the node falls silent. The node is in the middle of a step, so the report waits for its own event.
+    const ms = Math.ceil(lengthUs / 1000);
+    simulation.scheduler.after(0, () => simulation.report({ kind: 'slow-sync', node, ms }));
   }
 }

@@ -121,10 +121,6 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return this.instance?.guest?.isMidUpdate === true || this.setup.slowDisk?.isBehind === true;
   }
 
-  get warnings(): readonly Phrase[] {
-    return this.setup.slowDisk?.warnings ?? [];
-  }
-
   /** Marks the start of a request for its state at this path, or with null its end. */
   observe(path: string | null): void {
     this.observedAt = path;

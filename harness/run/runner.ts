@@ -18,6 +18,7 @@ import type { LastResponses, RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
+import { roundEvents } from '../contract/round.ts';
 import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
 import type { NodeResponse } from '../client/client.ts';
 import { ClientPool } from '../client/clientPool.ts';
@@ -306,6 +307,10 @@ export class Runner implements Run {
         return this.faults.onWrites(report.node, report.writes);
       case 'held':
         return this.faults.onHeld(report);
+      case 'slow-sync': {
+        const value = { node: report.node, ms: report.ms };
+        return this.clients.recordNemesis({ f: roundEvents.slowSync, value }, this.port.nowNs);
+      }
       case 'state':
         return this.states?.add(report.sample, this.port.nowNs);
       case 'exited':

@@ -27,6 +27,7 @@ const english = {
   asked: (node: string, change: string, member: string) => `${node} is asked to ${change} ${member}`,
   tail: (node: string, writes: string) => `${node} is sent ${writes} writes`,
   backlog: (node: string, writes: string) => `${node} accepts ${writes} more writes`,
+  slowSync: (node: string, ms: string) => `a disk sync of ${node} is held up for at most ${ms} ms`,
 };
 
 const texts: ByLanguage<typeof english> = {
@@ -52,6 +53,7 @@ const texts: ByLanguage<typeof english> = {
       `se pide a ${node} que ${change === 'add' ? 'añada' : 'quite'} a ${member}`,
     tail: (node, writes) => `se envían a ${node} ${writes} escrituras`,
     backlog: (node, writes) => `${node} acepta ${writes} escrituras más`,
+    slowSync: (node, ms) => `se retiene una sincronización de disco de ${node} un máximo de ${ms} ms`,
   },
 };
 
@@ -95,7 +97,7 @@ function operationClause({ f, value, node }: Op, completion: Op | undefined, lan
 export function eventClause({ process, f, value }: Op, language: Language = 'en'): string | undefined {
   const words = texts[language];
   if (process !== 'nemesis') return undefined;
-  const { group, absent, absence, restarted, node, term, at, change, member, writes } = fieldsOf(value);
+  const { group, absent, absence, restarted, node, term, at, change, member, writes, ms } = fieldsOf(value);
   switch (f) {
     case roundEvents.start: {
       const others = textsOf(absent);
@@ -115,6 +117,8 @@ export function eventClause({ process, f, value }: Op, language: Language = 'en'
       return words.tail(textOf(at), textOf(writes));
     case roundEvents.backlog:
       return words.backlog(textOf(at), textOf(writes));
+    case roundEvents.slowSync:
+      return words.slowSync(textOf(node), textOf(ms));
     default:
       return undefined;
   }

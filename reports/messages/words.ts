@@ -43,6 +43,7 @@ const spanishEvents = new Map(
     responded: 'respuesta',
     'round-backlog': 'escrituras acumuladas',
     'round-tail': 'escrituras en un nodo aislado',
+    'slow-sync': 'sincronización lenta',
     'recovery-write': 'escritura tras la recuperación',
     expected: 'resultado esperado',
     replicas: 'réplicas',

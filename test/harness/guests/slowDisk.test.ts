@@ -13,17 +13,18 @@ import { closeForkServers } from '../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../harness/guests/simulateProgram.ts';
 import { SlowDisk, type SlowDiskSetup } from '../../../harness/guests/slowDisk.ts';
 import type { Isolation } from '../../../harness/guests/transport.ts';
+import { roundSentences } from '../../../reports/data/rounds.ts';
 import { itLong } from '../../depth.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
-import { english } from '../../english.ts';
 import { needs } from '../../programs.ts';
 import { missingFor } from './native/running.ts';
 import { missingPython, pythonWith } from './python/running.ts';
 
 describe('a slow disk', () => {
   function world() {
-    const scheduler = { nowUs: 0 };
-    const simulation = { scheduler, history: [{}], nowNs: 0 };
+    const scheduler = { nowUs: 0, after: (_: number, run: () => void) => run() };
+    const reports: unknown[] = [];
+    const simulation = { scheduler, history: [{}], report: (report: unknown) => reports.push(report) };
     const run = { watcher: { isWatching: true, isOverdue: false }, isInEpilogue: false };
     const setup = { node: nodeId(1), prng: createPrng(1), share: 1, longestMs: 2000, simulation, run };
     const disk = new SlowDisk(setup as unknown as SlowDiskSetup);
@@ -33,7 +34,7 @@ describe('a slow disk', () => {
       for (let us = disk.firstDelayUs(); us > 0; us = disk.furtherDelayUs()) scheduler.nowUs += us;
       return scheduler.nowUs - fromUs;
     }
-    return { scheduler, simulation, run, disk, sync };
+    return { scheduler, simulation, run, disk, sync, reports };
   }
 
   it('stalls for up to its limit, and for at most half of the time', () => {
@@ -67,16 +68,16 @@ describe('a slow disk', () => {
       assert.equal(parts.sync(), 0);
     });
 
-  it('keeps the state from being sampled until the sync is over, and tells the report', () => {
-    const { scheduler, disk, sync } = world();
-    assert.deepEqual([disk.isBehind, disk.warnings], [false, []]);
-    const tookMs = Math.round(sync() / 1000);
+  it('keeps the state from being sampled until the sync is over, and tells the run', () => {
+    const { scheduler, disk, sync, reports } = world();
+    assert.deepEqual([disk.isBehind, reports], [false, []]);
+    const tookMs = Math.ceil(sync() / 1000);
     assert.equal(disk.isBehind, true);
     scheduler.nowUs += 10_000;
     assert.equal(disk.isBehind, true, 'a rename and further syncs may follow');
     scheduler.nowUs += 300_000;
     assert.equal(disk.isBehind, false);
-    assert.deepEqual(english(disk.warnings), [`the simulator held up a disk sync of n1 at 0–${tookMs} ms`]);
+    assert.deepEqual(reports, [{ kind: 'slow-sync', node: 'n1', ms: tookMs }]);
   });
 });
 
@@ -119,7 +120,7 @@ describe('a scenario with slow syncs', function () {
     try {
       const [fast, slow] = [await play(usual), await play({ ...usual, slowSyncs })];
       assert.ok(slowestWriteMs(fast.history) < 100 && slowestWriteMs(slow.history) >= 100);
-      assert.match(english(slow.warnings ?? []).join(), /held up a disk sync of n1/);
+      assert.match(roundSentences(slow.history).join(), /a disk sync of n1 is held up for at most \d+ ms/);
       assert.equal((await play({ ...usual, slowSyncs })).hash, slow.hash);
       return { usual, hash: slow.hash };
     } finally {

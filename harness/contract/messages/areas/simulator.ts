@@ -55,10 +55,6 @@ export const simulatorMessages = {
     en: () => 'the disk fault with a shared folder',
     es: () => 'el fallo disk con una carpeta compartida',
   }),
-  'slow-syncs': entry<Texts<'node' | 'spans'>>({
-    en: ({ node, spans }) => `the simulator held up a disk sync of ${node} at ${spans}`,
-    es: ({ node, spans }) => `el simulador retuvo una sincronización de disco de ${node} en ${spans}`,
-  }),
   'too-many-events': entry<Texts<'count'>>({
     en: ({ count }) =>
       `stopped after ${count} events. Look for a timer or a retry that repeats without a delay`,
