@@ -68,13 +68,16 @@ export function roundSentences(
     operationsOf(history).map(({ invocation, completion }) => [invocation, completion]),
   );
   const rounds: string[][] = [];
+  /** The slow syncs that began before the first round, and may last into it. */
+  const earlier: string[] = [];
   for (const op of history) {
     if (op.timeNs > untilNs || (op.process === 'nemesis' && op.f === 'heal')) break;
     if (startsRound(op)) rounds.push([]);
     const clause =
       op.type === 'invoke' ? operationClause(op, completions.get(op), language) : eventClause(op, language);
-    const clauses = rounds.at(-1);
+    const clauses = rounds.at(-1) ?? (op.f === roundEvents.slowSync ? earlier : undefined);
     if (clause !== undefined && (op.type === 'invoke' || !clauses?.includes(clause))) clauses?.push(clause);
+    if (startsRound(op)) clauses?.push(...earlier.splice(0));
   }
   return rounds.map((clauses) => clauses.join('; '));
 }

@@ -81,6 +81,28 @@ describe('a slow disk', () => {
   });
 });
 
+describe('a slow sync in a history', () => {
+  it('is told in its round, or in the first if it began before that', () => {
+    const events = [
+      { f: 'slow-sync', value: { node: 'n1', ms: 900 } },
+      { f: 'round', value: { absent: [] } },
+      { f: 'round', value: { absent: [] } },
+      { f: 'slow-sync', value: { node: 'n2', ms: 150 } },
+    ];
+    const history = events.map((event, index) => ({
+      index,
+      timeNs: index,
+      process: 'nemesis',
+      type: 'info',
+      ...event,
+    }));
+    assert.deepEqual(roundSentences(history as Op[]), [
+      'all nodes; a disk sync of n1 is held up for at most 900 ms',
+      'all nodes; a disk sync of n2 is held up for at most 150 ms',
+    ]);
+  });
+});
+
 describe('a scenario with slow syncs', function () {
   this.timeout(120_000);
   const folder = temporaryFolder();
