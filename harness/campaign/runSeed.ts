@@ -18,7 +18,7 @@ interface Ran {
  * With `proven`, it searches for stalls as stallSearch.ts says. Without, it has the full limit from the start.
  *
  * A failing seed runs again, to show that its command reproduces it. `repeatedKinds` collects the kinds of failure that have come
- * again in earlier seeds. A seed that has only those is spared its second run, since the summary names the first seed of each kind.
+ * again in earlier seeds. A seed that has only those adds nothing to the verdict, and is spared its second run.
  */
 export async function runSeed(
   subject: SimSubject,
@@ -36,7 +36,9 @@ export async function runSeed(
   const full = await run(subject, plan);
   const isProven = full.trial.kind === stallKind && shapeOf(full.simulated.stall ?? stall) === shape;
   // A proven stall has shown twice already, so the shorter run is the one to repeat.
-  const trial = await repeatable(subject, full, repeatedKinds, isProven ? first : full);
+  // A suspect may be taken back, so it must not stand in for later seeds.
+  const known = isOnlyStalled ? new Set(repeatedKinds) : repeatedKinds;
+  const trial = await repeatable(subject, full, known, isProven ? first : full);
   if (!isOnlyStalled) return trial;
   return { ...trial, suspicion: { shape, isProven, unproven: unproven(first.trial) } };
 }

@@ -129,7 +129,10 @@ async function performWork(subject: SimSubject, task: Task): Promise<readonly Tr
   return trials;
 }
 
-/** A worker gets the seeds of a search in order, so it repeats at least the first failure of each kind (runSeed.ts). */
+/**
+ * A worker gets the seeds of a search in order, so it repeats at least the first failure of each kind (runSeed.ts). Each task of a
+ * directed test has a new subject, so all of those repeat.
+ */
 const repeatedKindsBySubject = new WeakMap<SimSubject, Set<string>>();
 
 function repeatedKindsOf(subject: SimSubject): Set<string> {
