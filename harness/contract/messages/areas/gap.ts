@@ -122,9 +122,9 @@ export const gapMessages = {
   }),
   'faults-too-short': entry<{ seconds: number }>({
     en: ({ seconds }) =>
-      `failover was not tested: every fault ended before another node took over. Run with --profile failover, which removes the leader for up to ${seconds} s`,
+      `failover was not tested: no other node was seen to take over before the faults ended. Run with --profile failover, which removes the leader for up to ${seconds} s`,
     es: ({ seconds }) =>
-      `no se probó el relevo del líder: todos los fallos terminaron antes de que otro nodo lo sustituyera. Ejecuta con --profile failover, que aparta al líder hasta ${seconds} s`,
+      `no se probó el relevo del líder: no se vio que otro nodo lo sustituyera antes de que terminaran los fallos. Ejecuta con --profile failover, que aparta al líder hasta ${seconds} s`,
   }),
   'failover-seed-added': entry<{ seed: number }>({
     en: ({ seed }) => `seed ${seed} was added, because no fault of the others lasted until a failover`,
