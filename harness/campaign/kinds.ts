@@ -18,6 +18,14 @@ export interface FailureKind extends Coded {
 /** A program's last words may be log lines that differ in every seed. Further crashes then share one group. */
 const crashMessagesMax = 6;
 
+/** In a summary. `--json` lists all failures. */
+const failuresShown = 5;
+
+/** Every kind shows its first seed, and the kinds share the rest of the room. */
+export function shownOfEachKind(kinds: number): number {
+  return Math.max(1, Math.floor(failuresShown / kinds));
+}
+
 /** Those that clients saw come first. `failures` are in seed order. */
 export function kindsOf(
   failures: readonly Trial[],
@@ -54,7 +62,7 @@ export function isOnlyInState(trial: Trial): boolean {
   return findingsOf(trial).every(({ kind }) => trial.invariants?.includes(kind) === true);
 }
 
-/** A name for each kind of failure in the seed. Findings with the same name are always listed together. */
+/** A name for each kind of failure in the seed, the main one first. Findings with the same name are always listed together. */
 export function kindNamesOf(trial: Trial): readonly string[] {
   return findingsOf(trial).map((one) => (one.kind === 'crash' ? `crash ${crashMessageOf(one)}` : one.kind));
 }

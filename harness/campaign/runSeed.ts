@@ -2,7 +2,7 @@
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import { stallKind } from '../contract/results.ts';
 import type { Simulated } from '../simulator/simulation.ts';
-import { kindNamesOf } from './kinds.ts';
+import type { RepeatedFailures } from './repeatedFailures.ts';
 import type { SimSubject } from './subject.ts';
 import { shapeOf, unproven } from './stallSearch.ts';
 import { trialOf, type StallShape, type Trial } from './trials/trial.ts';
@@ -17,28 +17,27 @@ interface Ran {
 /**
  * With `proven`, it searches for stalls as stallSearch.ts says. Without, it has the full limit from the start.
  *
- * A failing seed runs again, to show that its command reproduces it. `repeatedKinds` collects the kinds of failure that have come
- * again in earlier seeds. A seed that has only those adds nothing to the verdict, and is spared its second run.
+ * A failing seed runs again, to show that its command reproduces it, unless `earlier` failures cover it.
  */
 export async function runSeed(
   subject: SimSubject,
   seed: number,
   proven?: readonly StallShape[],
-  repeatedKinds = new Set<string>(),
+  earlier?: RepeatedFailures,
 ): Promise<Trial> {
   const plan = planTrial(subject.campaign, seed);
   const first = await run(subject, proven === undefined ? plan : hurried(plan));
   const { stall } = first.simulated;
-  if (proven === undefined || stall === undefined) return repeatable(subject, first, repeatedKinds);
+  if (proven === undefined || stall === undefined) return repeatable(subject, first, earlier);
   const shape = shapeOf(stall);
   const isOnlyStalled = first.trial.kind === stallKind && first.trial.others === undefined;
   if (isOnlyStalled && proven.includes(shape)) return unproven(first.trial);
   const full = await run(subject, plan);
   const isProven = full.trial.kind === stallKind && shapeOf(full.simulated.stall ?? stall) === shape;
+  // A suspect may be taken back, so it must not cover later seeds.
+  const counted = isOnlyStalled ? undefined : earlier;
   // A proven stall has shown twice already, so the shorter run is the one to repeat.
-  // A suspect may be taken back, so it must not stand in for later seeds.
-  const known = isOnlyStalled ? new Set(repeatedKinds) : repeatedKinds;
-  const trial = await repeatable(subject, full, known, isProven ? first : full);
+  const trial = await repeatable(subject, full, counted, isProven ? first : full);
   if (!isOnlyStalled) return trial;
   return { ...trial, suspicion: { shape, isProven, unproven: unproven(first.trial) } };
 }
@@ -52,16 +51,15 @@ async function run(subject: SimSubject, plan: TrialPlan): Promise<Ran> {
 async function repeatable(
   subject: SimSubject,
   ran: Ran,
-  repeatedKinds: Set<string>,
+  earlier: RepeatedFailures | undefined,
   repeated = ran,
 ): Promise<Trial> {
   const { trial, simulated } = ran;
   // Reference models are deterministic by construction. A program may have found a way around the virtual machine.
   if (trial.kind === null || subject.campaign.target.isSimulatable) return trial;
-  const kinds = kindNamesOf(trial);
-  if (kinds.every((kind) => repeatedKinds.has(kind))) return trial;
+  if (earlier?.covers(trial) === true) return trial;
   if ((await subject.simulate(repeated.plan)).hash === repeated.trial.hash) {
-    for (const kind of kinds) repeatedKinds.add(kind);
+    earlier?.add(trial);
     return trial;
   }
   if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed: trial.seed }));

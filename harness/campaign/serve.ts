@@ -25,6 +25,7 @@ import { resultsOf } from '../engine/results.ts';
 import { sendNote, serveTasks } from '../engine/workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
 import { hasFallback } from './fallback.ts';
+import { RepeatedFailures } from './repeatedFailures.ts';
 import { runSeed } from './runSeed.ts';
 import type { SimSubject } from './subject.ts';
 import type { Recorded } from '../contract/recorded.ts';
@@ -118,27 +119,24 @@ async function performWork(subject: SimSubject, task: Task): Promise<readonly Tr
   if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
   const noting = { ...subject, simulate: (plan: TrialPlan) => subject.simulate(plan, undefined, sendNote) };
   // A task that is no part of a search asks about its own seeds, whatever came before.
-  const repeatedKinds = task.provenStalls === undefined ? undefined : repeatedKindsOf(subject);
+  const earlier = task.provenStalls === undefined ? undefined : repeatedFailuresOf(subject);
   const trials: Trial[] = [];
   for (const seed of task.seeds)
     trials.push(
-      await runSeed(noting, seed, task.provenStalls, repeatedKinds).catch((error: unknown) =>
+      await runSeed(noting, seed, task.provenStalls, earlier).catch((error: unknown) =>
         rethrowWithRepro(error, subject, task.options, seed),
       ),
     );
   return trials;
 }
 
-/**
- * A worker gets the seeds of a search in order, so it repeats at least the first failure of each kind (runSeed.ts). Each task of a
- * directed test has a new subject, so all of those repeat.
- */
-const repeatedKindsBySubject = new WeakMap<SimSubject, Set<string>>();
+/** Each task of a directed test has a new subject, so all of its failures are repeated. */
+const repeatedBySubject = new WeakMap<SimSubject, RepeatedFailures>();
 
-function repeatedKindsOf(subject: SimSubject): Set<string> {
-  const kinds = repeatedKindsBySubject.get(subject) ?? new Set<string>();
-  repeatedKindsBySubject.set(subject, kinds);
-  return kinds;
+function repeatedFailuresOf(subject: SimSubject): RepeatedFailures {
+  const repeated = repeatedBySubject.get(subject) ?? new RepeatedFailures();
+  repeatedBySubject.set(subject, repeated);
+  return repeated;
 }
 
 function rethrowWithRepro(

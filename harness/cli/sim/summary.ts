@@ -6,6 +6,7 @@ import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { stallKind } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
+import { shownOfEachKind } from '../../campaign/kinds.ts';
 import {
   withSpelling,
   type PlaygroundReplay,
@@ -25,9 +26,6 @@ import { unstyled } from '../wrap.ts';
 import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
 import { simWords } from './words.ts';
-
-/** `--json` lists all failures. */
-const failuresShown = 5;
 
 /** Also sets the exit code. */
 export function printCampaign(result: SimResult, { json, language, reporter }: OutputFlags): void {
@@ -102,11 +100,11 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
   return `${headline(result, language)}\n${legible(lines.join('\n'))}`;
 }
 
-/** By kind. Every kind shows its first seed, and the kinds share the rest of the room. */
+/** By kind. */
 function failureLines(result: SimResult, language: Language): readonly string[] {
   const words = simWords[language];
   const { failures, kinds = [] } = result;
-  const shownEach = Math.max(1, Math.floor(failuresShown / kinds.length));
+  const shownEach = shownOfEachKind(kinds.length);
   return kinds.flatMap((group) => {
     const first = { ...group, seed: group.seeds[0]! };
     const seeds = new Set(group.seeds);

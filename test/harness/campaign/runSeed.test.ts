@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { campaignOf, withDefaults } from '../../../harness/campaign/campaign.ts';
+import { RepeatedFailures } from '../../../harness/campaign/repeatedFailures.ts';
 import { runSeed } from '../../../harness/campaign/runSeed.ts';
 import type { SimSubject } from '../../../harness/campaign/serve.ts';
 import { simulatePlan } from '../../../harness/campaign/trials/trial.ts';
@@ -25,28 +26,37 @@ function programThatCrashes(words: readonly string[], unsteady: readonly number[
 }
 
 async function kindsIn(subject: SimSubject, seeds: readonly number[]) {
-  const repeatedKinds = new Set<string>();
+  const earlier = new RepeatedFailures();
   const kinds = [];
-  for (const seed of seeds) kinds.push((await runSeed(subject, seed, [], repeatedKinds)).kind);
+  for (const seed of seeds) kinds.push((await runSeed(subject, seed, [], earlier)).kind);
   return kinds;
 }
 
 describe('a failing seed of a program', () => {
-  it('runs again only if it is the first of its kind', async () => {
-    const { subject, runs } = programThatCrashes(['no entry 7', 'no entry 12', 'no leader']);
-    assert.deepEqual(await kindsIn(subject, [0, 1, 2]), ['crash', 'crash', 'crash']);
-    assert.deepEqual(runs, [0, 0, 1, 2, 2]);
+  const seedsUpTo = (count: number): number[] => [...Array(count).keys()];
+  const twice = (runs: readonly number[]): number[] => runs.filter((seed, at) => runs[at - 1] === seed);
+
+  it('runs again only if a summary may show it', async () => {
+    const words = [
+      ...seedsUpTo(7).map((index) => `no entry ${index}`),
+      'no leader',
+      'no leader',
+      'no leader',
+    ];
+    const { subject, runs } = programThatCrashes(words);
+    assert.deepEqual(await kindsIn(subject, seedsUpTo(10)), Array(10).fill('crash'));
+    assert.deepEqual(twice(runs), [0, 1, 2, 3, 4, 7, 8]);
   });
 
-  it('does not vouch for its kind if it did not repeat', async () => {
-    const { subject, runs } = programThatCrashes(['no leader', 'no leader', 'no leader'], [0, 1]);
-    assert.deepEqual(await kindsIn(subject, [0, 1, 2]), ['nondeterminism', 'nondeterminism', 'crash']);
-    assert.deepEqual(runs, [0, 0, 1, 1, 2, 2]);
+  it('covers no later one if it did not repeat', async () => {
+    const { subject } = programThatCrashes(Array<string>(7).fill('no leader'), [0, 1, 2, 3, 4, 6]);
+    const kinds = await kindsIn(subject, seedsUpTo(7));
+    assert.deepEqual(kinds, [...Array(5).fill('nondeterminism'), 'crash', 'nondeterminism']);
   });
 
   it('always runs again outside a search', async () => {
-    const { subject, runs } = programThatCrashes(['no leader', 'no leader']);
-    for (const seed of [0, 1]) await runSeed(subject, seed);
-    assert.deepEqual(runs, [0, 0, 1, 1]);
+    const { subject, runs } = programThatCrashes(Array<string>(7).fill('no leader'));
+    for (const seed of seedsUpTo(7)) await runSeed(subject, seed);
+    assert.deepEqual(twice(runs), seedsUpTo(7));
   });
 });
