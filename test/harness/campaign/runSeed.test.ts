@@ -51,7 +51,7 @@ describe('a failing seed of a program', () => {
   it('covers no later one if it did not repeat', async () => {
     const { subject } = programThatCrashes(Array<string>(7).fill('no leader'), [0, 1, 2, 3, 4, 6]);
     const kinds = await kindsIn(subject, seedsUpTo(7));
-    assert.deepEqual(kinds, [...Array(5).fill('nondeterminism'), 'crash', 'nondeterminism']);
+    assert.deepEqual(kinds, [...Array<string>(5).fill('nondeterminism'), 'crash', 'nondeterminism']);
   });
 
   it('always runs again outside a search', async () => {
