@@ -2,6 +2,7 @@
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { ordinaryPace } from '../contract/pace.ts';
+import { replicationOf } from '../contract/replication.ts';
 import { choose } from '../text/choice.ts';
 import { flagArgs } from '../text/flags.ts';
 import type { Plan } from '../engine/plan.ts';
@@ -81,14 +82,15 @@ function mergesConflicts(planned: Planned): boolean {
 }
 
 /** Whether a pass needs a failover that the other profiles may not bring about. */
-function needsHeldFault({ target, model, config }: Planned, hasRounds: boolean): boolean {
+function needsHeldFault(planned: Planned, hasRounds: boolean): boolean {
+  const { target, model, config } = planned;
   if (config.failover !== 'required') return false;
-  const timeoutMs = model.failoverTimeoutMs?.(config.options) ?? null;
-  if (timeoutMs === null) return true;
+  if (!hasElections(planned)) return true;
   // Rounds wait for the election of a system that is known to have one.
   if (hasRounds) return false;
   // A program need not have its model's timeout.
-  return !target.isSimulatable || timeoutMs >= 1000 * ordinaryPace.failoverSeconds;
+  if (!target.isSimulatable) return true;
+  return model.failoverTimeoutMs!(config.options)! >= 1000 * ordinaryPace.failoverSeconds;
 }
 
 function withRounds(timed: readonly SimProfile[], planned: Planned, flags: Flags): readonly SimProfile[] {
@@ -126,7 +128,7 @@ function withVariants(profiles: readonly SimProfile[]): readonly SimProfile[] {
 }
 
 function hasElections({ model, config }: Planned): boolean {
-  return (model.failoverTimeoutMs?.(config.options) ?? null) !== null;
+  return replicationOf(model, config).leadership === 'elected';
 }
 
 /** By the finds per CPU second in harness/docs/reference/measurements.md. With 0, rounds get one turn like any other profile. */

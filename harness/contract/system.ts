@@ -163,6 +163,11 @@ export interface System {
   readonly firstLeads?: true;
   /** There is never a leader, so faults that target the leader target any node instead. */
   readonly leaderless?: true;
+  /**
+   * The protocol that the nodes of a test or a database run, in place of `redundancy` and `failoverTimeoutMs`. What follows
+   * from any of them is decided in replication.ts.
+   */
+  readonly protocol?: 'raft' | undefined;
   /** How long nodes wait for a silent leader before they replace it. Null if they never do, and absent if unknown. */
   failoverTimeoutMs?(options: OptionValues): number | null;
   /** The number of the first node, if not 1. Some programs identify that node by its name. */

@@ -2,6 +2,7 @@
 import type { Claim } from '../contract/claim.ts';
 import { testsReferenceModel } from '../contract/config.ts';
 import { paceOf } from '../contract/pace.ts';
+import { replicationOf } from '../contract/replication.ts';
 import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
@@ -53,7 +54,7 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
   const timeoutMs = Math.max(timeoutMinMs, options.timings?.attemptTimeoutMs ?? 0);
   const behaviour = {
     leadership,
-    hasFixedLeader: leadership !== 'none' && (model.failoverTimeoutMs?.(values) ?? null) === null,
+    hasFixedLeader: leadership !== 'none' && replicationOf(model, options.config).leadership !== 'elected',
     // Ordeal's own nodes are known to be quick.
     pace: testsReferenceModel(options.config) ? {} : paceOf(options.config),
     timeoutMs,

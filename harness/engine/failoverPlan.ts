@@ -1,6 +1,7 @@
 /** Decides whether a pass needs a failover, and plans the fault that brings one about. */
 import type { RunConfig } from '../contract/config.ts';
 import type { FailoverDemand } from '../contract/failover.ts';
+import { replicationOf, type Replication } from '../contract/replication.ts';
 import type { System } from '../contract/system.ts';
 import { heldEntries, leaderRemovals } from '../faults/heldFault.ts';
 
@@ -12,11 +13,12 @@ export interface FailoverTiming {
 }
 
 export function withFailover(config: RunConfig, model: System, timing: FailoverTiming): RunConfig {
+  const replication = replicationOf(model, config);
   // A directed test brings about its own situation.
-  if (model.leaderless === true || config.test !== undefined) return config;
+  if (replication.leadership === 'none' || config.test !== undefined) return config;
   const builtIn = config.faults.filter((fault) => model.customFaults?.includes(fault) !== true);
   const removals = leaderRemovals(builtIn, model.declaredFaults);
-  const failover = demandOf(config, model, removals.length > 0, timing);
+  const failover = demandOf(replication, removals.length > 0, timing);
   if (failover !== 'required' || !timing.holdsFault) return { ...config, failover };
   return {
     ...config,
@@ -25,24 +27,12 @@ export function withFailover(config: RunConfig, model: System, timing: FailoverT
   };
 }
 
-/** Whether the system has a leader that another node may replace. */
-export function mayFailOver(
-  model: System,
-  { nodes, options }: Pick<RunConfig, 'nodes' | 'options'>,
-): boolean {
-  const timeoutMs = model.failoverTimeoutMs?.(options);
-  // The models that state a timeout elect by majority, which one of two nodes is not.
-  const nodesMin = timeoutMs === undefined ? 2 : 3;
-  return model.leaderless !== true && timeoutMs !== null && nodes >= nodesMin;
-}
-
 function demandOf(
-  config: RunConfig,
-  model: System,
+  { mayFailOver }: Replication,
   canRemoveLeader: boolean,
   { isOwnTiming }: FailoverTiming,
 ): FailoverDemand {
-  if (!mayFailOver(model, config)) return 'fixed-leader';
+  if (!mayFailOver) return 'fixed-leader';
   if (!canRemoveLeader) return 'no-fault';
   return isOwnTiming ? 'own-timing' : 'required';
 }

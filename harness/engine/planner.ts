@@ -30,7 +30,8 @@ import { drawSituations } from '../run/situations/draw.ts';
 import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
-import { mayFailOver, withFailover, type FailoverTiming } from './failoverPlan.ts';
+import { replicationOf } from '../contract/replication.ts';
+import { withFailover, type FailoverTiming } from './failoverPlan.ts';
 import { applicableFaults, chooseFaults, requireInjectable, requireMembership } from './faultChoice.ts';
 import type { readSchedule } from './scheduleFile.ts';
 import { chooseWorkload, requireCheckable, requireSupported } from './workloadChoice.ts';
@@ -278,7 +279,7 @@ function situationSchedule(
   const traits = {
     nodes: decided.nodes,
     hasLeader: model.leaderless !== true,
-    mayFailOver: mayFailOver(model, decided),
+    mayFailOver: replicationOf(model, decided).mayFailOver,
     showsLogs: state?.logExtent !== undefined,
   };
   const drawn = drawSituations(stream.fork('situations'), traits, options);

@@ -112,7 +112,7 @@ export class Runner implements Run {
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
     this.firstWrite = this.progress.observing(firstWrite);
     this.watcher = options.stalls && this.progress.watch;
-    this.catchUpMs = catchUpMs(this.progress, options, claim);
+    this.catchUpMs = catchUpMs(this.progress, options);
     this.followUpsMs = this.longestFollowUpsMs(isProxied);
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({

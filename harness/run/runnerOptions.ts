@@ -24,7 +24,7 @@ export interface RunnerOptions {
     readonly rolesAt?: NonNullable<System['rolesAt']>;
     /** How to change its membership, if that is supported. */
     readonly membership?: MembershipRequests;
-  } & Pick<System, 'redundancy' | 'failoverTimeoutMs' | 'memberHooks'>;
+  } & Pick<System, 'protocol' | 'redundancy' | 'failoverTimeoutMs' | 'memberHooks'>;
   /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
   /** For scenarios without `observesNodes`, whose failures depend on it: faults guess the leader, and wait for restarts. */

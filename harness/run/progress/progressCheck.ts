@@ -4,10 +4,12 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Action } from '../../contract/action.ts';
+import type { ApiProfile } from '../../contract/apiProfile.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import { joined, listOf, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import { paceOf, slowestMsOf } from '../../contract/pace.ts';
+import { replicationOf, whyNoProgress, type Claimant } from '../../contract/replication.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
 import type { FirstWrite } from '../../contract/runtime.ts';
@@ -15,7 +17,6 @@ import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import type { Waits } from '../waits.ts';
-import { claimsProgress, type Claimant } from './claimedProgress.ts';
 import { ClusterWatch } from './clusterWatch.ts';
 import { probeAction, Probes } from './probes.ts';
 import { RepeatedMessages } from './repeatedMessages.ts';
@@ -29,6 +30,7 @@ export interface StallSearch {
 }
 
 export interface ProgressCheckOptions extends Claimant {
+  readonly profile: ApiProfile;
   readonly workload: Workload;
   readonly stalls?: StallSearch | undefined;
   readonly port: RuntimePort;
@@ -74,14 +76,15 @@ export class ProgressCheck {
     this.canProbe = probeAction(options, 0) !== undefined;
     this.hasServed = testsReferenceModel(config);
     const failoverMs = model.failoverTimeoutMs?.(config.options) ?? null;
-    const assumedMs = model.leaderless === true ? assumedPaceMs.leaderless : assumedPaceMs.withLeader;
+    const { leadership } = replicationOf(model, config);
+    const assumedMs = leadership === 'none' ? assumedPaceMs.leaderless : assumedPaceMs.withLeader;
     const { convergenceSeconds: _, ...pace } = paceOf(config) ?? {};
     // A reference model draws its timeouts from up to twice its option.
     this.paceMs =
       testsReferenceModel(config) && failoverMs !== null
         ? 2 * failoverMs
         : Math.max(assumedMs, slowestMsOf(pace));
-    this.isPaceKnown = failoverMs === null || pace.failoverSeconds !== undefined;
+    this.isPaceKnown = leadership !== 'elected' || pace.failoverSeconds !== undefined;
   }
 
   /** The same write. If it is accepted, the system also understands probes. */
@@ -108,7 +111,7 @@ export class ProgressCheck {
   }
 
   isDemandedOf(group: readonly NodeId[]): boolean {
-    return this.canProbe && this.hasServed && claimsProgress(this.options, group);
+    return this.canProbe && this.hasServed && whyNoProgress(this.options, group) === undefined;
   }
 
   /** Learns from the time that a group took to serve. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../harness/base/ids.ts';
-import type { RunConfig } from '../../../../harness/contract/config.ts';
-import { campaignOf } from '../../../../harness/campaign/campaign.ts';
-import { planTrial } from '../../../../harness/campaign/trials/trialPlan.ts';
-import { claimsProgress } from '../../../../harness/run/progress/claimedProgress.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
+import type { RunConfig } from '../../../harness/contract/config.ts';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
+import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
+import { whyNoProgress } from '../../../harness/contract/replication.ts';
 
 describe('the progress that three nodes claim', () => {
   const rows = [
@@ -26,8 +26,8 @@ describe('the progress that three nodes claim', () => {
     it(`${model} ${set.join(' ')}, with nodes ${numbers.join(', ')}`, () => {
       const plan = planTrial(campaignOf({ model, set, nodes: 3, timeLimit: 1 }), 0);
       const group = numbers.map((number) => nodeId(number));
-      assert.equal(claimsProgress(plan, group), ofReference);
+      assert.equal(whyNoProgress(plan, group) === undefined, ofReference);
       const config = { ...plan.config, submission: {} } as RunConfig;
-      assert.equal(claimsProgress({ ...plan, config }, group), ofProgram);
+      assert.equal(whyNoProgress({ ...plan, config }, group) === undefined, ofProgram);
     });
 });
