@@ -25,8 +25,15 @@ export const situationNames = [
 ] as const;
 export type SituationName = (typeof situationNames)[number];
 
-/** The nemesis events that open an attempt, and that confirm it. Their value has the situation's `name`. */
-export const situationEvents = { tried: 'situation', arose: 'situation-arose' } as const;
+/**
+ * The nemesis events that open a turn, confirm that its situation arose, and close it. Their value has the situation's `name`.
+ * Simulated histories, and those of earlier releases, have no `ended`.
+ */
+export const situationEvents = {
+  tried: 'situation',
+  arose: 'situation-arose',
+  ended: 'situation-ended',
+} as const;
 
 export interface SituationReport {
   /** How often the run began to bring it about. It is 0 if the time ran out first. */
