@@ -6,6 +6,7 @@ import type { Campaign } from './trials/trialPlan.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 import { withoutFile } from '../latency/file.ts';
 import { planRun } from '../engine/plan.ts';
+import { timeLimitFor } from '../engine/scheduleFile.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import { referenceTarget } from '../targets/reference/target.ts';
 import { simRuntime } from '../simulator/abilities.ts';
@@ -56,6 +57,14 @@ export interface CampaignOptions {
 
 export const simDefaults = { seeds: 100, timeLimit: 8, slowTimeLimit: 3 } as const;
 
+/** The upper bound of `timeLimit` and `faultInterval`. */
+export const simSecondsMax = 3600;
+
+/** `usualSeconds`, or as much more as the schedule needs. Throws UsageError. */
+export function timeLimitWith({ schedule }: Pick<CampaignOptions, 'schedule'>, usualSeconds: number): number {
+  return Math.min(simSecondsMax, timeLimitFor(schedule, usualSeconds));
+}
+
 function defaultTimeLimit({ isSlow }: Pick<CampaignOptions, 'isSlow'>): number {
   return isSlow ? simDefaults.slowTimeLimit : simDefaults.timeLimit;
 }
@@ -100,7 +109,7 @@ export function withDefaults(given: Partial<CampaignOptions>): CampaignOptions {
     ...(Object.fromEntries(present) as Partial<CampaignOptions>),
     ...(given.latency !== undefined && { latency: withoutFile(given.latency) }),
     set: given.set ?? [],
-    timeLimit: given.timeLimit ?? defaultTimeLimit(given),
+    timeLimit: given.timeLimit ?? timeLimitWith(given, defaultTimeLimit(given)),
     ...(given.timeLimit === undefined && { hasDefaultTimeLimit: true }),
   };
 }
@@ -162,8 +171,9 @@ export function simReproLine(
     seeds = 1,
   }: { readonly seed: number; readonly profile: string | undefined; readonly seeds?: number },
 ): string {
-  // A user's test may have another default.
-  const isDefault = flags.system === undefined && flags.timeLimit === defaultTimeLimit(flags);
+  // A user's test or a schedule may have another default.
+  const isDefault =
+    (flags.system ?? flags.schedule) === undefined && flags.timeLimit === defaultTimeLimit(flags);
   // With the flag, a campaign needs no failover, and the profile `failover` gets no turn.
   const isCampaign = (profile === undefined || seeds > 1) && flags.test === undefined;
   const isOmitted = isCampaign ? flags.hasDefaultTimeLimit === true : isDefault;

@@ -7,8 +7,7 @@ import type { System } from '../contract/system.ts';
 import { textOf } from '../text/encoding.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
-import { shellQuote } from '../text/shellQuote.ts';
-import { createRunFolder, writeAtomically } from '../store/runFolder.ts';
+import { createRunFolder, replayLine, scenarioPath, writeAtomically } from '../store/runFolder.ts';
 import { planScenario, type Scenario } from './trials/scenario.ts';
 import type { Campaign } from './trials/trialPlan.ts';
 import { NodeOutput } from '../engine/nodeOutput.ts';
@@ -35,10 +34,6 @@ export interface Storage {
   readonly language?: Language;
   /** The language in which the result describes the stored run. A result that becomes JSON needs the default, English. */
   readonly describeIn?: Language;
-}
-
-export function replayLine(folder: string): string {
-  return `npm run sim -- --replay ${shellQuote(folder)}`;
 }
 
 /** Returns the folder. Throws HarnessError. */
@@ -117,10 +112,6 @@ function writeLines(file: string, values: readonly object[]): void {
 /** The campaign's `--schedule`, without which the original seed could not be run again. */
 export function originalSchedulePath(folder: string): string {
   return join(folder, 'original-schedule.json');
-}
-
-export function scenarioPath(folder: string): string {
-  return join(folder, 'scenario.json');
 }
 
 /**

@@ -16,9 +16,9 @@ import {
   type Phrase,
 } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
-import { runPaths } from '../store/runFolder.ts';
+import { replayLine, runPaths } from '../store/runFolder.ts';
 import { explainStored } from '../engine/explainStored.ts';
-import { replayLine, writeRunFolder, type Storage } from './failureFolder.ts';
+import { writeRunFolder, type Storage } from './failureFolder.ts';
 import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
 import { stepsOf } from './steps.ts';

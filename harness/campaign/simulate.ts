@@ -4,10 +4,11 @@ import { availableParallelism } from 'node:os';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
-import { selectsProgram, simDefaults, type CampaignOptions } from './campaign.ts';
+import { selectsProgram, simDefaults, simSecondsMax, type CampaignOptions } from './campaign.ts';
 import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
@@ -59,9 +60,6 @@ export const simBounds = {
   concurrency: [1, 1000],
   rate: [0, 1_000_000],
 } as const;
-
-/** The upper bound of `timeLimit` and `faultInterval`. */
-export const simSecondsMax = 3600;
 
 /** Rejects with UsageError for invalid options. A violation is a result, not an error. */
 export async function simulate(options: SimOptions): Promise<SimResult> {
@@ -121,7 +119,7 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
   // A reference model's stall is cheap, and the first has to be proved anyway.
   const mayStallTwice = all.count > 1 && options.stopsAtFailure !== true;
   const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
-  const notes: Phrase[] = [];
+  const notes: Phrase[] = [...cutOffWarnings(workers.campaign.settings.entries ?? [], flags.timeLimit)];
   try {
     await workers.runSeeds(range, jobs, onTrial, {
       enough: enough.signal,

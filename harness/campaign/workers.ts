@@ -20,7 +20,14 @@ import {
   type PoolWork,
   type WorkerPool,
 } from '../engine/workerPool.ts';
-import { campaignFor, campaignOf, selectsProgram, withDefaults, type CampaignOptions } from './campaign.ts';
+import {
+  campaignFor,
+  campaignOf,
+  selectsProgram,
+  timeLimitWith,
+  withDefaults,
+  type CampaignOptions,
+} from './campaign.ts';
 import { withFallback } from './fallback.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
@@ -254,7 +261,8 @@ export async function openCampaign(
   const { isSlow, openProgram } = await import('./programCampaign.ts');
   const opened = await openProgram(options);
   const { campaign, program } = opened;
-  const timeLimit = given.timeLimit ?? program.timeLimitDefault;
+  const { timeLimitDefault } = program;
+  const timeLimit = given.timeLimit ?? (timeLimitDefault && timeLimitWith(given, timeLimitDefault));
   const own = withDefaults({
     ...given,
     ...(options.latency && { latency: options.latency }),

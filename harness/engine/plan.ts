@@ -3,10 +3,11 @@ import { randomInt } from 'node:crypto';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { runLimits } from '../contract/runOptions.ts';
 import type { System } from '../contract/system.ts';
+import { runDefaults } from '../results/repro.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { planSeeded, type Plan, type PlanSettings } from './planner.ts';
-import { readSchedule } from './scheduleFile.ts';
+import { readSchedule, timeLimitFor } from './scheduleFile.ts';
 
 export type { Plan, PlanSettings } from './planner.ts';
 
@@ -17,5 +18,10 @@ export function planRun<Model extends System>(
   runtime: RuntimeAbilities = processRuntime,
 ): Plan<Model> {
   const seed = settings.seed ?? randomInt(runLimits.seed[1]);
-  return planSeeded(target, { ...settings, seed, readSchedule }, runtime);
+  const { schedule, timeLimit } = settings;
+  const length =
+    schedule !== undefined && timeLimit === undefined
+      ? { timeLimit: Math.min(runLimits.timeLimit, timeLimitFor(schedule, runDefaults.timeLimitSeconds)) }
+      : {};
+  return planSeeded(target, { ...settings, ...length, seed, readSchedule }, runtime);
 }

@@ -5,6 +5,7 @@ import type { BypassObservations } from '../contract/evidence.ts';
 import { phrasesOf } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { InvariantFindings, StateFindings } from '../contract/state.ts';
+import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import type { Runner } from '../run/runner.ts';
@@ -58,6 +59,7 @@ export async function recordedOf(
     ...(defaultFaults && { defaultFaults }),
     warnings: [
       ...(target.warnings?.(config) ?? []),
+      ...(config.scheduleFile === undefined ? [] : cutOffWarnings(config.schedule, config.timeLimitSeconds)),
       ...phrasesOf(view, view.warnings),
       ...systemWarnings,
       ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output?.by),

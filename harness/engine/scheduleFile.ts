@@ -2,19 +2,22 @@
  * Loads a hand-written or saved schedule (`--schedule FILE`): a JSON array of entries, or an object with such an
  * array under `schedule`, like a run's config.json. It is validated before anything starts.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { NodeId } from '../base/ids.ts';
+import type { Json } from '../base/json.ts';
 import { textOf } from '../text/encoding.ts';
 import { messageOf, UsageError } from '../contract/exit.ts';
 import { customFault } from '../faults/custom.ts';
 import { entryProblem } from '../faults/entryEffect.ts';
 import type { Fault } from '../faults/fault.ts';
 import { faults } from '../faults/index.ts';
+import { secondsToPlay } from '../faults/scheduleLength.ts';
 import type { Roles } from '../contract/roster.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { GivenFaults } from './bugNeeds.ts';
+import { configIn, folderRefusal, requirePlayable } from './unplayableSchedule.ts';
 
 /** The required fields of an entry. The others have defaults. */
 type RawEntry = Pick<ScheduleEntry, 'fault' | 'atMs' | 'durationMs'> & Partial<ScheduleEntry>;
@@ -27,7 +30,9 @@ export function readSchedule(
   roles: Roles = { nodes },
 ): readonly ScheduleEntry[] {
   const known = [...faults, ...customFaults.map(customFault)];
-  const raw = entriesOf(file);
+  const content = parseFile(file);
+  requirePlayable(file, content, customFaults);
+  const raw = entriesIn(content);
   const problems = schemaProblems('schedule', raw);
   if (problems.length > 0) throw invalidSchedule(file, problems);
   const entries = (raw as readonly RawEntry[]).map((entry, at) => ({
@@ -50,21 +55,39 @@ export function scheduledFaults({
   bug,
 }: Pick<RunSettings, 'schedule' | 'bug'>): GivenFaults | undefined {
   if (schedule === undefined || bug === undefined) return undefined;
-  const raw = entriesOf(schedule);
+  const content = parseFile(schedule);
+  // Only reference models have planted bugs, and they have no faults of their own.
+  requirePlayable(schedule, content, []);
+  const raw = entriesIn(content);
   if (schemaProblems('schedule', raw).length > 0) return undefined;
   return { flag: `--schedule ${schedule}`, faults: (raw as readonly RawEntry[]).map(({ fault }) => fault) };
 }
 
-function entriesOf(file: string): unknown {
+/**
+ * The time limit of a run whose user gave none: `usualSeconds`, or more if that would leave out faults of the file. A malformed
+ * schedule is left for planning to reject. Throws UsageError.
+ */
+export function timeLimitFor(file: string | undefined, usualSeconds: number): number {
+  if (file === undefined) return usualSeconds;
   const content = parseFile(file);
+  const raw = entriesIn(content);
+  if (schemaProblems('schedule', raw).length > 0) return usualSeconds;
+  const entries = (raw as readonly RawEntry[]).map((entry) => ({ params: {}, ...entry }));
+  if (entries.length === 0) return usualSeconds;
+  const storedSeconds = configIn(content)?.timeLimitSeconds ?? 0;
+  return secondsToPlay(entries, Math.max(usualSeconds, storedSeconds));
+}
+
+function entriesIn(content: unknown): unknown {
   const isList = Array.isArray(content) || typeof content !== 'object' || content === null;
   return !isList && 'schedule' in content ? content.schedule : content;
 }
 
-function parseFile(file: string): unknown {
+function parseFile(file: string): Json {
   if (!existsSync(file)) throw new UsageError(`--schedule: there is no file ${file}`);
+  if (statSync(file).isDirectory()) throw folderRefusal(file);
   try {
-    return JSON.parse(textOf(readFileSync(file)));
+    return JSON.parse(textOf(readFileSync(file))) as Json;
   } catch (error) {
     throw invalidSchedule(file, [messageOf(error)]);
   }

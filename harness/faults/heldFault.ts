@@ -21,7 +21,7 @@ const removals: readonly DeclaredFault[] = [
   { fault: 'disk', params: { target: 'leader', damage: 'cut' } },
 ];
 
-export function isHeld({ params }: ScheduleEntry): boolean {
+export function isHeld({ params }: Pick<ScheduleEntry, 'params'>): boolean {
   return typeof params['outlastsLeaderMs'] === 'number';
 }
 

@@ -7,6 +7,7 @@ import { paceOf, stretchOf } from '../contract/pace.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
 import { survivedBy, usualFaults } from '../faults/index.ts';
+import { secondsToPlay } from '../faults/scheduleLength.ts';
 import { isOfSituation, suitsSituations } from '../faults/situationEntries.ts';
 import { makesSituations } from '../run/situations/index.ts';
 
@@ -68,10 +69,7 @@ export function reproLine(
       flagOrDefault(
         'time-limit',
         unstretched(config.timeLimitSeconds / stretch),
-        // Without the flag, a held fault could prolong the run.
-        config.failover === 'own-timing' && config.scheduleFile === undefined
-          ? null
-          : runDefaults.timeLimitSeconds,
+        mayBeProlonged(config) ? null : runDefaults.timeLimitSeconds,
       ),
     ),
     // Without the flag, nodes that bypass their links could be moved into namespaces.
@@ -87,6 +85,12 @@ export function reproLine(
     ...(target.args.length === 0 ? [] : ['--', ...target.args.map(shellQuote)]),
   ];
   return ['npm run jepsen --', ...flags.filter((text) => text !== '')].join(' ');
+}
+
+/** Whether a held fault or a longer schedule could prolong the run without `--time-limit`. */
+function mayBeProlonged({ failover, scheduleFile, schedule, timeLimitSeconds }: RunConfig): boolean {
+  if (scheduleFile === undefined) return failover === 'own-timing';
+  return secondsToPlay(schedule, timeLimitSeconds) > timeLimitSeconds;
 }
 
 /** Faults are either loaded from a file or generated. */

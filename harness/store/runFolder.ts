@@ -29,6 +29,7 @@ import { HarnessError, messageOf, UsageError } from '../contract/exit.ts';
 import { describeTarget, type TargetConfig } from '../contract/target.ts';
 import type { NodeState } from '../contract/trace.ts';
 import { HistoryWriter } from '../history/historyWriter.ts';
+import { shellQuote } from '../text/shellQuote.ts';
 import { makeFolder } from './makeFolder.ts';
 import type { MessageCoverage } from '../contract/messageRecord.ts';
 import type { Results } from '../contract/results.ts';
@@ -67,6 +68,16 @@ export function runPaths(folder: string): RunPaths {
     report: join(root, 'report.html'),
     nodes: join(root, 'nodes'),
   };
+}
+
+/** Only a simulated run has this file. */
+export function scenarioPath(folder: string): string {
+  return join(folder, 'scenario.json');
+}
+
+/** The command that plays a simulated run again, from its folder or its scenario. */
+export function replayLine(path: string): string {
+  return `npm run sim -- --replay ${shellQuote(path)}`;
 }
 
 /** The folder of a run in progress. */

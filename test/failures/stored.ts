@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import {
   originalSchedulePath,
   readScenario,
-  scenarioPath,
   type ScenarioFile,
 } from '../../harness/campaign/failureFolder.ts';
+import { scenarioPath } from '../../harness/store/runFolder.ts';
 import type { SimResult } from '../../harness/campaign/result.ts';
 import { simulate, type SimOptions } from '../../harness/campaign/simulate.ts';
 import type { Scenario } from '../../harness/campaign/trials/scenario.ts';

@@ -1,6 +1,7 @@
 /** Replays a session from the playground. Its moves name particular messages, so it has no other timings. */
 import { withCoded } from '../../contract/messages/index.ts';
-import { replayLine, writeRunFolder, type Storage } from '../failureFolder.ts';
+import { writeRunFolder, type Storage } from '../failureFolder.ts';
+import { replayLine } from '../../store/runFolder.ts';
 import { diagnosisOf, resultsIn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, summaryOf, withRepro, type SimResult } from '../result.ts';
 import type { RecordedRun } from '../serve.ts';

@@ -3,9 +3,9 @@ import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSyn
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { orElse } from '../../base/orElse.ts';
-import { readResults, runPaths } from '../../store/runFolder.ts';
+import { readResults, runPaths, scenarioPath } from '../../store/runFolder.ts';
 import { textOf } from '../../text/encoding.ts';
-import { readScenario, scenarioPath } from '../failureFolder.ts';
+import { readScenario } from '../failureFolder.ts';
 
 export interface SkippedRun {
   readonly path: string;

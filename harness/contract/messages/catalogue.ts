@@ -31,6 +31,7 @@ import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
 import { refusalMessages } from './areas/refusal.ts';
 import { rubricMessages } from './areas/rubric.ts';
+import { scheduleMessages } from './areas/schedule.ts';
 import { simulatorMessages } from './areas/simulator.ts';
 import { startupMessages } from './areas/startup.ts';
 import { stateMessages } from './areas/state.ts';
@@ -73,6 +74,7 @@ export const catalogue = {
   ...preflightMessages,
   ...refusalMessages,
   ...rubricMessages,
+  ...scheduleMessages,
   ...simulatorMessages,
   ...startupMessages,
   ...stateMessages,
