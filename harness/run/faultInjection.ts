@@ -51,6 +51,7 @@ export interface FaultInjectionOptions {
   /** The client pool records events and must know the current nodes. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
   readonly onHealed: () => void;
+  readonly onStatus?: LeaderWatchOptions['onStatus'];
 }
 
 /** How long an interrupted run waits for restarts: a little longer than the hooks of a restart may go on. */
@@ -89,6 +90,7 @@ export class FaultInjection implements DirectedFaults {
       wantedNs: () => (port.nowNs < this.leaderAwaitedUntilNs ? 0 : port.atMs(this.nemesis.nextStartMs)),
       // A fault that targets the leader may be waiting for this.
       onChange: () => port.timers.set('nemesis', port.nowNs),
+      onStatus: (node, named) => options.onStatus?.(node, named),
       onTakeover: () =>
         this.hold?.onLeaderChange(
           this.active.map(({ fault }) => fault),

@@ -130,7 +130,7 @@ export class Runner implements Run {
       prng: createPrng(config.seed).fork('run'),
       record: (op) => this.recordOperation(op),
       amend: (call, completion, nowNs) => this.director?.amend?.(call, completion, nowNs) ?? completion,
-      onWrite: (node, isAccepted) => this.faults.leaderWatch.onWrite(node, isAccepted),
+      onWrite: (node, isAccepted) => this.onWrite(node, isAccepted),
       onResponse: (response) => this.onResponse(response),
       send,
       setTimer: (thread, atNs) => port.timers.set(thread, atNs),
@@ -149,6 +149,7 @@ export class Runner implements Run {
       memberHooks: model.memberHooks,
       ...faultPolicyOf(options),
       clients: this.clients,
+      onStatus: (node, named) => this.progress.watch.onStatus(node, named),
       onHealed: () => this.phase === 'heal' && this.recover(),
     });
     this.routeCheck = new RouteCheck({ port, requests, clients: this.clients, timeoutMs: attemptTimeoutMs });
@@ -188,6 +189,11 @@ export class Runner implements Run {
     const { port, clients, faults, requests, settling, firstWrite, progress } = this;
     const members = faults.nodes.filter((node) => !fronts.includes(node));
     return { port, clients, faults, requests, members, entrances, settling, firstWrite, progress };
+  }
+
+  private onWrite(node: NodeId, isAccepted: boolean): void {
+    this.faults.leaderWatch.onWrite(node, isAccepted);
+    if (isAccepted) this.progress.onWriteAccepted();
   }
 
   private onResponse(response: NodeResponse): void {

@@ -6,6 +6,7 @@ import { roundEvents, type Absence, type RoundStart } from '../../contract/round
 import { Groups } from '../../directed/rounds/groups.ts';
 import { Operations, type Order } from '../../directed/rounds/operations.ts';
 import { RoundsDirector } from '../../directed/rounds/roundsDirector.ts';
+import { awaitSeenLeader } from '../../directed/rounds/seenLeader.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import { Backlogs } from '../../run/progress/backlogs.ts';
 import { Runner } from '../../run/runner.ts';
@@ -18,7 +19,7 @@ const paces = { service: 20, election: 4, operation: 4, messages: 0.5 } as const
 /** A restart comes after fewer messages than this, so before, during or just after the transfer of a snapshot. */
 const messagesMax = 16;
 const endingOperationsMax = 12;
-/** As in rounds, the leader is seen without polls. */
+/** As in rounds, the leader is seen without regular polls. */
 const leaderPollMs = 60_000;
 
 export function laggardsRun(lapses: readonly Lapse[], options: RunnerOptions): Runner {
@@ -135,12 +136,14 @@ class LaggardsDirector implements Director {
     const group = groups.current;
     // A node may wait for its peers before it listens. No fault can be aimed at it until then.
     if (groups.isStarting) return false;
-    if (!progress.canProbe)
-      yield* watch.until(() => watch.leaderOf(group) !== undefined, paces.election * progress.paceMs);
+    if (!progress.canProbe) yield* awaitSeenLeader(this.run, group, paces.election * progress.paceMs);
     const server = yield* faults.down.length === 0 && progress.isDemandedOf(group)
       ? progress.demand(group, backlogs.entries)
       : progress.awaitService(group, paces.service * progress.paceMs);
     if (server === undefined && progress.canProbe) return false;
+    // A follower may have forwarded the write.
+    if (server !== undefined && watch.followsStatus && watch.hasRoles)
+      yield* awaitSeenLeader(this.run, group, paces.election * progress.paceMs);
     const seen = watch.hasRoles ? watch.leaderOf(group) : undefined;
     this.leader = seen ?? group.find((node) => node === server) ?? watch.leaderOf(group) ?? group[0]!;
     if (seen === undefined) return true;

@@ -58,6 +58,8 @@ export interface Scenario {
   readonly hasDurableSetup?: boolean;
   /** Whether a power loss can leave a program's file truncated or torn. Absent in scenarios from before it could. */
   readonly breaksFiles?: boolean;
+  /** Whether the `protocol` of a `--system` decides its waits and checks. Absent in scenarios from before it did. */
+  readonly followsProtocol?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
   readonly slowSyncs?: SlowSyncs;
   /** They replace the schedule and the operations. */
@@ -120,6 +122,7 @@ export function recordSeed<Model extends System>(
       sparesKeys: true,
       hasStrictSockets: true,
       ...(config.system !== undefined && { hasDurableSetup: true }),
+      ...(plan.model.protocol !== undefined && { followsProtocol: true }),
       ...(losesPower(config.faults) && { breaksFiles: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
@@ -137,7 +140,7 @@ export function planScenario<Model extends System>(
   campaign: Campaign<Model>,
   scenario: Scenario,
 ): TrialPlan<Model> {
-  const plan = planEvents(campaign, scenario);
+  const plan = planEvents(scenario.followsProtocol === true ? campaign : withoutProtocol(campaign), scenario);
   const personality = {
     ...plan.personality,
     hasLenientSockets: scenario.hasStrictSockets !== true,
@@ -146,6 +149,12 @@ export function planScenario<Model extends System>(
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
   };
   return { ...plan, personality };
+}
+
+function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campaign<Model> {
+  const { target } = campaign;
+  if (target.model.protocol === undefined) return campaign;
+  return { ...campaign, target: { ...target, model: { ...target.model, protocol: undefined } } };
 }
 
 function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {

@@ -119,6 +119,8 @@ function withSlowSyncs<Model extends System>(
   const { seed } = plan.config;
   const { name, slowSyncsShare = 0 } = profileOf(campaign, seed);
   if (campaign.target.isSimulatable || campaign.settings.faults !== undefined) return plan;
+  // A test gets only the faults that it lists.
+  if (campaign.target.onlyFaults?.includes('pause') === false) return plan;
   if (!admitsSlowSyncs(plan) || !createPrng(`${name}/${seed}`).fork('syncs').chance(slowSyncsShare))
     return plan;
   return { ...plan, personality: { ...plan.personality, slowSyncs } };

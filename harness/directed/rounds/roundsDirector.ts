@@ -10,6 +10,7 @@ import type { Waits } from '../../run/waits.ts';
 import { Groups } from './groups.ts';
 import { MemberRequests } from './memberRequests.ts';
 import type { Operations, Order } from './operations.ts';
+import { awaitSeenLeader } from './seenLeader.ts';
 
 export interface RoundsScript {
   readonly rounds: readonly Round[];
@@ -85,7 +86,8 @@ export class RoundsDirector implements Director {
     const { watch } = progress;
     const server = yield* progress.awaitService(members, this.ms(paces.start));
     progress.hasServed = server !== undefined;
-    if (!progress.canProbe) yield* watch.until(() => watch.hasRoles, this.ms(paces.election));
+    if (watch.followsStatus) yield* awaitSeenLeader(this.run, members, this.ms(paces.election));
+    else if (!progress.canProbe) yield* watch.until(() => watch.hasRoles, this.ms(paces.election));
     if (!watch.hasRoles && !testsReferenceModel(this.options.config)) {
       watch.traffic.startLearning();
       yield* progress.awaitService(members, this.ms(paces.responses));
@@ -169,8 +171,7 @@ export class RoundsDirector implements Director {
     const isTooSmall = group.length < majority && this.members?.isUnchanged !== false;
     if (this.isLeaderless || isTooSmall) return undefined;
     const sinceMs = port.elapsedMs();
-    if (watch.seesLeaders)
-      yield* watch.until(() => watch.leaderOf(group) !== undefined, this.ms(paces.election));
+    if (watch.seesLeaders) yield* awaitSeenLeader(this.run, group, this.ms(paces.election));
     const leader = watch.leaderOf(group);
     if (leader === undefined)
       return watch.seesLeaders && !this.mustServe ? undefined : yield* this.awaitService(sinceMs);

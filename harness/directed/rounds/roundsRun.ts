@@ -4,7 +4,7 @@ import type { RunnerOptions } from '../../run/runnerOptions.ts';
 import { Operations } from './operations.ts';
 import { RoundsDirector, type RoundsScript } from './roundsDirector.ts';
 
-/** Rounds see the leader by themselves, and in Python each poll costs as much as an operation. */
+/** Rounds see the leader by themselves or ask when they need it, and in Python each poll costs as much as an operation. */
 const leaderPollMs = 60_000;
 
 export function roundsRun(script: RoundsScript, options: RunnerOptions): Runner {

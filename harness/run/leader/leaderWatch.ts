@@ -28,6 +28,12 @@ import { Writers } from './writers.ts';
  */
 export type RouteTrust = 'certain' | 'status' | 'hint';
 
+/** What a node has answered when asked who leads. */
+export interface NamedLeader {
+  readonly leader: NodeId | null;
+  readonly term: number | undefined;
+}
+
 export interface LeaderWatchOptions {
   /** The current nodes. */
   readonly nodes: () => readonly NodeId[];
@@ -46,6 +52,8 @@ export interface LeaderWatchOptions {
   readonly onChange?: () => void;
   /** Called when another node is seen to have taken over. */
   readonly onTakeover?: () => void;
+  /** Called with each answer to a poll. */
+  readonly onStatus?: (node: NodeId, named: NamedLeader) => void;
 }
 
 const pollTimeoutMs = 1000;
@@ -247,6 +255,7 @@ export class LeaderWatch {
     if (node === null)
       this.lacksRoute ||=
         noRouteStatuses.includes(outcome.status) || (outcome.status === 200 && leader !== null);
+    this.options.onStatus?.(polled, { leader: node, term });
     // Terms alone miss a change: a Redis Sentinel gives the new term before it names the new leader.
     const isCurrent = term === undefined || term >= (this.statedTerm ?? -1);
     if (trust !== 'hint') this.byStatus.onStatement(polled, isCurrent ? node : null);

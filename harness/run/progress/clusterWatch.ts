@@ -1,6 +1,7 @@
-/** Follows the messages and the nodes' states in a simulated cluster, so that a run can wait for them. */
+/** Follows the messages of a simulated cluster, and what its nodes say of themselves, so that a run can wait for them. */
 import type { NodeId } from '../../base/ids.ts';
 import type { NodeView, Wait, Watcher } from '../../contract/watcher.ts';
+import type { NamedLeader } from '../leader/leaderWatch.ts';
 import type { RuntimePort } from '../runtimePort.ts';
 import { waitUntil, type Waits } from '../waits.ts';
 import type { RepeatedMessages } from './repeatedMessages.ts';
@@ -15,14 +16,17 @@ export class ClusterWatch implements Watcher {
   /** Receives the messages while it is set. */
   repeated: RepeatedMessages | undefined;
   waitsFor: Wait | undefined;
+  /** Set for a system that names its protocol and shows no state. The answers to the polls for its leader are then its views. */
+  readonly followsStatus: boolean;
   readonly traffic = new TrafficLeader();
   readonly views = new Map<NodeId, NodeView>();
   private readonly port: RuntimePort;
   private arrivals = 0;
   private awaited: (() => boolean) | undefined;
 
-  constructor(port: RuntimePort) {
+  constructor(port: RuntimePort, followsStatus = false) {
     this.port = port;
+    this.followsStatus = followsStatus;
   }
 
   get isOverdue(): boolean {
@@ -51,6 +55,18 @@ export class ClusterWatch implements Watcher {
   onKilled(node: NodeId): void {
     this.views.delete(node);
     this.traffic.claimants.delete(node);
+  }
+
+  /** None of these nodes leads until it says so again. Their terms stay, since those never fall. */
+  forgetRoles(nodes: readonly NodeId[]): void {
+    for (const [node, view] of this.views)
+      if (nodes.includes(node)) this.views.set(node, { ...view, isLeader: false });
+  }
+
+  onStatus(node: NodeId, named: NamedLeader): void {
+    if (!this.followsStatus) return;
+    const term = named.term ?? this.views.get(node)?.term ?? 0;
+    this.onView(node, { isLeader: named.leader === node, term, describe: () => JSON.stringify(named) });
   }
 
   *until(condition: () => boolean, limitMs: number): Waits {

@@ -13,6 +13,7 @@ import { replicationOf, whyNoProgress, type Claimant } from '../../contract/repl
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
 import type { FirstWrite } from '../../contract/runtime.ts';
+import type { StateSource } from '../../contract/state.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import type { RuntimePort } from '../runtimePort.ts';
@@ -32,6 +33,7 @@ export interface StallSearch {
 export interface ProgressCheckOptions extends Claimant {
   readonly profile: ApiProfile;
   readonly workload: Workload;
+  readonly state?: StateSource | undefined;
   readonly stalls?: StallSearch | undefined;
   readonly port: RuntimePort;
   readonly requests: BackgroundRequests;
@@ -71,7 +73,7 @@ export class ProgressCheck {
   constructor(options: ProgressCheckOptions) {
     const { port, model, config } = options;
     this.options = options;
-    this.watch = new ClusterWatch(port);
+    this.watch = new ClusterWatch(port, model.protocol !== undefined && options.state === undefined);
     this.roster = rosterOf(model, config.options, config.nodes);
     this.canProbe = probeAction(options, 0) !== undefined;
     this.hasServed = testsReferenceModel(config);
@@ -95,6 +97,11 @@ export class ProgressCheck {
       return this.hasServed;
     };
     return { ...write, isAccepted };
+  }
+
+  /** A test or a database gets no first write. Its client has no routes to misunderstand, so until a probe is sent, any write counts. */
+  onWriteAccepted(): void {
+    this.hasServed ||= this.options.config.system !== undefined && this.sent === 0;
   }
 
   /** How long a group may take to serve. */

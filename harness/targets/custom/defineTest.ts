@@ -303,7 +303,10 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
   readonly options?: Readonly<Record<Option, readonly string[]>>;
   /** Default: partition, kill and pause; none for a running cluster without `hosts`. */
   readonly faults?: readonly (FaultName | BuiltInFault<NoInfer<Role>> | CustomFault<NoInfer<Role>, Node>)[];
-  /** With `raft`, the results of `state` name the leader and are checked against Raft's invariants. */
+  /**
+   * With `raft`, the results of `state` name the leader and are checked against Raft's invariants. If the test has one role, a
+   * connected majority of it must accept writes, and every node must catch up.
+   */
   readonly protocol?: 'raft';
   /**
    * For `no-lost-writes`: with `log`, a write replaces all that ended before it started; with `merged`, an older one may win.

@@ -57,7 +57,7 @@ export function testTarget(loaded: LoadedTest, given: string, settings: RunSetti
   const declared = declaredFaults(test);
   const assumptions = convergenceAssumptions(test);
   const model = {
-    ...(test.protocol === undefined ? base.model : withLeader(base.model)),
+    ...(test.protocol === undefined ? base.model : asRaft(base.model)),
     ...(hasFixedLeader(test, roles) && { failoverTimeoutMs: () => null }),
     customFaults,
     ...declared,
@@ -134,8 +134,9 @@ function hasFixedLeader(test: TestDefinition, roles: readonly DeclaredRole[]): b
   return serving?.database !== undefined && serving.count === 1;
 }
 
-function withLeader({ leaderless: _, ...model }: System): System {
-  return model;
+/** Its state names the leader, so it needs no `status`. */
+function asRaft({ leaderless: _, ...model }: System): System {
+  return { ...model, protocol: 'raft' };
 }
 
 function identify(
@@ -200,9 +201,12 @@ function summaryOf(
   const notStarted =
     "Ordeal did not start this cluster, so it can inject only the test's own faults, unless the test has `hosts`";
   const readyMs = Math.max(readyMsOf(test), ...roles.map(({ server }) => readyMsOf(server)));
+  // A test of nothing but a built-in database is a test of that database.
+  const protocol = roles.length === 1 ? serving?.database?.protocol : undefined;
   return {
     operations: client.operations,
     status: client.status?.bind(client) ?? serving?.database?.status,
+    ...(protocol !== undefined && { protocol }),
     ...(test.timeoutMs !== undefined && { timeoutMs: test.timeoutMs }),
     readySeconds: readyMs / 1000,
     name,

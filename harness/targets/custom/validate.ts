@@ -73,6 +73,7 @@ const system: Shape<Database> = {
   operate: 'function',
   workingDirectory: 'string',
   syncsInstantly: 'any',
+  protocol: 'any',
   url: 'function',
 };
 const test = {
@@ -157,6 +158,10 @@ export function problemsOfReplicas(definition: Fields): readonly string[] {
 export function validateSystem(definition: Fields): Findings {
   const findings: Findings = { problems: [], warnings: [] };
   checkShape(definition, system, '', findings);
+  // Definitions may have another use for this name, so it is no error.
+  const { protocol, status } = definition;
+  if (protocol !== undefined && (protocol !== 'raft' || status === undefined))
+    findings.warnings.push("protocol was ignored: it must be 'raft', and needs a status function");
   checkBuiltInOperations(definition, findings);
   return findings;
 }

@@ -20,6 +20,7 @@ export interface DatabaseSummary extends Pick<
   | 'immune'
   | 'timeoutMs'
   | 'readySeconds'
+  | 'protocol'
 > {
   /** Only the names matter. */
   readonly operations: object;
@@ -59,5 +60,6 @@ export function systemOf(database: DatabaseSummary): System {
       );
     },
     ...(status === undefined && { leaderless: true }),
+    ...(status !== undefined && database.protocol === 'raft' && { protocol: 'raft' }),
   };
 }

@@ -67,6 +67,11 @@ export interface Database<Connection = unknown> {
    */
   readonly status?: (connection: Connection, node: DatabaseNode) => Promise<Status>;
   /**
+   * With `raft`, all nodes vote in one Raft group: a connected majority must accept writes, and every node must catch up. It
+   * needs a `status` that names the leader.
+   */
+  readonly protocol?: string;
+  /**
    * Each call makes one attempt and returns the action's result. An error with `applied: false` guarantees
    * that the operation did not and will not take effect (definiteErrors.ts). After any other error the
    * outcome is unknown.

@@ -13,6 +13,7 @@ export const etcd: Database<Connection> = {
   programs: [{ name: 'etcd', package: 'etcd-server', minVersion: '3.4' }],
   port,
   nodesDefault: 3,
+  protocol: 'raft',
   options: [
     {
       name: 'reads',
