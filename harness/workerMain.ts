@@ -29,6 +29,10 @@ async function serve(request: RunRequest): Promise<WorkerResult> {
       launcher,
       stop.signal,
     );
+  if (trial !== undefined && 'accepts' in trial) {
+    await (await import('./campaign/acceptance.ts')).requireAccepted(trial.accepts);
+    return 'accepted';
+  }
   if (trial !== undefined && 'start' in trial)
     return (await import('./init/demonstration/watch.ts')).watch(trial, stop.signal);
   const settings = { ...given, network: networkFor(given) };

@@ -3,7 +3,7 @@ import { lostConflictsIn } from '../checkers/objects/writeConflicts.ts';
 import { styleText } from 'node:util';
 import { guarantees } from '../contract/guarantee.ts';
 import { summarizeStaleness } from '../checkers/staleness/staleness.ts';
-import type { Explanation } from '../contract/explanation.ts';
+import { rowsOf, type Explanation, type Row } from '../contract/explanation.ts';
 import type { Language } from '../contract/language.ts';
 import { localized } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
@@ -11,6 +11,7 @@ import { challengeOutcome } from '../../reports/data/challenge.ts';
 import { testedLevels } from '../../reports/data/claim.ts';
 import { undoneText } from '../../reports/data/format.ts';
 import { legible, visible } from '../../reports/data/text.ts';
+import { withoutInvariantWarning } from '../../reports/story/circumstances.ts';
 import { failureHeadline } from '../../reports/story/failure.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { withRoleNames } from '../../reports/story/names.ts';
@@ -23,12 +24,21 @@ import { situationLines } from '../../reports/data/situations.ts';
 import { summaryWords } from './summaryWords.ts';
 import { commandLine, sharedWords } from './words.ts';
 
-/** Several lines, without a final newline. `explanation` describes the run's first violation, if any. */
-export function summary(given: Results, explanation?: Explanation, language: Language = 'en'): string {
-  const results = withRoleNames(localized(given, language), given);
+/**
+ * Several lines, without a final newline. `explanation` describes the run's first violation, if any, and
+ * `situation` says when its `internalFailure` was seen.
+ */
+export function summary(
+  given: Results,
+  explanation?: Explanation,
+  language: Language = 'en',
+  situation?: Row,
+): string {
+  const shown = explanation?.invariant === undefined ? given : withoutInvariantWarning(given);
+  const results = withRoleNames(localized(shown, language), given);
   const lines = [
     ...(results.valid === false
-      ? violationLines(results, explanation, language)
+      ? violationLines(results, explanation, situation, language)
       : measurementLines(results, language)),
     ...trafficLines(results, language),
     ...results.warnings.map((warning) => `  ! ${warning}`),
@@ -60,21 +70,24 @@ export function paragraph(valid: Validity, title: string, details: readonly stri
   return [marked(valid, legible(title)), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-/** What happened, the likely cause and the fix if they are known, and the faults at that time. */
-export function explanationLines({
-  what,
-  rows,
-  faults,
-}: Pick<Explanation, 'what' | 'rows' | 'faults'>): string[] {
-  const all = faults === undefined ? rows : [...rows, faults];
-  return [...what.split('\n'), ...all.map(({ label, text }) => `${label}: ${text}.`)].map(
-    (line) => `  ${line}`,
-  );
+/** What happened, the likely cause and the fix if they are known, and the situation and faults at that time. */
+export function explanationLines(
+  explanation: Pick<Explanation, 'what' | 'invariant' | 'rows' | 'situation' | 'faults'>,
+): string[] {
+  const { what, invariant } = explanation;
+  const sentences = invariant === undefined ? [what] : [what, invariant];
+  const lines = sentences.flatMap((text) => text.split('\n')).map((line) => `  ${line}`);
+  return [...lines, ...rowsOf(explanation).map(rowLine)];
+}
+
+function rowLine({ label, text }: Row): string {
+  return `  ${label}: ${text}.`;
 }
 
 function violationLines(
   results: Results,
   explanation: Explanation | undefined,
+  situation: Row | undefined,
   language: Language,
 ): string[] {
   const words = summaryWords[language];
@@ -85,6 +98,7 @@ function violationLines(
   const undoneBytes = results.faults['disk']?.undoneBytes;
   return [
     ...(explanation ? explanationLines(explanation) : reasons.map((reason) => `  ${reason}`)),
+    ...(explanation === undefined && situation !== undefined ? [rowLine(situation)] : []),
     '',
     ...(others > 0 ? [`  ${words.moreViolations(others)}`] : []),
     ...(explanation && also.length > 0 ? [`  ${words.alsoViolated}: ${also.join(', ')}`] : []),

@@ -7,6 +7,7 @@ const english = {
   report: 'report',
   repeat: 'repeat',
   replay: 'replay',
+  search: 'search',
   warning: 'warning',
   interrupted: 'interrupted',
   invariants: 'invariants checked',
@@ -28,6 +29,7 @@ export const sharedWords: ByLanguage<typeof english> = {
     report: 'informe',
     repeat: 'repetir',
     replay: 'repetir',
+    search: 'buscar',
     warning: 'aviso',
     interrupted: 'interrumpido',
     invariants: 'invariantes comprobados',
@@ -52,6 +54,10 @@ export function reportLine(place: string, language: Language): string {
 }
 
 /** The command answers in the same language. */
-export function commandLine(label: 'repeat' | 'replay', command: string, language: Language): string {
+export function commandLine(
+  label: 'repeat' | 'replay' | 'search',
+  command: string,
+  language: Language,
+): string {
   return `${sharedWords[language][label]}  ${commandIn(command, language)}`;
 }

@@ -16,8 +16,21 @@ export interface Explanation {
   readonly what: string;
   /** The likely cause and the fix, if known; for a database, whether it promises the guarantee. */
   readonly rows: readonly Row[];
+  /** One sentence, if the nodes' state broke an invariant too. */
+  readonly invariant?: string;
+  /** The situation during or after which it was seen. Absent if the run had no situations. */
+  readonly situation?: Row;
   /** The faults that overlapped the witness. Absent if none did, or a directed test's steps name them. */
   readonly faults?: Row;
   /** What the violated guarantee requires. Absent if the check that failed is not a guarantee. */
   readonly definition?: Row;
+}
+
+/** The rows that follow the description, in the order in which they are shown. */
+export function rowsOf({
+  rows,
+  situation,
+  faults,
+}: Pick<Explanation, 'rows' | 'situation' | 'faults'>): readonly Row[] {
+  return [...rows, ...(situation ? [situation] : []), ...(faults ? [faults] : [])];
 }

@@ -234,4 +234,6 @@ export interface Results extends Coded {
   /** Findings that do not affect the verdict, such as a fault with no effect or an unexpected node exit. */
   readonly warnings: readonly string[];
   readonly repro: string;
+  /** From `jepsen`, if the simulator takes the system: the command that searches for this failure, or further after a pass. */
+  readonly simCommand?: string;
 }

@@ -1,7 +1,7 @@
 /** The options, progress events and result of `runTest`. */
 import type { RunConfig } from './config.ts';
 import type { Op } from './event.ts';
-import type { Explanation } from './explanation.ts';
+import type { Explanation, Row } from './explanation.ts';
 import type { Language } from './language.ts';
 import type { Phrase } from './messages/message.ts';
 import type { Results } from './results.ts';
@@ -118,6 +118,8 @@ export interface Checked {
   readonly result: RunResult;
   /** Describes the violation, if one was found. */
   readonly explanation: Explanation | undefined;
+  /** The situation in which the result's `internalFailure` was seen. */
+  readonly situation?: Row;
   readonly interrupted: boolean;
 }
 

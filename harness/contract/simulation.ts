@@ -89,3 +89,23 @@ export interface SimulationResult {
   /** The command that runs the campaign again. */
   readonly repro: string;
 }
+
+/** The flags of a `sim` command that goes on from a run on real processes. `isolation` is `--sandbox`. */
+export interface SimFlags extends Pick<
+  RunSettings,
+  | (
+      | 'model'
+      | 'system'
+      | 'submission'
+      | 'manifest'
+      | 'rules'
+      | 'maelstrom'
+      | 'challenge'
+      | 'topology'
+      | 'args'
+    )
+  | ('workload' | 'nodes' | 'latency' | 'set' | 'guarantee' | 'bug')
+  | ('faults' | 'tornWrites' | 'timeLimit' | 'schedule')
+> {
+  readonly isolation?: 'sandbox';
+}

@@ -1,5 +1,6 @@
 /** Writes the record, the results and the report of a run to its folder. */
 import type { ReportInput } from '../../reports/data/view.ts';
+import { brokenInvariantOf, withoutInvariantWarning } from '../../reports/story/circumstances.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Language } from '../contract/language.ts';
@@ -55,7 +56,8 @@ export async function writeResults(
     renderReport({
       config,
       language,
-      results: { ...(trace ? results : asClientsSawIt(results)), repro: commandIn(results.repro, language) },
+      results: withCommandsIn(trace ? results : asClientsSawIt(results), language),
+      brokenInvariant: brokenInvariantOf(results),
       history: outcome.history,
       environment: environment(),
       ...(results.problem === undefined && explorerInput(outcome.history, workload, results)),
@@ -76,7 +78,16 @@ export async function writeResults(
 /** A real run is not shrunk to its broken invariant, so a violation in its history makes the clearer report. */
 function asClientsSawIt(results: Results): Results {
   const ofHistory = withoutFailure(results);
-  return ofHistory.valid === false ? ofHistory : results;
+  return ofHistory.valid === false ? withoutInvariantWarning(ofHistory) : results;
+}
+
+function withCommandsIn(results: Results, language: Language): Results {
+  const { repro, simCommand } = results;
+  return {
+    ...results,
+    repro: commandIn(repro, language),
+    ...(simCommand !== undefined && { simCommand: commandIn(simCommand, language) }),
+  };
 }
 
 /** The input for the history explorer. A malformed history has no linearization; its report explains why. */

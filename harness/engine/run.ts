@@ -1,13 +1,13 @@
 /** One run in this process, from settings to verdict: plan, execute, check, write the run folder. */
 import { rmSync } from 'node:fs';
+import { situationAt } from '../../reports/story/circumstances.ts';
 import { languages } from '../../reports/story/languages.ts';
 import { expectations } from '../checkers/expectations.ts';
 import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
-import type { Language } from '../contract/language.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Results } from '../contract/results.ts';
-import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import type { RunProgress, RunResult } from '../contract/runOptions.ts';
 import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
@@ -20,7 +20,9 @@ import type { Plan } from './plan.ts';
 import { explainStored } from './explainStored.ts';
 import { planTest } from './planTest.ts';
 import { resultsOf, writeResults } from './results.ts';
+import { simCommandAfter } from './simCommand.ts';
 import { spellFor } from './spelling.ts';
+import type { WorkerSettings } from './workerProtocol.ts';
 
 export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
   readonly onProgress: (progress: RunProgress) => void;
@@ -33,7 +35,7 @@ export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
 }
 
 /** With `network: 'netns'`, this process must already be inside its namespaces. */
-export async function run(settings: RunSettings, context: RunContext): Promise<RunResult> {
+export async function run(settings: WorkerSettings, context: RunContext): Promise<RunResult> {
   const { onProgress, signal, whyRestarted } = context;
   const logBytes = messageLogBytes();
   const plan = await unlessAborted(planTest(settings), signal);
@@ -46,7 +48,7 @@ export async function run(settings: RunSettings, context: RunContext): Promise<R
   onProgress({ kind: 'planned', config, folder: folder.paths.folder, ...(whyRestarted && { whyRestarted }) });
   const capture = MessageCapture.open(folder, logBytes);
   try {
-    return await runIn(folder, plan, context, capture, settings.language);
+    return await runIn(folder, plan, context, capture, settings);
   } finally {
     capture?.close();
   }
@@ -57,8 +59,9 @@ async function runIn(
   plan: Plan,
   { onProgress, launcher, signal, runOnHost, mayMove = false, whyRestarted }: RunContext,
   capture: MessageCapture | undefined,
-  language: Language = 'en',
+  settings: WorkerSettings,
 ): Promise<RunResult> {
+  const { language = 'en' } = settings;
   let isMoving = false;
   const observer: RunObserver = {
     onRecord: (op) => {
@@ -81,7 +84,13 @@ async function runIn(
     rmSync(folder.paths.folder, { recursive: true, force: true });
     throw new LinksBypassed();
   }
-  const results = { ...withUntried(checked, plan), repro: spellFor(launcher, checked.repro) };
+  const finished = { ...plan, settings, valid: checked.valid, configFile: folder.paths.config };
+  const simCommand = settings.suggestsSim && (await simCommandAfter(finished, { signal, killAfterMs: 0 }));
+  const results = {
+    ...withUntried(checked, plan),
+    repro: spellFor(launcher, checked.repro),
+    ...(simCommand !== undefined && { simCommand: spellFor(launcher, simCommand) }),
+  };
   const result = { ...results, folder: folder.paths.folder };
   // The data may explain a violation or a failed recovery. On a full disk, the results need the space.
   if (results.valid === true || execution?.writeError || (execution?.interrupted && results.valid !== false))
@@ -93,7 +102,10 @@ async function runIn(
     writeResults(plan, folder, outcome, results, { language, states: outcome.sampled?.states }),
   ]);
   const explanation = explainStored(languages[language], result.folder, outcome.history, results);
-  onProgress({ kind: 'checked', result, explanation, interrupted: execution?.interrupted === true });
+  const { internalFailure } = results;
+  const situation = internalFailure && situationAt(outcome.history, internalFailure.timeNs, language);
+  const interrupted = execution?.interrupted === true;
+  onProgress({ kind: 'checked', result, explanation, interrupted, ...(situation && { situation }) });
   if (execution?.writeError)
     throw new HarnessError(message('history-unwritable', { error: execution.writeError.message }));
   if (execution && written.status === 'rejected') throw written.reason;

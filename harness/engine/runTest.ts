@@ -8,6 +8,7 @@ import {
 } from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
 import { runInWorker } from './worker.ts';
+import type { WorkerSettings } from './workerProtocol.ts';
 
 /**
  * Starts a cluster, drives it under faults, checks the history and writes a run folder. Resolves to what
@@ -21,15 +22,23 @@ import { runInWorker } from './worker.ts';
  * @throws Interrupted if `signal` aborts before the cluster is up. After that, the history so far is checked and returned.
  * @throws HarnessError if the harness fails, for example on a full disk.
  */
-export async function runTest(options: RunTestOptions): Promise<RunResult> {
+export function runTest(options: RunTestOptions): Promise<RunResult> {
+  return runTestWith(options, {});
+}
+
+/** `runTest`, with the settings that only a command gives. */
+export async function runTestWith(
+  options: RunTestOptions,
+  ofCommand: Omit<WorkerSettings, keyof RunSettings>,
+): Promise<RunResult> {
   const settings = settingsOf(options);
   const { effectiveSettings } = await import('./userSettings.ts');
-  return runRepeatedly(effectiveSettings(settings), options);
+  return runRepeatedly({ ...effectiveSettings(settings), ...ofCommand }, options);
 }
 
 /** `runTest`, for settings that have been checked. */
 export async function runRepeatedly(
-  { repeat = 1, ...settings }: RunSettings,
+  { repeat = 1, ...settings }: WorkerSettings,
   options: Pick<RunTestOptions, 'signal' | 'onProgress'>,
 ): Promise<RunResult> {
   const { signal } = options;

@@ -1,7 +1,7 @@
 /** `verify`: a test file as an assertion, for any test runner. The library loads this file, so it must stay small. */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Interrupted } from '../contract/exit.ts';
-import type { Explanation } from '../contract/explanation.ts';
+import { rowsOf, type Explanation } from '../contract/explanation.ts';
 import type { RunProgress, RunResult, RunTestOptions } from '../contract/runOptions.ts';
 import { runTest } from './runTest.ts';
 
@@ -73,12 +73,10 @@ export function pathOf(file: string | URL): string {
   return String(file).startsWith('file:') ? fileURLToPath(String(file)) : String(file);
 }
 
-export function detailsOf({
-  what,
-  rows,
-  faults,
-}: Pick<Explanation, 'what' | 'rows' | 'faults'>): readonly string[] {
-  return [what, ...rows.concat(faults ?? []).map(({ label, text }) => `${label}: ${text}.`)];
+export function detailsOf(
+  explanation: Pick<Explanation, 'what' | 'rows' | 'situation' | 'faults'>,
+): readonly string[] {
+  return [explanation.what, ...rowsOf(explanation).map(({ label, text }) => `${label}: ${text}.`)];
 }
 
 export function indented(text: string): string {

@@ -4,20 +4,29 @@ import { phraseOf, phraseOfError, withCoded, type Coded, type Phrase } from '../
 import type { Problem } from '../contract/results.ts';
 import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
-import type { SimulateSettings, SimulationResult } from '../contract/simulation.ts';
+import type { SimFlags, SimulateSettings, SimulationResult } from '../contract/simulation.ts';
 import { Refusal, type Refused } from './refusal.ts';
 
 /** The worker's file descriptor for reporting a hook that blocks it, which IPC could not deliver. */
 export const overdueDescriptor = 4;
 
-/** What a worker can do instead of a run: find out how a program is used, or simulate a test. */
-export type OtherWork = InitRequest | { readonly campaign: SimulateSettings };
+/** What a worker can do instead of a run: find out how a program is used, simulate a test, or fail if `sim` refuses some flags. */
+export type OtherWork =
+  | InitRequest
+  | { readonly campaign: SimulateSettings }
+  | { readonly accepts: SimFlags };
 
-export type WorkerResult = RunResult | InitResponse | SimulationResult;
+export type WorkerResult = RunResult | InitResponse | SimulationResult | 'accepted';
+
+/** The user's settings, and what a command asks of the run besides. */
+export interface WorkerSettings extends RunSettings {
+  /** The results get `simCommand`, which takes another process to find. */
+  readonly suggestsSim?: true;
+}
 
 export interface RunRequest {
   readonly kind: 'run';
-  readonly settings: RunSettings;
+  readonly settings: WorkerSettings;
   readonly launcher: string;
   /** The worker was started inside fresh namespaces. */
   readonly isIsolated: boolean;

@@ -10,7 +10,7 @@ import { startSteps } from './steps.ts';
 import { startTimeline } from './timeline.ts';
 
 function startCopyButton(button: HTMLElement): void {
-  const command = byId('repro');
+  const command = button.previousElementSibling!;
   const label = button.textContent;
   button.hidden = false;
   button.onpointerleave = () => (button.textContent = label);
@@ -45,8 +45,7 @@ async function embeddedHistory(): Promise<PackedHistory> {
 }
 
 async function start(): Promise<void> {
-  const copy = findId('copy');
-  if (copy && 'clipboard' in navigator) startCopyButton(copy);
+  if ('clipboard' in navigator) for (const button of allOf('.repro button')) startCopyButton(button);
   if (findId('story')) startSteps(byId('story'));
   const model = findId('explorer') && unpack(await embeddedHistory());
   // What is folded cannot be measured.

@@ -1,5 +1,5 @@
 /** Verdicts in the form that CI servers expect: suites of test cases that passed, failed, were skipped or had an error. */
-import type { Explanation } from '../../harness/contract/explanation.ts';
+import { rowsOf, type Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import type { Results } from '../../harness/contract/results.ts';
@@ -94,7 +94,6 @@ function outcomeOf(
   const message = explanation
     ? `${explanation.headline}. ${explanation.what}`
     : (anomalies[0]?.explanation ?? 'violated');
-  const advice =
-    explanation?.rows.concat(explanation.faults ?? []).map(({ label, text }) => `${label}: ${text}.`) ?? [];
+  const advice = (explanation ? rowsOf(explanation) : []).map(({ label, text }) => `${label}: ${text}.`);
   return { outcome: 'failed', message, detail: [...advice, reproduceLine(repro, language)].join('\n') };
 }

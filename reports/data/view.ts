@@ -15,7 +15,7 @@ import {
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import type { Linearization } from '../../harness/contract/linearization.ts';
 import { errorIn, localized, type Phrase } from '../../harness/contract/messages/index.ts';
-import type { Results } from '../../harness/contract/results.ts';
+import type { InternalFailure, Results } from '../../harness/contract/results.ts';
 import type { Descriptions } from '../../harness/contract/system.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
@@ -44,6 +44,8 @@ interface HistoryInput {
   /** Default: English. */
   readonly language?: Language | undefined;
   readonly linearizations?: readonly Linearization[];
+  /** An invariant that the nodes broke, if `results` leave it out to show what clients saw. */
+  readonly brokenInvariant?: InternalFailure | undefined;
   /** A one-sentence description of each checker, keyed by name. */
   readonly meanings?: Readonly<Record<string, Phrase>>;
   /** A node's output up to a given time in the run, if available. */

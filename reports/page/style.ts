@@ -52,6 +52,7 @@ header.undecided{border-top-color:var(--undecided)}
 .lead{font-size:1.05rem;margin:.35rem 0 0;overflow-wrap:anywhere;max-width:95ch}
 #counterexample{margin-top:14px}
 #counterexample h2{margin:0;font-size:.95rem}
+.lead.invariant{border-left:3px solid var(--bad);padding-left:10px;margin-top:.6rem}
 .advice{margin:.7rem 0 0;max-width:105ch}
 .advice>div{display:grid;grid-template-columns:8rem 1fr;gap:0 12px;padding:2px 0}
 .advice dt{color:var(--muted)}
@@ -70,6 +71,7 @@ header.undecided{border-top-color:var(--undecided)}
 .outcomes li svg{vertical-align:-2px;margin-right:5px}
 .outcomes small{color:var(--muted)}
 .repro{display:flex;flex-wrap:wrap;gap:8px 12px;align-items:center;margin-top:14px;padding:9px 12px;background:var(--ground);border:1px solid var(--line);border-radius:7px}
+.repro p{flex:1 0 100%;margin:0;font-size:.9rem}
 .repro span{color:var(--muted);font-size:.85rem}
 .repro code{flex:1 1 20rem;font-size:.85rem;overflow-wrap:anywhere;user-select:all}
 button{font:inherit;font-size:.85rem;color:var(--ink);background:var(--panel);border:1px solid var(--muted);border-radius:6px;padding:3px 12px;cursor:pointer}

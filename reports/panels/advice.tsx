@@ -1,16 +1,17 @@
-/** The rows of an explanation: the likely cause, the fix, the faults, and what the guarantee requires. */
+/** The rows under a violation: the likely cause, the fix, the situation, the faults, and what the guarantee requires. */
 import type { JSX } from 'preact';
-import type { Explanation } from '../../harness/contract/explanation.ts';
+import { rowsOf, type Explanation } from '../../harness/contract/explanation.ts';
 import { visible } from '../data/text.ts';
 
 export function Advice({
-  explanation: { rows, faults, definition },
+  explanation,
 }: {
-  readonly explanation: Explanation;
+  readonly explanation: Pick<Explanation, 'rows' | 'situation' | 'faults' | 'definition'>;
 }): JSX.Element {
+  const { definition } = explanation;
   return (
     <dl class="advice">
-      {[...rows, faults ?? [], definition ?? []].flat().map(({ label, text }) => (
+      {[...rowsOf(explanation), ...(definition ? [definition] : [])].map(({ label, text }) => (
         <div key={label}>
           <dt>{label}</dt>
           <dd>{visible(text, 600)}</dd>

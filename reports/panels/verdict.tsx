@@ -1,18 +1,19 @@
 /** The header of the report: the verdict, its counterexample, what was tested, and how to reproduce the run. */
 import type { ComponentChildren, JSX } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { stallKind } from '../../harness/contract/results.ts';
 import { testedLevels } from '../data/claim.ts';
 import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
-import type { HistoryView } from '../data/view.ts';
+import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
+import { situationAt } from '../story/circumstances.ts';
 import { failureHeadline } from '../story/failure.ts';
 import { languages } from '../story/languages.ts';
 import { passHeadline } from '../story/pass.ts';
 import { Advice } from './advice.tsx';
+import { Commands } from './commands.tsx';
 import { Fact, type FactProps } from './fact.tsx';
 import { Challenge } from './traffic.tsx';
 import { verdictWord, VerdictIcon, validityClass } from './validity.tsx';
@@ -23,9 +24,6 @@ import { ProblemText } from './problem.tsx';
 const english = {
   tested: 'What was tested',
   warnings: (number: number) => plural(number, 'warning'),
-  reproduce: 'Reproduce',
-  copy: 'Copy',
-  copied: 'Copied',
   noPass: 'No violation was found, but that alone is not a pass.',
   passedAll: 'The history passed every check',
   passed: 'The history passed the checks for',
@@ -37,9 +35,6 @@ const texts: ByLanguage<typeof english> = {
   es: {
     tested: 'Qué se probó',
     warnings: (number) => pluralEs(number, 'aviso'),
-    reproduce: 'Para reproducirlo',
-    copy: 'Copiar',
-    copied: 'Copiado',
     noPass: 'No se encontró ninguna violación, pero eso no basta para superar la prueba.',
     passedAll: 'El historial superó todas las comprobaciones',
     passed: 'El historial superó las comprobaciones de',
@@ -98,11 +93,14 @@ export function VerdictHeader({
         <div>
           <h1>{headline({ view, explanation })}</h1>
           <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view, isRun)}</p>
+          {explanation?.invariant !== undefined && (
+            <p class="lead invariant">{visible(explanation.invariant, 600)}</p>
+          )}
           <Challenge results={results} />
         </div>
       </div>
       {children}
-      {explanation && <Advice explanation={explanation} />}
+      {explanation ? <Advice explanation={explanation} /> : <SituationOfFailure view={view} />}
       <ProblemText view={view} />
       {results.valid === false ? (
         <details>
@@ -123,17 +121,18 @@ export function VerdictHeader({
       ) : (
         warnings
       )}
-      {results.repro !== undefined && (
-        <div class="repro">
-          <span>{words.reproduce}</span>
-          <Repro command={results.repro} />
-          <button type="button" id="copy" data-done={words.copied} hidden>
-            {words.copy}
-          </button>
-        </div>
-      )}
+      <Commands results={results} />
     </header>
   );
+}
+
+/** For a failure inside the cluster, which has no explanation. */
+function SituationOfFailure({ view }: Pick<VerdictProps, 'view'>): JSX.Element | null {
+  const { results, history, language = 'en' } = view;
+  const { internalFailure } = results;
+  const situation =
+    internalFailure && situationAt(nemesisEventsOf(history), internalFailure.timeNs, language);
+  return situation === undefined ? null : <Advice explanation={{ rows: [], situation }} />;
 }
 
 /** A pass is never called "correct": a history can reveal a violation, but cannot prove that there is none. */
@@ -174,13 +173,4 @@ function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean
   const passed = levels === '' ? words.passedAll : `${words.passed} ${levels}`;
   if (!isRun) return `${passed}.`;
   return `${passed}, ${words.under(bands.length)}.`;
-}
-
-function Repro({ command }: { readonly command: string }): JSX.Element {
-  return <code id="repro">{visible(command, 1000)}</code>;
-}
-
-/** A stored report with another command to reproduce it, for a reader on another machine. */
-export function withRepro(report: string, command: string): string {
-  return report.replace(/<code id="repro">[^<]*<\/code>/, () => renderToString(<Repro command={command} />));
 }

@@ -16,16 +16,16 @@ const characterWidth = 6.6;
 
 type Bands = readonly Band[];
 
-/**
- * The fault relevant to the violation, even if it had ended, then the faults active during the diagram. At most six.
- */
-export function bandRows(all: Bands, window: ViolationWindow, relevant: Band | undefined): Bands {
+const rowsMax = 6;
+
+/** Every fault that the text mentions, even if it had ended. Those active during the diagram fill the remaining rows. */
+export function bandRows(all: Bands, window: ViolationWindow, mentioned: Bands): Bands {
   const [first] = window.shown;
   const lastNs = Math.max(
     ...window.shown.map(({ endNs, startNs, outcome }) => (outcome === 'ok' ? endNs : startNs)),
   );
   const active = first ? activeIn(all, first.startNs, lastNs) : [];
-  return [...new Set([...(relevant ? [relevant] : []), ...active])].slice(0, 6);
+  return [...new Set([...mentioned, ...active])].slice(0, Math.max(rowsMax, mentioned.length));
 }
 
 export function FaultRows({

@@ -15,6 +15,7 @@ import { laneLabel, processWord, visible } from '../data/text.ts';
 import type { HistoryView, TimedOperation } from '../data/view.ts';
 import { decidingPart, tagOf, type ViolationWindow } from '../data/violationWindow.ts';
 import { useLanguage } from '../page/language.ts';
+import { mentionedFaults } from '../story/explanation.ts';
 import { bandHeight, bandRows, FaultRows, head } from './faultRows.tsx';
 import { round } from './frame.tsx';
 import { barHeight, barTop, laneHeight, layOut, type LaneBar, type LaneLayout } from './lanes.ts';
@@ -41,7 +42,7 @@ export interface SwimLanesProps {
   readonly faults: ReadonlyMap<string, FaultPlot>;
   /** Whether to draw the violation's surroundings with the legal order, or only the minimal sub-history. */
   readonly of?: 'surroundings' | 'minimal';
-  /** Whether to draw the faults. By default only the surroundings have them. */
+  /** Whether to draw the faults that the text does not mention. By default only the surroundings have them. */
   readonly hasFaults?: boolean;
   /** What to call a process. */
   readonly noun?: string;
@@ -95,8 +96,8 @@ function Drawing(props: DrawingProps): JSX.Element {
   const words = laneWords[language];
   const isMinimal = of === 'minimal';
   const id = `${isMinimal ? 'minimal' : 'lanes'}${screen === 'narrow' ? '-narrow' : ''}-${found.number}`;
-  const relevant = found.diagnosis.fault?.band;
-  const bands = bandRows((props.hasFaults ?? !isMinimal) ? view.bands : [], window, relevant);
+  const mentioned = mentionedFaults(found.diagnosis);
+  const bands = bandRows((props.hasFaults ?? !isMinimal) ? view.bands : [], window, mentioned);
   const top = head + bands.length * bandHeight;
   const height = top + layout.lanes.length * laneHeight + 8;
   return (

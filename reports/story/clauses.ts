@@ -23,7 +23,7 @@ export function clausesOf(diagnosis: Diagnosis): readonly Clause[] {
     { code: 'after-ack', nodes: reachedAfterAck(journey, diagnosis) },
     { code: 'missed', nodes: missed.filter((node) => !paused.includes(node)) },
     { code: 'paused', nodes: paused },
-    ...aboutCrashes(journey, diagnosis),
+    ...aboutCrashes(diagnosis),
     ...aboutReader(journey),
     laggingService === undefined
       ? { code: 'asked', nodes: asked, answered }
@@ -69,9 +69,14 @@ function aboutReader({
   return isUnsent && reached.length > 0 && laggingService === undefined ? [{ code: 'unsent', nodes }] : [];
 }
 
-/** Only the crashes while the value disappeared. */
-function aboutCrashes({ crashed }: Journey, { loss, cause }: Diagnosis): readonly Clause[] {
-  const between = crashed.filter(({ band }) => loss?.crashes.includes(band));
+/** The crashes of nodes that had the value, while it disappeared. */
+export function crashesOnJourney({ finding, loss }: Diagnosis): Journey['crashed'] {
+  return (finding?.journey?.crashed ?? []).filter(({ band }) => loss?.crashes.includes(band));
+}
+
+function aboutCrashes(diagnosis: Diagnosis): readonly Clause[] {
+  const { cause } = diagnosis;
+  const between = crashesOnJourney(diagnosis);
   const nodes = [...new Set(between.map(({ node }) => node))];
   const damaged = nodes.filter((node) =>
     between.some((each) => each.node === node && each.band.unsynced?.includes(node)),

@@ -2,19 +2,21 @@
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
-import type { Op } from '../../harness/contract/event.ts';
+import type { Op, OpList } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
-import type { Results } from '../../harness/contract/results.ts';
+import type { InternalFailure, Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
+import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { historyDataOf, type HistoryData } from '../data/view.ts';
+import { historyDataOf, nemesisEventsOf, type HistoryData } from '../data/view.ts';
 import { checkName } from './checkNames.ts';
-import { clausesOf, faultNameOf } from './clauses.ts';
+import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
+import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { languages } from './languages.ts';
@@ -35,12 +37,24 @@ export interface Setting {
 export function explainRun(
   sentences: Sentences,
   history: readonly Op[],
-  results: Checked & Pick<Results, 'valid'>,
+  results: Checked & Pick<Results, 'valid' | 'internalFailure' | 'invariants'>,
   recorded: Setting & Pick<CheckedHistory, 'messages' | 'trace' | 'states' | 'outputOf'> = {},
 ): Explanation | undefined {
   if (results.valid !== false) return undefined;
-  const run = { ...historyDataOf(history), ...recorded, results };
+  const run = {
+    ...historyDataOf(history),
+    ...recorded,
+    results,
+    history,
+    brokenInvariant: brokenInvariantOf(results),
+  };
   return explainFirst(sentences, results, anomaliesOf(run), run);
+}
+
+/** What the run recorded besides its operations, if that is known. */
+interface Surroundings extends Setting, Pick<HistoryData, 'operations' | 'bands'> {
+  readonly history?: OpList;
+  readonly brokenInvariant?: InternalFailure | undefined;
 }
 
 type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
@@ -50,7 +64,7 @@ export function explainFirst(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
   [violation, ...others]: readonly Violation[],
-  run: Setting & Pick<HistoryData, 'operations' | 'bands'> = { operations: [], bands: [] },
+  run: Surroundings = { operations: [], bands: [] },
 ): Explanation | undefined {
   if (violation === undefined) return undefined;
   const { anomaly, checkers, diagnosis } = violation;
@@ -94,6 +108,7 @@ export function explainFirst(
     others: others.length,
     what: withOwnNames(describeViolation(sentences, violation), names),
     rows,
+    ...circumstancesOf(diagnosis, run, language),
     ...(faults && { faults: { ...faults, text: withOwnNames(faults.text, names) } }),
     ...(level && {
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
@@ -101,7 +116,28 @@ export function explainFirst(
   };
 }
 
+function circumstancesOf(
+  { witness }: Diagnosis,
+  { history = [], brokenInvariant }: Surroundings,
+  language: Language,
+): Pick<Explanation, 'invariant' | 'situation'> {
+  const events = nemesisEventsOf(history);
+  const situation = situationOfWitness(events, witness, language);
+  return {
+    ...(brokenInvariant && { invariant: describeInvariant(events, brokenInvariant, witness, language) }),
+    ...(situation && { situation }),
+  };
+}
+
 const faultsShownMax = 4;
+
+/** The faults that the description of a violation names, the relevant one first. */
+export function mentionedFaults(diagnosis: Diagnosis): readonly Band[] {
+  const { fault, overlapping = [] } = diagnosis;
+  const relevant = fault === undefined ? [] : [fault.band];
+  const crashes = crashesOnJourney(diagnosis).map(({ band }) => band);
+  return [...new Set([...relevant, ...crashes, ...overlapping.slice(0, faultsShownMax)])];
+}
 
 /** Undefined if no fault overlapped the witness. */
 export function describeOverlap(sentences: Sentences, { overlapping = [] }: Diagnosis): Row | undefined {

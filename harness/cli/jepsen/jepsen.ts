@@ -6,7 +6,7 @@ import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
 import type { Checked, RunProgress, RunResult, RunSettings } from '../../contract/runOptions.ts';
-import { runTest } from '../../engine/runTest.ts';
+import { runTestWith } from '../../engine/runTest.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { doctorCommand } from '../doctor.ts';
 import { listCommand } from '../list.ts';
@@ -18,7 +18,7 @@ import { print, printNote } from '../terminal.ts';
 import { warningLine } from '../words.ts';
 import { addRunFlags, settingsIn } from './flags.ts';
 import { LiveView } from './liveView.ts';
-import { rejectUntested, verdictText } from './output.ts';
+import { rejectUntested, searchText, verdictText } from './output.ts';
 import { jepsenWords } from './words.ts';
 
 const examples = `
@@ -75,8 +75,10 @@ async function jepsen(_path: unknown, flags: OutputFlags, command: Command): Pro
   };
   const stop = stopOnSignals(() => live?.note(words.healing));
   try {
-    result = await runTest({ ...settings, signal: stop.signal, onProgress });
+    result = await runTestWith({ ...settings, signal: stop.signal, onProgress }, { suggestsSim: true });
     rejectUntested(result, language);
+    const search = searchText(result, language);
+    if (search !== undefined && flags.json !== true) print(search);
     if (repeat > 1 && flags.json !== true && !interrupted) print(tally(result, suites.length, language));
     process.exitCode = interrupted ? exitCodes.interrupted : exitCodeOf(result);
   } finally {

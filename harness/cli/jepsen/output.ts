@@ -1,17 +1,27 @@
 /** The output of `jepsen` for a finished run. */
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { legible } from '../../../reports/data/text.ts';
+import { searchWords } from '../../../reports/story/search.ts';
 import { ProgramError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { Checked, RunResult } from '../../contract/runOptions.ts';
 import { runPaths } from '../../store/runFolder.ts';
 import { summary } from '../summary.ts';
-import { reportLine } from '../words.ts';
+import { commandLine, reportLine } from '../words.ts';
 
 /** Several lines, without a final newline. */
-export function verdictText({ result, explanation }: Checked, language: Language): string {
-  return [summary(result, explanation, language), ...reportLines(result, language)].join('\n');
+export function verdictText({ result, explanation, situation }: Checked, language: Language): string {
+  return [summary(result, explanation, language, situation), ...reportLines(result, language)].join('\n');
+}
+
+/** Two lines that lead to the simulator. Undefined if it does not take the system. */
+export function searchText({ valid, simCommand }: RunResult, language: Language): string | undefined {
+  if (simCommand === undefined) return undefined;
+  const { afterPass, afterFailure } = searchWords[language];
+  const command = commandLine('search', legible(simCommand), language);
+  return `${valid === true ? afterPass : afterFailure}\n${command}`;
 }
 
 /** Throws ProgramError if the program did not start or did not understand its requests. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { renderClass } from '../../../reports/grade/class.tsx';
 import type { Evidence } from '../../../reports/grade/evidence.tsx';
 import { renderSubmission } from '../../../reports/grade/submission.tsx';
-import { withRepro } from '../../../reports/panels/verdict.tsx';
+import { withRepro } from '../../../reports/panels/commands.tsx';
 import type { Gradebook, GradedTrial, SubmissionGrade } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Results } from '../../contract/results.ts';

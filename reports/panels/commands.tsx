@@ -1,0 +1,59 @@
+/** The commands that go on from a run: the one that repeats it, and the search in the simulator. */
+import type { JSX } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import type { ByLanguage } from '../../harness/contract/language.ts';
+import { visible } from '../data/text.ts';
+import type { HistoryResults } from '../data/view.ts';
+import { useWords } from '../page/language.ts';
+import { searchWords } from '../story/search.ts';
+
+const english = { reproduce: 'Reproduce', search: 'Search', copy: 'Copy', copied: 'Copied' };
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: { reproduce: 'Para reproducirlo', search: 'Para buscar', copy: 'Copiar', copied: 'Copiado' },
+};
+
+export function Commands({ results }: { readonly results: HistoryResults }): JSX.Element {
+  const { repro, simCommand, valid } = results;
+  const words = useWords(texts);
+  const { afterPass, afterFailure } = useWords(searchWords);
+  return (
+    <>
+      {repro !== undefined && (
+        <div class="repro">
+          <span>{words.reproduce}</span>
+          <Repro command={repro} />
+          <CopyButton id="copy" />
+        </div>
+      )}
+      {simCommand !== undefined && (
+        <div class="repro">
+          <p>{valid === true ? afterPass : afterFailure}</p>
+          <span>{words.search}</span>
+          <code id="sim-command">{visible(simCommand, 1000)}</code>
+          <CopyButton id="copy-sim-command" />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** The page's script shows it, and makes it copy the element before it. */
+function CopyButton({ id }: { readonly id: string }): JSX.Element {
+  const words = useWords(texts);
+  return (
+    <button type="button" id={id} data-done={words.copied} hidden>
+      {words.copy}
+    </button>
+  );
+}
+
+function Repro({ command }: { readonly command: string }): JSX.Element {
+  return <code id="repro">{visible(command, 1000)}</code>;
+}
+
+/** A stored report with another command to reproduce it, for a reader on another machine. */
+export function withRepro(report: string, command: string): string {
+  return report.replace(/<code id="repro">[^<]*<\/code>/, () => renderToString(<Repro command={command} />));
+}

@@ -1,0 +1,135 @@
+/**
+ * What was going on when a violation was seen: the situation, and an invariant that the nodes' state broke. These texts state
+ * times and order, and never a cause.
+ */
+import type { Op } from '../../harness/contract/event.ts';
+import type { Row } from '../../harness/contract/explanation.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { localized, phraseOf } from '../../harness/contract/messages/index.ts';
+import type { InternalFailure, Results } from '../../harness/contract/results.ts';
+import { situationEvents } from '../../harness/contract/situation.ts';
+import { atSeconds } from '../data/format.ts';
+import { situationSpans, type SituationSpan } from '../data/situationSpans.ts';
+import { situationTitle } from '../data/situations.ts';
+import { observationsOf, type Witness } from './witness.ts';
+
+const english = {
+  label: 'Situation',
+  during: (title: string): string => `during “${title}”`,
+  duringAttempt: (title: string): string => `during an attempt at “${title}”`,
+  after: (title: string): string => `after “${title}”`,
+  afterAttempt: (title: string): string => `after an attempt at “${title}”`,
+  beforeAll: 'before the first situation',
+  seen: (time: string, when: string): string => `seen at ${time}, ${when}`,
+  earlier: (when: string): string => `the earlier operation ended ${when}`,
+  brokeBefore: (time: string, kind: string): string =>
+    `Before that, at ${time}, the nodes' state violated ${kind}`,
+  brokeToo: (time: string, kind: string): string => `At ${time}, the nodes' state also violated ${kind}`,
+};
+
+const texts: ByLanguage<typeof english> = {
+  en: english,
+  es: {
+    label: 'Situación',
+    during: (title) => `durante «${title}»`,
+    duringAttempt: (title) => `durante un intento de «${title}»`,
+    after: (title) => `después de «${title}»`,
+    afterAttempt: (title) => `después de un intento de «${title}»`,
+    beforeAll: 'antes de la primera situación',
+    seen: (time, when) => `se observó a los ${time}, ${when}`,
+    earlier: (when) => `la operación anterior terminó ${when}`,
+    brokeBefore: (time, kind) => `Antes, a los ${time}, el estado de los nodos incumplió ${kind}`,
+    brokeToo: (time, kind) => `A los ${time}, el estado de los nodos también incumplió ${kind}`,
+  },
+};
+
+/** When clients could first tell: the end of the last operation of the witness. Undefined if it has none. */
+export function seenAtNs(witness: Witness): number | undefined {
+  const endsNs = observationsOf(witness).map(({ operation }) => operation.endNs);
+  return endsNs.length === 0 ? undefined : endsNs.reduce((last, endNs) => Math.max(last, endNs));
+}
+
+/** A read may miss a value many situations after it was written, so the row names both. Undefined in a run without situations. */
+export function situationOfWitness(
+  events: readonly Op[],
+  witness: Witness,
+  language: Language,
+): Row | undefined {
+  const seenNs = seenAtNs(witness);
+  const row = seenNs === undefined ? undefined : situationAt(events, seenNs, language);
+  const missed = missedBy(witness);
+  if (seenNs === undefined || row === undefined || missed === undefined) return row;
+  const [earlier, seen] = [missed, seenNs].map((timeNs) => placeOf(events, timeNs, language));
+  if (earlier === undefined || earlier === seen) return row;
+  return { ...row, text: `${row.text}; ${texts[language].earlier(earlier)}` };
+}
+
+/** Undefined in a run without situations. */
+export function situationAt(events: readonly Op[], timeNs: number, language: Language): Row | undefined {
+  const words = texts[language];
+  const place = placeOf(events, timeNs, language);
+  if (place === undefined) return undefined;
+  return { label: words.label, text: words.seen(atSeconds(timeNs, language), place) };
+}
+
+/** The invariant that the nodes' state broke, as opposed to a crash or a stall. */
+export function brokenInvariantOf({
+  internalFailure,
+  invariants = [],
+}: Pick<Results, 'internalFailure' | 'invariants'>): InternalFailure | undefined {
+  return internalFailure && invariants.includes(internalFailure.kind) ? internalFailure : undefined;
+}
+
+/** One sentence, for a run in which clients also saw the violation with this witness. */
+export function describeInvariant(
+  events: readonly Op[],
+  failure: InternalFailure,
+  witness: Witness,
+  language: Language,
+): string {
+  const words = texts[language];
+  const { kind, timeNs, explanation } = localized(failure, language);
+  const seenNs = seenAtNs(witness);
+  const place = placeOf(events, timeNs, language);
+  const isElsewhere = seenNs === undefined || place !== placeOf(events, seenNs, language);
+  const time = atSeconds(timeNs, language) + (place !== undefined && isElsewhere ? `, ${place}` : '');
+  const broke = seenNs !== undefined && timeNs < seenNs ? words.brokeBefore : words.brokeToo;
+  return `${broke(time, kind)}: ${explanation}.`;
+}
+
+/** The results without the warning that `describeInvariant` replaces. They must not have been translated yet. */
+export function withoutInvariantWarning<Shown extends Pick<Results, 'warnings' | 'coded'>>(
+  results: Shown,
+): Shown {
+  const isKept = (warning: string): boolean => {
+    const phrase = phraseOf(results, warning);
+    return typeof phrase === 'string' || phrase.code !== 'state-also-violates';
+  };
+  return { ...results, warnings: results.warnings.filter(isKept) };
+}
+
+/** When the operation ended whose value the witness's read lacks. */
+function missedBy(witness: Witness): number | undefined {
+  if (witness.kind === 'stale') return witness.newer.operation.endNs;
+  return witness.kind === 'diverged' ? witness.write?.operation.endNs : undefined;
+}
+
+/** Such as `during “leader crash”`. Undefined in a run without situations. */
+function placeOf(events: readonly Op[], timeNs: number, language: Language): string | undefined {
+  const words = texts[language];
+  const spans = situationSpans(events);
+  if (spans.length === 0) return undefined;
+  const span = spans.findLast(({ startNs }) => startNs <= timeNs);
+  if (span === undefined) return words.beforeAll;
+  const title = situationTitle(span.name, language)!;
+  const hasArisen = span.events.some(({ f }) => f === situationEvents.arose);
+  if (timeNs <= span.endNs || isCutShort(span, events))
+    return hasArisen ? words.during(title) : words.duringAttempt(title);
+  return hasArisen ? words.after(title) : words.afterAttempt(title);
+}
+
+/** A simulated run stops at a violation, in the middle of a situation. */
+function isCutShort(span: SituationSpan, events: readonly Op[]): boolean {
+  const last = events.findLast(({ process }) => process === 'nemesis');
+  return span.events.at(-1) === last && last?.f !== situationEvents.ended;
+}
