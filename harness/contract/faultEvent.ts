@@ -27,12 +27,13 @@ const holdOutcomes = ['replaced', 'kept', 'out-of-reach'] as const;
 export type HoldOutcome = (typeof holdOutcomes)[number];
 
 type Details =
-  /** `changed`: the entry's actions changed the cluster. */
+  /** `changed`: the entry's actions changed the cluster. `tookMs`: they began this long before the event; 0 if that is not recorded. */
   | (OfEntry & {
       readonly kind: 'start';
       readonly changed: boolean;
       readonly leaderHit: boolean;
       readonly isLeaderUnknown: boolean;
+      readonly tookMs: number;
     })
   /** `nodes` is undefined if the entry names none, as when it hits them all. */
   | (OfEntry & { readonly kind: 'stop'; readonly nodes: readonly string[] | undefined })
@@ -116,6 +117,7 @@ function entryDetails(name: string, fields: JsonObject): Details | undefined {
       changed: changed === true,
       leaderHit: leaderHit === true,
       isLeaderUnknown: fields['leaderFrom'] === 'unknown',
+      tookMs: numberIn(fields['tookMs']) ?? 0,
     };
   if (kind === 'stop')
     return { kind, fault, entry, nodes: nodes === undefined ? undefined : stringsIn(nodes) };

@@ -35,6 +35,28 @@ export const situationEvents = {
   ended: 'situation-ended',
 } as const;
 
+export type Takeover = {
+  readonly node: string;
+  /** When the new leader was first seen, since the start of the turn. */
+  readonly atMs: number;
+};
+
+/** The value of the event that ends a turn. */
+export type TurnOutcome = {
+  readonly name: SituationName;
+  readonly arose: boolean;
+  /** Whether the cluster served again after the faults, did not within the wait, or the run ended first. */
+  readonly ending: 'serving' | 'not-serving' | 'cut-short';
+  /** The `entry` of each fault that makes the situation. Those that only prepare or vary it are left out. */
+  readonly entries: readonly number[];
+  /** Empty also if the leader is unknown. */
+  readonly takeovers: readonly Takeover[];
+  /** A node that was behind the leader's snapshot, and has made up for it. */
+  readonly caughtUp?: string;
+  /** The writes that succeeded, and the longest time without one. Absent if none was tried. */
+  readonly writes?: { readonly count: number; readonly longestGapMs: number };
+};
+
 export interface SituationReport {
   /** How often the run began to bring it about. It is 0 if the time ran out first. */
   readonly tried: number;

@@ -68,7 +68,11 @@ export async function execute(
   try {
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
-    const run = runnerOf(withCatchUp(plan, isGraded), { sampling: 'polled', overtimeMs: overtimeMaxMs });
+    const run = runnerOf(withCatchUp(plan, isGraded), {
+      sampling: 'polled',
+      overtimeMs: overtimeMaxMs,
+      isLive: true,
+    });
     const preflight = target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     let nextViewNs = 0;

@@ -30,7 +30,7 @@ function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number
 /** `clients` overrides how the target's clients behave. */
 export function runnerOf(
   plan: Plan,
-  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead'> = {},
+  clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead' | 'isLive'> = {},
 ): Runner {
   const { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp } = plan;
   const { state } = target;

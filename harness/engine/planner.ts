@@ -19,7 +19,7 @@ import { briefFaults, splitFaults } from '../faults/briefFaults.ts';
 import { losesPower } from '../faults/disk.ts';
 import { possibleAmong, usualFaults } from '../faults/index.ts';
 import { generateSchedule, withoutLeader, type ScheduleOptions } from '../faults/schedule.ts';
-import { suitsSituations } from '../faults/situationEntries.ts';
+import { situationDefaultsOf, suitsSituations } from '../faults/situationEntries.ts';
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
@@ -27,7 +27,7 @@ import type { StallSearch } from '../run/progress/progressCheck.ts';
 import type { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { drawSituations } from '../run/situations/draw.ts';
-import { optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
+import { optionName, optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
 import type { RunPlan, SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { guaranteeNamed } from '../verdict/guaranteeNamed.ts';
 import { replicationOf } from '../contract/replication.ts';
@@ -160,9 +160,20 @@ export function planSeeded<Model extends System>(
     model: claim ? { ...model, claim: () => claim } : model,
     workload,
     profile,
-    config: withFailover(config, model, timingOf(settings, isScripted)),
+    config: withFailover(
+      withSituationDefaults(config, model, settings),
+      model,
+      timingOf(settings, isScripted),
+    ),
     defaultFaults,
   };
+}
+
+function withSituationDefaults(config: RunConfig, model: System, settings: PlanSettings): RunConfig {
+  if (settings.prefersSituations !== true) return config;
+  const chosen = (settings.set ?? []).map(optionName);
+  const open = Object.entries(situationDefaultsOf(config, model)).filter(([name]) => !chosen.includes(name));
+  return { ...config, options: { ...config.options, ...Object.fromEntries(open) } };
 }
 
 function allowsSituations({ prefersSituations, faultInterval }: PlanSettings): boolean {

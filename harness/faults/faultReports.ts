@@ -243,7 +243,7 @@ export function describeFault(fault: string, resolved: { readonly [name: string]
   return [fault, ...aimInWords(resolved), ...(typeof mode === 'string' ? [`(${mode})`] : [])].join(' ');
 }
 
-/** What a fault hit: `minority n1 n4`, or `n1 → n3` for the links between two roles or lists of nodes. */
+/** What a fault hit: `minority n1 n4`, only the nodes if its entry listed them, or `n1 → n3` for the links between two ends. */
 export function aimInWords(resolved: JsonObject): readonly string[] {
   const { shape, target, nodes, to, direction } = resolved;
   const listed = (names: Json | undefined): readonly Json[] =>
@@ -251,7 +251,7 @@ export function aimInWords(resolved: JsonObject): readonly string[] {
   const words = isBetweenEnds(resolved)
     ? [...listed(nodes), direction === 'both' ? '↔' : '→', ...listed(to)]
     : [typeof shape === 'string' ? shape : target, ...listed(nodes)];
-  return words.filter((word) => typeof word === 'string');
+  return words.filter((word) => typeof word === 'string').filter((word) => word !== 'named');
 }
 
 /** Whether a fault hit only the links from its `nodes` to those in `to`, and perhaps back. */

@@ -3,9 +3,10 @@
  * kind of fault that it may inject, with the parameters `situation` and `turn`. Such an entry has no target, and its time is
  * only the span within which the turns follow each other. harness/run/situations executes them.
  */
-import type { RunConfig } from '../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { situationNames, type SituationName } from '../contract/situation.ts';
+import type { OptionValues, System } from '../contract/system.ts';
 import { choiceOf, numberOf } from './targets.ts';
 
 export interface Turn {
@@ -32,6 +33,15 @@ export function suitsSituations({
 }: Pick<RunConfig, 'nodes' | 'timeLimitSeconds' | 'system'>): boolean {
   if (system?.roles !== undefined || system?.hostFaults === true) return false;
   return nodes > 1 && timeLimitSeconds >= situationSecondsMin;
+}
+
+/** The defaults that replace the model's own in such a run on real processes. */
+export function situationDefaultsOf(
+  config: RunConfig,
+  model: Pick<System, 'situationDefaults'>,
+): OptionValues {
+  const applies = testsReferenceModel(config) && config.schedule.some(isOfSituation);
+  return (applies ? model.situationDefaults : undefined) ?? {};
 }
 
 /** In the order of their numbers. Throws MalformedEntry. */

@@ -1,5 +1,5 @@
 /** Builds the command that reproduces a run. Flags with default values are omitted. */
-import type { System } from '../contract/system.ts';
+import type { OptionValues, System } from '../contract/system.ts';
 import { defaultOptions } from '../contract/options.ts';
 import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import type { BypassObservations } from '../contract/evidence.ts';
@@ -8,7 +8,7 @@ import { shellQuote } from '../text/shellQuote.ts';
 import { describeTarget } from '../contract/target.ts';
 import { survivedBy, usualFaults } from '../faults/index.ts';
 import { secondsToPlay } from '../faults/scheduleLength.ts';
-import { isOfSituation, suitsSituations } from '../faults/situationEntries.ts';
+import { isOfSituation, situationDefaultsOf, suitsSituations } from '../faults/situationEntries.ts';
 import { makesSituations } from '../run/situations/index.ts';
 
 /** Run defaults that apply to every model. */
@@ -29,6 +29,7 @@ export type ModelDefaults = Pick<
   | 'sized'
   | 'survives'
   | 'defaultsFor'
+  | 'situationDefaults'
   | 'leaderless'
   | 'customFaults'
   | 'faultsDefault'
@@ -53,7 +54,10 @@ export function reproLine(
   const tuned = Object.keys({ ...(config.test === undefined && ofBug), ...needs?.defaults }).map(
     (name) => `${name}=${config.options[name]}`,
   );
-  const options = new Set([...changedOptions(config, defaults), ...tuned]);
+  const options = new Set([
+    ...changedOptions(config, defaults, defaults && situationDefaultsOf(config, defaults)),
+    ...tuned,
+  ]);
   const workloadDefault = needs?.workloadDefault === undefined ? defaults?.workloads[0] : null;
   // The planner will stretch the run again.
   const stretch = config.scheduleFile === undefined ? stretchOf(paceOf(config)) : 1;
@@ -126,12 +130,14 @@ function flag(
   return value === defaultValue ? '' : `--${name} ${shellQuote(String(value))}`;
 }
 
-/** The options that differ from the model's defaults, as `name=value`. */
+/** The options that differ from the model's defaults, as `name=value`. `replaced` are other defaults that apply. */
 export function changedOptions(
   { options, nodes, workload }: RunConfig,
   model: ModelDefaults | undefined,
+  replaced: OptionValues = {},
 ): string[] {
-  const defaults = model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload) };
+  const defaults =
+    model === undefined ? {} : { ...defaultOptions(model), ...model.defaultsFor?.(workload), ...replaced };
   const sizedDefaults = model?.sized?.(defaults, nodes) ?? defaults;
   return Object.entries(options)
     .filter(([name, value]) => sizedDefaults[name] !== value)

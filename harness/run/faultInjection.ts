@@ -9,14 +9,14 @@ import type { Phrase } from '../contract/messages/index.ts';
 import type { MembershipRequests } from '../contract/system.ts';
 import type { ClientPool } from '../client/clientPool.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
-import type { Op } from '../contract/event.ts';
+import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { ProcessFailure } from '../contract/processFailure.ts';
 import type { Roles } from '../contract/roster.ts';
 import type { DiskWrites, Held, PowerLoss } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { TrapReport } from '../contract/trap.ts';
 import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
-import { exitWarning, problemWarning } from '../faults/faultReports.ts';
+import { exitWarning, losesMemory, problemWarning } from '../faults/faultReports.ts';
 import { isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
@@ -48,6 +48,8 @@ export interface FaultInjectionOptions {
   readonly aim: 'target' | 'literalTarget';
   /** See `BatchesOptions`. */
   readonly awaitsRestarts: boolean;
+  /** Whether the start of a fault that takes nodes down says how long that took. */
+  readonly timesCrashes?: boolean;
   /** The client pool records events and must know the current nodes. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
   readonly onHealed: () => void;
@@ -72,6 +74,8 @@ export class FaultInjection implements DirectedFaults {
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
   private leaderAwaitedUntilNs = 0;
+  /** When the actions began whose events are still to come. */
+  private actingSinceNs: number | undefined;
 
   constructor(options: FaultInjectionOptions) {
     const { port, requests, profile, timings, schedule, nodes, roles, fronts, memberHooks, leaders } =
@@ -307,10 +311,11 @@ export class FaultInjection implements DirectedFaults {
   private follow({ events, actions }: NemesisStep): void {
     const { port, clients, onHealed } = this.options;
     for (const event of this.failedStarts.attachTo(events)) {
-      clients.recordNemesis(event, port.nowNs);
+      clients.recordNemesis(this.withDuration(event), port.nowNs);
       this.hold?.onEvent(event, this.nowMs);
     }
     if (actions.length > 0) this.batches.perform(actions);
+    this.actingSinceNs = this.batches.isBusy ? (this.actingSinceNs ?? port.nowNs) : undefined;
     this.batches.setFaulty(this.nemesis.hasActive);
     this.leaderWatch.setCalm(!this.nemesis.hasActive && this.batches.isIdle);
     this.updateClientNodes();
@@ -318,6 +323,15 @@ export class FaultInjection implements DirectedFaults {
     this.changes?.schedulePoll(port.nowNs);
     port.timers.set('members', this.changes?.nextNs ?? null);
     if (this.nemesis.healed) onHealed();
+  }
+
+  /** A fault is recorded once its last node is down. A power loss or a graceful stop disrupts the service well before that. */
+  private withDuration(event: NemesisEvent): NemesisEvent {
+    const { port, timesCrashes = false } = this.options;
+    if (!timesCrashes || this.actingSinceNs === undefined) return event;
+    if (!this.active.some(({ fault }) => event.f === `start-${fault}` && losesMemory(fault))) return event;
+    const tookMs = Math.round((port.nowNs - this.actingSinceNs) / 1e6);
+    return { ...event, value: { ...event.value, tookMs } };
   }
 
   /** Updates the clients when nodes are added or removed. */

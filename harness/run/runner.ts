@@ -423,6 +423,7 @@ export class Runner implements Run {
 
   private heal(): void {
     this.director?.onEnd?.(this.interrupted);
+    this.situations?.onEnd();
     this.phase = 'heal';
     this.port.timers.set('phase', null);
     this.port.timers.set('generator', null);

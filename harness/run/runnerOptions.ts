@@ -44,6 +44,11 @@ export interface RunnerOptions {
   readonly lead?: (run: DirectedRun) => Director;
   /** Whether every node has to catch up at the end, if the claim promises that. */
   readonly awaitsCatchUp?: boolean | undefined;
+  /**
+   * Set on real processes. The history then also says how each situation ended and how long it took to bring nodes down, and a
+   * situation waits for its turn until it can arise. A stored scenario must keep its history, so the simulator does without.
+   */
+  readonly isLive?: boolean;
   /** Set only in virtual time. */
   readonly stalls?: StallSearch | undefined;
 }

@@ -7,6 +7,7 @@ import { anyOf, type Needs, type Redundancy } from '../../harness/contract/redun
 import type { OptionValues } from '../../harness/contract/system.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { localReadsClaim, logModel, logConvergence } from '../log/model.ts';
+import { frequentSnapshots } from '../log/options.ts';
 import { logStatusCodec } from '../log/statusCodec.ts';
 import { bugSpecs } from './bugs.ts';
 import { copiesOf } from './confirmations.ts';
@@ -96,6 +97,7 @@ export const leaderFollower: NodeModel<LeaderFollowerProtocol> = {
   // If a failover loses an applied request, the next leader treats its retry as new.
   deduplicates: (options) => !mayLoseWrites(options),
   options: [...optionSpecs, transportOption],
+  situationDefaults: frequentSnapshots,
   bugs: bugSpecs,
   invariants,
   statusCodec: logStatusCodec((entry: Entry) => entry.epoch),

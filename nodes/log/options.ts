@@ -46,3 +46,6 @@ export const sessionLimitOption = {
   default: 4096,
   meaning: 'maximum number of clients in the deduplication table; the least recently used is evicted',
 } as const satisfies OptionSpec;
+
+/** A follower then falls behind a snapshot within a second at the default rate, and within the wait on a busy machine. */
+export const frequentSnapshots = { snapshotEntries: 50 } as const;

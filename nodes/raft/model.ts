@@ -6,6 +6,7 @@ import type { NodeModel } from '../kernel/model.ts';
 import { anyOf, type Redundancy } from '../../harness/contract/redundancy.ts';
 import { transportOption } from '../../harness/contract/transport.ts';
 import { logGuarantees, localReadsClaim, logModel, logConvergence } from '../log/model.ts';
+import { frequentSnapshots } from '../log/options.ts';
 import { logStatusCodec } from '../log/statusCodec.ts';
 import { bugSpecs } from './bugs.ts';
 import { RaftCore } from './core.ts';
@@ -103,6 +104,7 @@ export const raft: NodeModel<RaftProtocol> = {
   survives,
   deduplicates: true,
   options: [...optionSpecs, transportOption],
+  situationDefaults: frequentSnapshots,
   bugs: bugSpecs,
   invariants,
   statusCodec: logStatusCodec((entry: Entry) => entry.term),

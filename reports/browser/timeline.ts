@@ -82,6 +82,13 @@ function stretchPlots(scatter: Scatter): void {
     label.textContent =
       [full, short].find(({ length }) => length * characterWidth + 10 <= right - left) ?? '';
   }
+  for (const name of all('.situation-name')) {
+    const { from, to, next, width, last } = name.dataset;
+    const x = Math.max(0, xOf(from));
+    const hasRoom = next === undefined || Number(width) + 8 <= xOf(next) - x;
+    name.setAttribute('x', String(Math.min(x, Number(last))));
+    name.classList.toggle('hidden', !hasRoom || xOf(to) < 0 || x > plot.width);
+  }
   for (const mark of all(':is(.heal-label, .violation-mark)')) {
     const x = xOf(mark.dataset['at']);
     if (mark.matches('.heal-label')) mark.setAttribute('x', String(x));

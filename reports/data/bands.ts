@@ -14,6 +14,7 @@ import { brokenFileIn, type BrokenFile } from '../../harness/contract/brokenFile
 
 export interface Band {
   readonly fault: string;
+  /** For a fault that takes nodes down, when it began to do so. */
   readonly fromNs: number;
   readonly toNs: number;
   /** A short description of the target: `isolate leader n3`. */
@@ -113,10 +114,18 @@ function identityOf(fault: string, fields: JsonObject): string {
 }
 
 function openBand(op: Op, fault: string, language: Language): OpenBand {
-  const detail = `${visible(op.f, 60)} ${visibleJson(op.value, 400)}`;
+  const detail = `${visible(op.f, 60)} ${visibleJson(withoutPlaceholders(op.value), 400)}`;
   const fields = fieldsOf(op.value);
-  const band = { fault, fromNs: op.timeNs, ...labelsOf(fields, language), detail, index: op.index };
+  const tookMs = typeof fields['tookMs'] === 'number' ? Math.max(0, fields['tookMs']) : 0;
+  const fromNs = Math.max(0, op.timeNs - tookMs * 1e6);
+  const band = { fault, fromNs, ...labelsOf(fields, language), detail, index: op.index };
   return fields['mode'] === 'erase' ? { ...band, erases: true } : band;
+}
+
+/** A `target` or `shape` of `named` says only that the event lists its nodes. */
+function withoutPlaceholders(value: Json): Json {
+  if (value !== fieldsOf(value)) return value;
+  return Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, field]) => field !== 'named'));
 }
 
 /** `isolate-leader n3 (hold)`, `minority n1 n4`. */

@@ -31,7 +31,6 @@ const aims: Names = {
   es: new Map(
     Object.entries({
       one: 'nodo',
-      named: 'en',
       all: 'todos',
       leader: 'líder',
       sender: 'emisor',

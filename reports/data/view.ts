@@ -22,6 +22,7 @@ import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { FindMessages } from '../messages/transit.ts';
 import { rolesOf, withOwnNames, withRoleNames, type OwnNames } from '../story/names.ts';
 import { bandsOf, type Band } from './bands.ts';
+import { turnsOf, type Turn } from './turns.ts';
 import { describerOf, outcomeOf, type DescribedOperation, type OperationEnding } from './describe.ts';
 
 /** Machine and version details, keyed by label, in display order. */
@@ -116,6 +117,8 @@ export interface HistoryView extends HistoryInput, HistoryData {
   /** If false, each event's time is its index, and no times are shown. */
   readonly isTimed: boolean;
   readonly roles?: OwnNames;
+  /** Only a run has them. */
+  readonly turns?: readonly Turn[];
 }
 
 /** Data for the report of a run. */
@@ -132,6 +135,7 @@ export function viewOf(input: ReportInput): ReportView {
     roles,
     results: withRoleNames(results, config),
     bands: data.bands.map((band) => ({ ...band, label: withOwnNames(band.label, roles) })),
+    turns: turnsOf(history, config, language),
     isTimed: true,
   };
 }

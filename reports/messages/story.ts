@@ -288,7 +288,7 @@ function eventSteps(
   const others = nemesisEventsOf(history)
     .filter(({ timeNs }) => timeNs >= startNs && timeNs <= endNs)
     .filter(({ f }) => !/^(start-|stop-|heal$|unfinished$|node-(exited|stopped|released)$)/.test(f))
-    .filter(({ f }) => f !== roundEvents.leader && f !== situationEvents.tried && f !== situationEvents.arose)
+    .filter(({ f }) => f !== roundEvents.leader && !Object.values<string>(situationEvents).includes(f))
     .slice(-eventsMax)
     .map((event): Step => {
       const { timeNs, f } = event;

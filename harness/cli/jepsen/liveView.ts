@@ -1,20 +1,24 @@
 /**
- * Shows a run's progress on stderr. A terminal gets a block of a few lines, repainted at most ten times a second. A
- * file, pipe or CI log gets one line per phase change, fault and leader change, plus periodic progress lines. If the
- * pipe closes, the view stops silently and the run continues.
+ * Shows a run's progress on stderr. Each situation gets one line when it ends, which stands for its faults and changes of
+ * leader. Below those lines, a terminal gets a block that is repainted at most ten times a second. A file, pipe or CI log
+ * gets a line for each other event instead, and periodic progress lines while no situation ends. If the pipe closes, the
+ * view stops silently and the run continues.
  */
 import { styleText } from 'node:util';
 import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
+import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
-import type { RunView } from '../../contract/runView.ts';
+import type { Phase, RunView } from '../../contract/runView.ts';
 import { situationEvents } from '../../contract/situation.ts';
 import { describeFault } from '../../faults/faultReports.ts';
+import { isOfSituation } from '../../faults/situationEntries.ts';
 import { situationTitle } from '../../../reports/data/situations.ts';
 import { visible } from '../../../reports/data/text.ts';
+import { turnsOf } from '../../../reports/data/turns.ts';
 import { languages } from '../../../reports/story/languages.ts';
 import { rolesOf, withOwnNames } from '../../../reports/story/names.ts';
 import { fieldsOf } from '../../base/json.ts';
@@ -46,6 +50,19 @@ const progressIntervalMs = 5_000;
 const rateWindowMs = 2_000;
 const silentMs = 3_000;
 const eventsKept = 3;
+/** The events of single faults that went as planned. */
+const routineKinds: readonly FaultEvent['kind'][] = [
+  'start',
+  'stop',
+  'unavailable',
+  'power-lost',
+  'members-changed',
+  'node-ready',
+  'node-stopped',
+  'node-released',
+];
+/** The lines of the situations stand for these too. */
+const phasesAroundSituations: readonly Phase[] = ['faults', 'heal', 'recovery'];
 
 const hideCursor = '\u001b[?25l';
 const showCursor = '\u001b[?25h';
@@ -68,12 +85,16 @@ export class LiveView {
   private paintedLines = 0;
   private paintedMs = -Infinity;
   private progressMs = 0;
+  private readonly hasSituations: boolean;
+  /** The nemesis events of the situation that is under way. */
+  private turn: Op[] = [];
 
   constructor(config: RunConfig, stream: LiveStream = process.stderr, language: Language = 'en') {
     this.config = config;
     this.stream = stream;
     this.isTerminal = canRepaint(stream);
     this.language = language;
+    this.hasSituations = config.schedule.some(isOfSituation);
   }
 
   start(): void {
@@ -106,8 +127,11 @@ export class LiveView {
 
   /** Called for each history event as it is recorded. Only nemesis events are shown. */
   onRecord(op: Op): void {
-    // The summary gives the counts of writes, and the situations that arose.
-    if (op.process === 'nemesis' && op.f !== 'disk-writes' && op.f !== situationEvents.arose)
+    if (op.process !== 'nemesis') return;
+    if (op.f === situationEvents.tried) this.turn = [op];
+    else if (this.turn.length > 0) this.turn.push(op);
+    if (op.f === situationEvents.ended) this.endTurn(op.timeNs / 1e6);
+    else if (this.isShown(op))
       this.event(op.timeNs / 1e6, describeNemesisEvent(localized(op, this.language), this.language));
   }
 
@@ -116,9 +140,9 @@ export class LiveView {
     const words = jepsenWords[this.language];
     this.view = localized(view, this.language);
     this.sample(view);
-    if (before !== null && before.leader !== view.leader)
+    if (before !== null && before.leader !== view.leader && !this.isAmidSituations(view.elapsedMs))
       this.event(view.elapsedMs, leaderText(view, this.language));
-    if (before?.phase !== view.phase)
+    if (before?.phase !== view.phase && !(this.hasSituations && phasesAroundSituations.includes(view.phase)))
       this.event(view.elapsedMs, `${words.phase} ${words.phaseName(view.phase)}`);
     if (isSilent(view) && !(before && isSilent(before))) this.event(view.elapsedMs, words.silent);
     if (this.isTerminal) {
@@ -127,6 +151,31 @@ export class LiveView {
       this.progressMs = view.elapsedMs;
       this.writeLine(stamp(view.elapsedMs) + progressText(this.state(view)));
     }
+  }
+
+  private isShown(op: Op): boolean {
+    // The summary gives the counts of writes, and the situations that arose.
+    if (op.f === 'disk-writes' || op.f === situationEvents.arose) return false;
+    if (op.f === situationEvents.tried) return this.isTerminal;
+    const { kind, problems } = decodeFaultEvent(op);
+    if (problems.length > 0 || !this.hasSituations) return true;
+    return kind !== 'heal' && !(routineKinds.includes(kind) && this.isAmidSituations(op.timeNs / 1e6));
+  }
+
+  /** After the time limit, a held fault may go on for a minute, and no situation's line tells of it. */
+  private isAmidSituations(elapsedMs: number): boolean {
+    return this.hasSituations && elapsedMs < this.config.timeLimitSeconds * 1000;
+  }
+
+  private endTurn(elapsedMs: number): void {
+    const story = turnsOf(this.turn, this.config, this.language)[0]?.story;
+    this.turn = [];
+    if (story === undefined) return;
+    this.progressMs = elapsedMs;
+    this.events.length = 0;
+    if (this.isTerminal && this.running) this.replaceBlock([]);
+    this.writeLine(stamp(elapsedMs) + story);
+    if (this.isTerminal) this.paint();
   }
 
   private event(elapsedMs: number, text: string): void {

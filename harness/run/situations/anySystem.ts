@@ -46,11 +46,12 @@ export const lateMessages: Situation = {
       delayMs: 1,
       jitterMs: Math.round(wait.paceMs / 6),
     });
-    yield* stage.start(unreliability, { target: 'all' });
+    yield* stage.aside(stage.start(unreliability, { target: 'all' }));
     const others = stage.except(leader);
     // On one link, a retransmission can overtake its original.
     const overtaking = { delayMs: 1, jitterMs: Math.round(wait.paceMs / 2) };
-    if (others.length > 2) yield* stage.start(delay, { from: [leader], to: [others[2]!], ...overtaking });
+    if (others.length > 2)
+      yield* stage.aside(stage.start(delay, { from: [leader], to: [others[2]!], ...overtaking }));
     for (const node of others.slice(0, 2)) {
       const held = yield* stage.start(cut, { from: [leader], to: [node] });
       yield* wait.briefly(0.7);

@@ -4,13 +4,14 @@
  *   |--warm-up--|= turn =|serves|= turn ====|serves|= turn ==|serves|= tu|calm|
  *
  * Before each turn, the whole cluster gets time to serve again. A turn counts only if it did, and if clients tried to write
- * during the turn. If the turns run out, they repeat with other nodes.
+ * during the turn. A turn whose situation cannot arise yet lets the others go first. If the turns run out, they repeat with
+ * other nodes.
  */
 import { createPrng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent } from '../../contract/faultEvent.ts';
-import { situationEvents } from '../../contract/situation.ts';
+import { situationEvents, type SituationName, type TurnOutcome } from '../../contract/situation.ts';
 import { attemptOf, losesMemory } from '../../faults/faultReports.ts';
 import { isOfSituation, turnsIn, type Turn } from '../../faults/situationEntries.ts';
 import { writesIn } from '../../generator/writes.ts';
@@ -22,6 +23,7 @@ import { situations } from './index.ts';
 import { Reactions } from './reactions.ts';
 import { delay } from './means.ts';
 import { Stage } from './stage.ts';
+import { TurnRecord } from './turnRecord.ts';
 
 /** Any program may have a leader that it does not show, or timeouts of about a second. */
 const programPaceMinMs = 1000;
@@ -33,6 +35,8 @@ export class SituationPlayer {
   private readonly reactions: Reactions;
   private readonly script: Waits;
   private stage: Stage | undefined;
+  /** Of the turn that has yet to end. */
+  private record: TurnRecord | undefined;
 
   constructor(run: DirectedRun, options: RunnerOptions) {
     const { config, workload } = options;
@@ -51,11 +55,18 @@ export class SituationPlayer {
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
   advance(): number | null {
+    this.record?.onLeader(this.run.faults.leaderWatch.leader);
     return this.script.next().value?.untilNs ?? null;
+  }
+
+  /** The run is about to heal, perhaps in the middle of a turn. */
+  onEnd(): void {
+    this.endTurn('cut-short');
   }
 
   /** Receives each event of the history. */
   observe(op: Op): void {
+    if (op.process !== 'nemesis' || this.stage?.isAside !== true) this.record?.observe(op);
     if (op.process !== 'nemesis') return this.reactions.observe(op);
     const attempt = attemptOf(decodeFaultEvent(op));
     if (attempt?.failure === undefined || this.stage === undefined) return;
@@ -70,22 +81,39 @@ export class SituationPlayer {
     yield* waitUntil(port, () => false, port.atMs(Math.round(startMs)));
     yield* endingAt(port, port.atMs(Math.round(endMs)), this.repeat(turnsIn(entries)));
     yield* this.clear();
+    this.endTurn('cut-short');
   }
 
   private *repeat(turns: readonly Turn[]): Waits {
-    for (let pass = 0; ; pass++) {
-      for (const turn of turns) {
-        yield* this.play(turn, pass);
-        yield* this.clear();
-        yield* this.reactions.exchange();
+    /** The turns of this pass that are still to come. */
+    let waiting = [...turns];
+    let pass = 0;
+    const isReady = (turn: Turn): boolean => this.canArise(turn) || hasOwnFault(turn, turns);
+    for (;;) {
+      const hasServed = yield* this.recover();
+      if (!waiting.some(isReady)) {
+        waiting = [...turns];
+        pass++;
       }
+      const at = waiting.findIndex(isReady);
+      if (at >= 0) yield* this.play(waiting.splice(at, 1)[0]!, pass, hasServed);
+      yield* this.clear();
+      yield* this.reactions.exchange();
     }
   }
 
-  private *play({ situation: name, entries }: Turn, pass: number): Waits {
+  private canArise({ situation }: Turn): boolean {
+    if (this.options.isLive !== true) return true;
+    const { faults, progress, port } = this.run;
+    const { target } = faults.leaderWatch;
+    const leaderLog = target === null ? undefined : progress.watch.views.get(target)?.log;
+    const now = { leaderLog, elapsedMs: port.elapsedMs(), paceMs: this.reactions.paceMs };
+    return situations[situation].canArise?.(now) ?? true;
+  }
+
+  private *play({ situation: name, entries }: Turn, pass: number, hasServed: boolean): Waits {
     const { run, steps, reactions } = this;
     const { clients, port, faults } = run;
-    const hasServed = yield* this.recover();
     const { invokedWrites } = reactions;
     const prng = createPrng(entries[0]!.seed).fork(`pass-${pass}`);
     const stage = new Stage({ run, steps, reactions, entries, prng });
@@ -95,9 +123,30 @@ export class SituationPlayer {
     this.stage = stage;
     if (!stage.isLeaderKnown) faults.leaderWatch.onGuess();
     clients.recordNemesis({ f: situationEvents.tried, value: { name } }, port.nowNs);
-    const hasArisen = yield* situations[name].play(stage);
-    if (hasArisen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites)
-      clients.recordNemesis({ f: situationEvents.arose, value: { name } }, port.nowNs);
+    this.record = this.startRecord(name);
+    const isSeen = yield* situations[name].play(stage);
+    const hasArisen = isSeen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites;
+    if (hasArisen) clients.recordNemesis({ f: situationEvents.arose, value: { name } }, port.nowNs);
+    this.record?.onPlayed(hasArisen, stage.caughtUp);
+  }
+
+  private startRecord(name: SituationName): TurnRecord | undefined {
+    const { config, workload, isLive = false } = this.options;
+    if (!isLive) return undefined;
+    return new TurnRecord({
+      name,
+      clock: this.run.port,
+      isWrite: writesIn([], workload),
+      scheduled: new Set(config.schedule.map(({ id }) => id)),
+      leader: this.run.faults.leaderWatch.leader,
+    });
+  }
+
+  private endTurn(ending: TurnOutcome['ending']): void {
+    const { record, run } = this;
+    if (record === undefined) return;
+    this.record = undefined;
+    run.clients.recordNemesis({ f: situationEvents.ended, value: record.outcome(ending) }, run.port.nowNs);
   }
 
   /** Nodes restart last, because that takes long and they may need their peers for it. */
@@ -108,13 +157,23 @@ export class SituationPlayer {
     for (const started of steps.active) yield* steps.stop(started);
   }
 
-  /** Returns whether the cluster serves. The nodes are then asked who leads, so that the next turn does not aim at an earlier leader. */
+  /**
+   * Returns whether the cluster serves. The nodes are then asked who leads, so that the next turn does not aim at an earlier
+   * leader. That ends the previous turn.
+   */
   private *recover(): Waits<boolean> {
     const { port, faults } = this.run;
     yield* waitUntil(port, () => !this.steps.isStarting, faults.restartsDueNs);
     const hasServed = yield* this.reactions.service(faults.members);
     faults.awaitLeaderUntil(port.inMs(this.reactions.paceMs / 5));
     yield* this.reactions.briefly(1 / 5);
+    this.endTurn(hasServed ? 'serving' : 'not-serving');
     return hasServed;
   }
+}
+
+/** Whether a kind of fault that the user asked for comes only with this situation. */
+function hasOwnFault({ situation, entries }: Turn, turns: readonly Turn[]): boolean {
+  const others = turns.filter((turn) => turn.situation !== situation).flatMap((turn) => turn.entries);
+  return entries.some(({ fault }) => !others.some((other) => other.fault === fault));
 }

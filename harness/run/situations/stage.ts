@@ -34,6 +34,10 @@ export class Stage {
   readonly isLeaderKnown: boolean;
   /** A fault could not start, so the situation did not arise, whatever its script saw. */
   isSpoiled = false;
+  /** A node that the script saw catch up. */
+  caughtUp: NodeId | undefined;
+  /** Whether the faults that start now are left out of the turn's line. */
+  isAside = false;
   private readonly options: StageOptions;
   private absence: StartedFault | undefined;
 
@@ -92,6 +96,14 @@ export class Stage {
       return undefined;
     }
     return yield* steps.start({ fault: entry.fault, params: { ...entry.params, ...aim } });
+  }
+
+  /** Takes steps that only prepare or vary the situation. The line that tells the turn leaves their faults out. */
+  *aside<Result>(steps: Waits<Result>): Waits<Result> {
+    this.isAside = true;
+    const result = yield* steps;
+    this.isAside = false;
+    return result;
   }
 
   stop(started: StartedFault | undefined): Waits {

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { Waits } from '../waits.ts';
 import { absence, crash, cut, delay, pause, powerLoss, unreliability } from './means.ts';
-import type { Situation, Traits } from './situation.ts';
+import type { Circumstances, Situation, Traits } from './situation.ts';
 import type { Stage } from './stage.ts';
 
 function hasLeader(traits: Traits): boolean {
@@ -34,14 +34,14 @@ export const leaderInMinority: Situation = {
     const minority = stage.minorityWith(leader);
     const majority = stage.except(...minority);
     yield* stage.divideClients(minority);
-    const unanswered = yield* stage.start(cut, { from: majority, to: minority });
+    const unanswered = yield* stage.aside(stage.start(cut, { from: majority, to: minority }));
     yield* wait.briefly(0.15);
     const split = yield* stage.start(cut, { nodes: minority });
     yield* stage.stop(unanswered);
     const successor = yield* takeover(stage, majority);
     if (successor !== undefined) {
-      const unheard = yield* stage.start(cut, { from: [successor], to: minority, mode: 'drop' });
-      yield* stage.start(cut, { from: minority, to: [successor] });
+      const unheard = yield* stage.aside(stage.start(cut, { from: [successor], to: minority, mode: 'drop' }));
+      yield* stage.aside(stage.start(cut, { from: minority, to: [successor] }));
       stage.sendClientsTo([leader]);
       yield* wait.briefly(0.1);
       stage.restKeys();
@@ -60,9 +60,9 @@ function* returnAsLeaderDies(stage: Stage, lagging: readonly NodeId[]): Waits<bo
   const gone = stage.minorityWith(leader, ...lagging);
   const rest = stage.except(...gone);
   // The followers then learn of a commit well after its client, and the new leader takes a while to catch them up.
-  yield* stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 20) });
+  yield* stage.aside(stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 20) }));
   yield* wait.attempts([leader]);
-  if (gone.length > 1) yield* stage.start(absence, { nodes: gone.slice(1) });
+  if (gone.length > 1) yield* stage.aside(stage.start(absence, { nodes: gone.slice(1) }));
   yield* stage.leaveOut([leader], [...crash, ...absence]);
   stage.sendClientsTo(rest);
   return (yield* takeover(stage, rest)) !== undefined && stage.isLeaderKnown;
@@ -96,7 +96,7 @@ export const leadersInSuccession: Situation = {
     let { leader } = stage;
     // These stay away throughout, so that each majority is a bare one.
     const bystanders = stage.minorityWith(leader).slice(1);
-    if (bystanders.length > 0) yield* stage.start(cut, { nodes: bystanders });
+    if (bystanders.length > 0) yield* stage.aside(stage.start(cut, { nodes: bystanders }));
     for (let count = 0; count < 3; count++) {
       yield* stage.leaveOut([leader], cut);
       if (stage.seesElections) stage.sendClientsTo([leader]);
@@ -122,7 +122,7 @@ export const leaderCrashes: Situation = {
     const successor = yield* takeover(stage, stage.except(leader));
     yield* stage.stop(down);
     const voters = successor === undefined ? [] : stage.except(leader, successor);
-    if (voters.length > 0) yield* stage.restart(voters.slice(0, 1), powerLoss);
+    if (voters.length > 0) yield* stage.aside(stage.restart(voters.slice(0, 1), powerLoss));
     return stage.isLeaderKnown;
   },
 };
@@ -142,9 +142,21 @@ export const leaderPauses: Situation = {
   },
 };
 
+/** How many paces a follower waits for the leader to compact its log. */
+const compactionPaces = 8;
+
+/** Whether the leader compacts its log, and keeps no more entries than it appends within the wait. */
+function compactsSoon({ leaderLog, elapsedMs, paceMs }: Circumstances): boolean {
+  if (leaderLog === undefined || leaderLog.compactedTo <= 0) return false;
+  const { compactedTo, lastIndex } = leaderLog;
+  const entriesPerMs = lastIndex / elapsedMs;
+  return lastIndex - compactedTo <= entriesPerMs * compactionPaces * paceMs;
+}
+
 /** A follower stays away until the leader has discarded entries that it lacks, and returns over unreliable links (§5.1). */
 export const behindSnapshot: Situation = {
   suits: (traits) => traits.showsLogs && traits.nodes >= 3,
+  canArise: compactsSoon,
   needs: [absence],
   adds: [unreliability],
   modes: ['reset'],
@@ -158,11 +170,15 @@ export const behindSnapshot: Situation = {
     const earlier = stage.logOf(leader);
     if (!(yield* wait.until(() => stage.logOf(leader) !== earlier))) return false;
     const endMax = stage.logOf(leader)?.lastIndex ?? Infinity;
-    const isBehind = yield* wait.until(() => (stage.logOf(leader)?.compactedTo ?? 0) > endMax, 8);
+    const isBehind = yield* wait.until(
+      () => (stage.logOf(leader)?.compactedTo ?? 0) > endMax,
+      compactionPaces,
+    );
     stage.releaseClients();
-    yield* stage.start(unreliability, { nodes: [follower] });
+    yield* stage.aside(stage.start(unreliability, { nodes: [follower] }));
     yield* stage.stop(away);
-    yield* wait.until(() => (stage.logOf(follower)?.lastIndex ?? 0) > endMax, 2);
+    const hasCaughtUp = yield* wait.until(() => (stage.logOf(follower)?.lastIndex ?? 0) > endMax, 2);
+    if (isBehind && hasCaughtUp) stage.caughtUp = follower;
     return isBehind;
   },
 };
@@ -180,7 +196,7 @@ export const slowElection: Situation = {
     yield* stage.start(delay, { target: 'all', delayMs: Math.round(wait.paceMs / 8) });
     // A node that woke up to a heartbeat would set its timer again.
     yield* wait.briefly(0.2);
-    const asleep = yield* stage.start(pause, { nodes: others });
+    const asleep = yield* stage.aside(stage.start(pause, { nodes: others }));
     if (asleep !== undefined) yield* wait.elapse(1);
     yield* stage.stop(asleep);
     return (yield* takeover(stage, others)) !== undefined && stage.isLeaderKnown;

@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withBugNeeds } from '../../../../harness/engine/bugNeeds.ts';
 import { planRun, type Plan } from '../../../../harness/engine/plan.ts';
 import { planTest } from '../../../../harness/engine/planTest.ts';
 import { isOfSituation, turnsIn } from '../../../../harness/faults/situationEntries.ts';
 import { reproLine } from '../../../../harness/results/repro.ts';
+import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
 
 const plan = (settings = {}) => planTest({ model: 'raft', seed: 1, ...settings });
 const namesIn = ({ config }: Plan) => turnsIn(config.schedule).map(({ situation }) => situation);
@@ -71,11 +73,31 @@ describe('the plan of a default run', () => {
     [{}, ''],
     [{ faultInterval: 5 }, ' --fault-interval 5'],
     [{ faults: 'partition,kill,pause' }, ' --faults partition,kill,pause'],
+    [{ set: ['snapshotEntries=1000'] }, ' --set snapshotEntries=1000'],
+    [{ faultInterval: 5, set: ['snapshotEntries=50'] }, ' --fault-interval 5 --set snapshotEntries=50'],
   ] as const)
     it(`is repeated by its command, with ${JSON.stringify(settings)}`, async () => {
       const { config, model } = await plan(settings);
       assert.equal(reproLine(config, model), `npm run jepsen -- --model raft${flags} --seed 1`);
     });
+
+  it('takes frequent snapshots, unless the user or the planted bug has chosen their interval', async () => {
+    const interval = async (settings) => (await plan(settings)).config.options.snapshotEntries;
+    assert.equal(await interval({}), 50);
+    assert.equal(await interval({ model: 'leader-follower' }), 50);
+    assert.equal(await interval({ schedule: stored((await plan()).config) }), 50);
+    assert.equal(await interval({ set: ['snapshotEntries=1000'] }), 1000);
+    const planted = withBugNeeds({ model: 'raft', bug: 'sessions-not-in-snapshot' }, { isCampaign: false });
+    assert.equal(await interval(planted), 4);
+    assert.equal(await interval({ faultInterval: 5 }), 1000);
+  });
+
+  it('leaves the defaults of the simulator alone, also when that plays its situations', async () => {
+    const schedule = stored((await plan()).config);
+    const { config } = planRun(simulatedReference({ model: 'raft', seed: 1, schedule }));
+    assert.ok(config.schedule.some(isOfSituation));
+    assert.equal(config.options.snapshotEntries, 1000);
+  });
 
   it('is repeated from its config.json, whatever the seed', async () => {
     const { config } = await plan();

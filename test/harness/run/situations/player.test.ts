@@ -1,31 +1,8 @@
 /** Plays the plan of a default run on the reference models, in virtual time. */
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../../harness/base/prng.ts';
-import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
-import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
-import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
-import { planRun } from '../../../../harness/engine/plan.ts';
 import { situationReports } from '../../../../harness/results/situations.ts';
-import { quietPersonality } from '../../../../harness/simulator/personality.ts';
-import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
 import { situationLines } from '../../../../reports/data/situations.ts';
-
-/** With `only`, that situation is repeated for five seconds. */
-function play(settings: RunSettings, only?: string) {
-  const target = simulatedReference({ model: 'raft', seed: 1, rate: only ? 300 : 60, ...settings });
-  const drawn = planRun(target, { ...target.settings, prefersSituations: true });
-  const entries = drawn.config.schedule.filter(({ params }) => params.situation === only);
-  const planned = only ? planRun(target, { ...target.settings, entries, timeLimit: 7 }) : drawn;
-  const plan = { ...planned, personality: quietPersonality, prng: createPrng(1) };
-  const simulated = simulatePlan(plan);
-  const { history } = simulated;
-  return {
-    config: plan.config,
-    history,
-    events: faultEventsIn(history),
-    results: judgeTrial(plan, simulated),
-  };
-}
+import { play } from './play.ts';
 
 describe('situations', () => {
   for (const settings of [

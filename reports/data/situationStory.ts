@@ -1,0 +1,204 @@
+/**
+ * Tells a turn of a situation in one line, from its recorded events: what was done to whom, and how the system reacted.
+ *
+ *   leader in a minority: n3 (leader) and n4 were cut off, and n1 took over after 0.4 s
+ */
+import { fieldsOf, type Json, type JsonObject } from '../../harness/base/json.ts';
+import type { Op } from '../../harness/contract/event.ts';
+import { decodeFaultEvent } from '../../harness/contract/faultEvent.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { situationEvents, type TurnOutcome } from '../../harness/contract/situation.ts';
+import { decimal, listed } from './format.ts';
+import { situationTitle } from './situations.ts';
+import type { SituationSpan } from './situationSpans.ts';
+import { storyWords, type NodeFault, type StoryWords } from './situationWords.ts';
+import { visible } from './text.ts';
+
+export interface StoryContext {
+  /** The size of the cluster, without proxies. Infinite if it is unknown. */
+  readonly nodes: number;
+  readonly language: Language;
+}
+
+/** A fault that the turn started. */
+interface Started {
+  readonly fault: string;
+  readonly fields: JsonObject;
+  readonly nodes: readonly string[];
+  /** Since the start of the turn. */
+  readonly atMs: number;
+}
+
+const nodeFaults: readonly NodeFault[] = ['partition', 'kill', 'disk', 'pause'];
+/** A longer list ends in a count. */
+const namesMax = 5;
+/** A shorter time without a successful write may be chance. */
+const gapMinMs = 500;
+
+/** Undefined if the history does not record how the turn ended. */
+export function situationStory(span: SituationSpan, context: StoryContext): string | undefined {
+  const { language } = context;
+  const last = span.events.at(-1);
+  const outcome = last?.f === situationEvents.ended ? outcomeIn(last) : undefined;
+  if (outcome === undefined) return undefined;
+  const words = storyWords[language];
+  const told = startedIn(span, outcome.entries);
+  const clauses =
+    told.length === 0 ? [words.noFault] : [whatWasDone(told, context), ...reaction(outcome, told, context)];
+  const title = situationTitle(span.name, language);
+  const heading = outcome.arose ? title : `${title} (${whyNotArisen(outcome, words)})`;
+  return `${heading}: ${visible(clauses.join(words.and), 300)}`;
+}
+
+function whyNotArisen({ ending }: TurnOutcome, words: StoryWords): string {
+  return ending === 'cut-short' ? words.cutShort : words.missed;
+}
+
+/** Undefined if the event is malformed. */
+function outcomeIn({ value }: Op): TurnOutcome | undefined {
+  const { entries, takeovers, writes = {} } = fieldsOf(value);
+  if (!Array.isArray(entries) || !Array.isArray(takeovers)) return undefined;
+  const areObjects = [writes, ...(takeovers as readonly Json[])].every((one) => one === fieldsOf(one));
+  return areObjects ? (value as unknown as TurnOutcome) : undefined;
+}
+
+function startedIn({ events, startNs }: SituationSpan, entries: readonly number[]): readonly Started[] {
+  return events.flatMap((op) => {
+    const event = decodeFaultEvent(op);
+    if (event.kind !== 'start' || !entries.some((entry) => entry === event.entry)) return [];
+    const fields = fieldsOf(op.value);
+    const atMs = (op.timeNs - startNs) / 1e6 - event.tookMs;
+    return [{ fault: event.fault, fields, nodes: namesIn(fields['nodes']), atMs }];
+  });
+}
+
+function nodeFaultOf({ fault, fields }: Started): NodeFault | undefined {
+  const isolates = fields['groups'] !== undefined && fields['bridge'] === undefined;
+  if (fault === 'partition' && !isolates) return undefined;
+  return nodeFaults.find((known) => known === fault);
+}
+
+function whatWasDone(told: readonly Started[], context: StoryContext): string {
+  const words = storyWords[context.language];
+  // Where every node that is named was the leader, the title says so.
+  const marksLeader = told.some((one) => nodeFaultOf(one) !== undefined && !hitsOnlyLeader(one));
+  const clauses: string[] = [];
+  let lastSubject: string | undefined;
+  for (const group of groupsOf(told)) {
+    const fault = nodeFaultOf(group[0]!);
+    if (fault === undefined) {
+      clauses.push(linkClause(group, context));
+      lastSubject = undefined;
+      continue;
+    }
+    const { subject, verb } = nodeClause(fault, group, marksLeader, context);
+    clauses.push(subject === lastSubject ? verb : `${subject} ${verb}`);
+    lastSubject = subject;
+  }
+  return clauses.join(`, ${words.then} `);
+}
+
+function hitsOnlyLeader({ nodes, fields }: Started): boolean {
+  return nodes.length === 1 && nodes[0] === fields['leader'];
+}
+
+/** Groups the consecutive faults that one clause can tell. */
+function groupsOf(told: readonly Started[]): readonly (readonly Started[])[] {
+  const groups: Started[][] = [];
+  for (const one of told) {
+    const group = groups.at(-1);
+    if (group !== undefined && areAlike(group[0]!, one)) group.push(one);
+    else groups.push([one]);
+  }
+  return groups;
+}
+
+/** Whether they do the same to one node each, or to the messages of the same senders. */
+function areAlike(one: Started, other: Started): boolean {
+  if (one.fault !== other.fault || nodeFaultOf(one) !== nodeFaultOf(other)) return false;
+  if (nodeFaultOf(one) === undefined) return one.nodes.join() === other.nodes.join();
+  return one.nodes.length === 1 && other.nodes.length === 1;
+}
+
+function nodeClause(
+  fault: NodeFault,
+  group: readonly Started[],
+  marksLeader: boolean,
+  { nodes: size, language }: StoryContext,
+): { readonly subject: string; readonly verb: string } {
+  const words = storyWords[language];
+  const names = group.flatMap(({ nodes, fields }) =>
+    nodes.map((node) => (marksLeader && node === fields['leader'] ? words.leader(node) : node)),
+  );
+  const verb = words.nodeVerbs[fault][names.length === 1 ? 0 : 1];
+  if (group.length > 1) return { subject: nameList(names, language), verb: `${verb} ${words.inTurn}` };
+  return { subject: names.length >= size ? words.allNodes : nameList(names, language), verb };
+}
+
+function linkClause(group: readonly Started[], context: StoryContext): string {
+  const { fault, fields } = group[0]!;
+  const { language } = context;
+  const words = storyWords[language];
+  const { ring, bridge, groups, mode } = fields;
+  if (ring !== undefined) return words.ring;
+  if (typeof bridge === 'string' && Array.isArray(groups)) {
+    const sides = (groups as readonly Json[]).map((side) => nameList(namesIn(side), language));
+    return words.bridge(sides[0] ?? '', sides[1] ?? '', bridge);
+  }
+  const verb = fault === 'slow' ? words.delayed : mode === 'hold' ? words.held : words.lost;
+  const receivers = new Set(group.flatMap((one) => namesIn(one.fields['to'])));
+  return `${messagesBetween(namesIn(fields['from']), [...receivers], context)} ${verb}`;
+}
+
+function messagesBetween(from: readonly string[], to: readonly string[], context: StoryContext): string {
+  const { nodes: size, language } = context;
+  const words = storyWords[language];
+  if (to.length === 0) return words.allMessages;
+  // An end that has all the other nodes goes without saying.
+  const hasAll = from.length + to.length >= size;
+  return words.messages(
+    hasAll && to.length === 1 && from.length > 1 ? undefined : nameList(from, language),
+    hasAll && from.length === 1 && to.length > 1 ? undefined : nameList(to, language),
+  );
+}
+
+/** Empty if nothing was observed, as in a workload without writes. */
+function reaction(outcome: TurnOutcome, told: readonly Started[], context: StoryContext): readonly string[] {
+  const { nodes: size, language } = context;
+  const words = storyWords[language];
+  const { ending, takeovers, caughtUp, writes } = outcome;
+  const stall = ending === 'not-serving' && writes !== undefined ? [words.notRecovered] : [];
+  // After a full restart, the length of the outage says more than the name of the leader.
+  const isFullRestart = told.some((one) => nodeFaultOf(one) !== undefined && one.nodes.length >= size);
+  if (caughtUp !== undefined) return [words.caughtUp, ...stall];
+  if (takeovers.length > 0 && !isFullRestart) return [takeoverClause(outcome, told, language), ...stall];
+  if (writes === undefined || stall.length > 0) return stall;
+  if (writes.longestGapMs >= gapMinMs) return [words.writesStopped(seconds(writes.longestGapMs, language))];
+  return [words.writesSucceeded(writes.count)];
+}
+
+/** The time counts from the last fault that hit the leader. A delay counts only if there was no other. */
+function takeoverClause({ takeovers }: TurnOutcome, told: readonly Started[], language: Language): string {
+  const words = storyWords[language];
+  const successors = takeovers.map(({ node }) => node);
+  if (successors.length > 1) return words.severalTookOver(nameList(successors, language));
+  const { node, atMs } = takeovers[0]!;
+  const hits = told.filter((one) => one.fields['leaderHit'] === true && one.atMs <= atMs);
+  const cause = hits.findLast(({ fault }) => fault !== 'slow') ?? hits.at(-1);
+  if (cause === undefined) return words.tookOver(node);
+  return words.tookOverAfter(node, seconds(atMs - cause.atMs, language));
+}
+
+function nameList(names: readonly string[], language: Language): string {
+  if (names.length <= namesMax) return listed(names, language);
+  const shown = names.slice(0, namesMax - 2);
+  return listed([...shown, storyWords[language].otherNodes(names.length - shown.length)], language);
+}
+
+function seconds(ms: number, language: Language): string {
+  return `${decimal((ms / 1000).toFixed(1), language)} s`;
+}
+
+function namesIn(value: Json | undefined): readonly string[] {
+  return Array.isArray(value) ? (value as readonly Json[]).filter((item) => typeof item === 'string') : [];
+}

@@ -1,0 +1,42 @@
+/** Plays the plan of a default run on the reference models, in virtual time. */
+import { createPrng } from '../../../../harness/base/prng.ts';
+import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
+import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
+import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
+import { planRun } from '../../../../harness/engine/plan.ts';
+import { Runner } from '../../../../harness/run/runner.ts';
+import { quietPersonality } from '../../../../harness/simulator/personality.ts';
+import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
+
+/** With `only`, that situation is repeated for five seconds. `isLive` gives the run what it has on real processes. */
+export function play(settings: RunSettings, only?: string, isLive = false) {
+  const target = simulatedReference({ model: 'raft', seed: 1, rate: only ? 300 : 60, ...settings });
+  const showsLogs = isLive && target.model.leaderless !== true;
+  const state = showsLogs ? { logExtent: () => undefined } : undefined;
+  const drawn = planRun({ ...target, state }, { ...target.settings, prefersSituations: true });
+  const entries = drawn.config.schedule.filter(({ params }) => params.situation === only);
+  const planned = only ? planRun(target, { ...target.settings, entries, timeLimit: 7 }) : drawn;
+  const live = isLive && { scripted: liveRun };
+  const plan = { ...planned, ...live, personality: quietPersonality, prng: createPrng(1) };
+  const simulated = simulatePlan(plan);
+  const { history } = simulated;
+  return {
+    config: plan.config,
+    history,
+    events: faultEventsIn(history),
+    results: judgeTrial(plan, simulated),
+  };
+}
+
+/** Real nodes show the extent of their logs, and simulated ones only their commit index. The extent follows from that and the options. */
+function liveRun(options) {
+  const run = new Runner({ ...options, isLive: true });
+  const { watch } = run['progress'];
+  const every = options.config.options.snapshotEntries;
+  const onView = (node, view) => {
+    const lastIndex = view.commit ?? 0;
+    const compactedTo = Math.max(0, lastIndex - (lastIndex % every) - every / 2);
+    return watch.onView(node, { ...view, log: { lastIndex, compactedTo } });
+  };
+  return Object.assign(run, { watcher: { isWatching: false, isOverdue: false, onView } });
+}

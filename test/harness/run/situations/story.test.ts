@@ -1,0 +1,188 @@
+/** What a run on real processes records about its situations, and how that is told. These runs play in virtual time. */
+import assert from 'node:assert/strict';
+import { LiveView } from '../../../../harness/cli/jepsen/liveView.ts';
+import { bandsOf } from '../../../../reports/data/bands.ts';
+import { situationSpans } from '../../../../reports/data/situationSpans.ts';
+import { turnsOf } from '../../../../reports/data/turns.ts';
+import { play } from './play.ts';
+
+const live = (settings, only?) => play(settings, only, true);
+const storiesOf = ({ history, config }, language = 'en') =>
+  turnsOf(history, config, language).map(({ story }) => story);
+
+/** What the live view writes for the nemesis events of a run. */
+function logOf({ history, config }, language, isTTY = false) {
+  let text = '';
+  const stream = { isTTY, columns: 200, on: () => {}, write: (more) => Boolean((text += more)) };
+  const view = new LiveView(config, stream, language);
+  view.start();
+  for (const op of history) view.onRecord(op);
+  view.stop();
+  return text;
+}
+
+describe('the story of a default run', () => {
+  let run;
+  before(() => (run = live({ rate: 100 })));
+
+  it('has one line for each turn, and none for single faults', () => {
+    const turns = run.events.filter(({ kind }) => kind === 'situation').length;
+    for (const language of ['en', 'es']) {
+      const lines = logOf(run, language).trimEnd().split('\n');
+      assert.deepEqual(
+        lines.map((line) => line.replace(/^\[.*? s\] /, '')),
+        storiesOf(run, language),
+      );
+      assert.equal(lines.length, turns);
+      assert.doesNotMatch(lines.join('\n'), /named|start-|stop-|undefined|NaN/);
+    }
+  });
+
+  it('keeps those lines in a terminal', () => {
+    const text = logOf(run, 'en', true);
+    for (const story of storiesOf(run)) assert.ok(text.includes(`] ${story}\n`), story);
+  });
+
+  it('still reports a node that exits during a turn', () => {
+    const at = run.history.findIndex(({ f }) => f === 'start-partition');
+    const exit = { ...run.history[at], f: 'node-exited', value: { node: 'n2', why: 'exited with code 1' } };
+    const history = run.history.toSpliced(at, 0, exit);
+    assert.match(logOf({ ...run, history }, 'en'), /n2: exited with code 1/);
+  });
+
+  it('gives each turn a time that holds its faults, and that no other turn has', () => {
+    const spans = situationSpans(run.history);
+    assert.ok(spans.every((span, at) => at === 0 || spans[at - 1].endNs <= span.startNs));
+    for (const { fromNs, toNs } of bandsOf(run.history, Infinity))
+      assert.ok(spans.some(({ startNs, endNs }) => startNs <= fromNs + 1e6 && toNs <= endNs));
+  });
+
+  it('brings about every situation, also that of a snapshot', () => {
+    const counts = Object.entries(run.results.situations);
+    assert.equal(counts.length, 12);
+    assert.deepEqual(
+      counts.filter(([, { arose }]) => arose === 0),
+      [],
+    );
+    assert.match(
+      storiesOf(run).join('\n'),
+      /behind a snapshot: n\d was cut off, and caught up on its return/,
+    );
+  });
+
+  it('spends no turn on a snapshot that the options prevent', () => {
+    const { results } = live({ rate: 30, nodes: 3, set: ['snapshotEntries=100000'] });
+    assert.deepEqual(results.situations['behind-snapshot'], { tried: 0, arose: 0 });
+    assert.equal(results.valid, true);
+  });
+
+  it('does spend one if only that turn has a fault that was asked for', () => {
+    const { results } = live({ rate: 30, nodes: 3, faults: 'kill,flaky', set: ['snapshotEntries=100000'] });
+    assert.ok(results.faults.flaky.injected > 0);
+  });
+
+  it('adds nothing to a simulated history, whose hash must stay', () => {
+    const { history } = play({ rate: 60 }, 'full-restart');
+    assert.doesNotMatch(JSON.stringify(history), /situation-ended|tookMs/);
+    const [span] = situationSpans(history);
+    assert.deepEqual([span.name, span.events.at(-1).f], ['full-restart', 'situation-arose']);
+  });
+});
+
+describe('the line of a turn', () => {
+  it('names the node that took over, and when', () => {
+    const run = live({ rate: 60 }, 'leader-pauses');
+    const [first, second] = run.history.filter(({ f }) => f === 'start-pause');
+    const stop = run.history.find(({ f }) => f === 'stop-pause');
+    const [, paused, successor, seconds] =
+      /^paused leader: (n\d) was paused, and (n\d) took over after ([\d.]+) s$/.exec(storiesOf(run)[0]);
+    assert.deepEqual([paused, successor], [first.value.leader, second.value.leader]);
+    assert.ok(seconds >= 0.2 && seconds * 1e9 <= stop.timeNs - first.timeNs + 5e7);
+  });
+
+  for (const [settings, situation, english, spanish] of [
+    [
+      {},
+      'lagging-node-returns',
+      /^lagging node returns: n\d and n\d were cut off, then n\d \(leader\) was killed, and n\d took over after/,
+      /: n\d y n\d quedaron aislados, luego n\d \(líder\) cayó, y n\d tomó el relevo tras 0,\d s$/,
+    ],
+    [
+      {},
+      'leaders-in-succession',
+      /: n\d, (n\d) and (n\d) were cut off in turn, and \1, \2 and n\d took over$/,
+      /quedaron aislados por turnos/,
+    ],
+    [
+      {},
+      'late-replies',
+      /: messages to (n\d) were delayed, then messages from \1 were/,
+      /se retrasaron, luego/,
+    ],
+    [
+      {},
+      'full-restart',
+      /^full restart: all nodes lost power, and /,
+      /todos los nodos se quedaron sin energía/,
+    ],
+    [{ nodes: 13, rate: 20 }, 'leader-in-minority', /: n.*, n.*, n.* and 3 others were cut off/, /y otros 3/],
+    [
+      { model: 'leader-follower' },
+      'leader-crashes',
+      /^leader crash: n1 was killed, and no write succeeded for 2\.\d s$/,
+      /no hubo escrituras con éxito durante 2,\d s$/,
+    ],
+    [
+      { model: 'quorum' },
+      'crash-while-cut-off',
+      /: n\d was cut off, then was killed, and \d+ writes succeeded$/,
+      /luego cayó, y hubo \d+ escrituras con éxito$/,
+    ],
+    [{ model: 'quorum' }, 'partial-partition', /: only n\d linked n\d with n\d, and/, /: solo n\d unía/],
+    [
+      { model: 'quorum', set: ['w=3'] },
+      'shifting-majority',
+      /^shifting majority \(did not arise\): n\d was cut off, and no write succeeded for/,
+      /\(no se dio\)/,
+    ],
+  ])
+    it(`tells ${situation} of ${JSON.stringify(settings)}`, () => {
+      const run = live({ rate: 60, ...settings }, situation);
+      assert.match(storiesOf(run)[0], english);
+      assert.match(storiesOf(run, 'es')[0], spanish);
+    });
+
+  it('says that the run ended during it', () => {
+    const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
+    assert.match(storiesOf(run).at(-1), /\(cut short\): /);
+  });
+
+  it('is left out if its last event is malformed, and shows odd names as text', () => {
+    const run = live({ rate: 30 }, 'leader-pauses');
+    const edited = (change) => ({
+      ...run,
+      history: run.history.map((op) =>
+        op.f === 'situation-ended' ? { ...op, value: { ...op.value, ...change } } : op,
+      ),
+    });
+    assert.equal(storiesOf(edited({ takeovers: [null] }))[0], undefined);
+    assert.doesNotMatch(storiesOf(edited({ takeovers: [{ node: '\u001b[2J', atMs: 900 }] }))[0], /\p{Cc}/u);
+  });
+});
+
+describe('the band of a fault', () => {
+  const event = (timeNs, f, value) => ({ index: 0, timeNs, process: 'nemesis', type: 'info', f, value });
+
+  it('begins when the first node was taken down, and does not say "named"', () => {
+    const value = { entry: 1, target: 'named', nodes: ['n1', 'n2'], mode: 'tear', tookMs: 1500 };
+    for (const language of ['en', 'es']) {
+      const [band] = bandsOf(
+        [event(12e9, 'start-disk', value), event(13e9, 'stop-disk', value)],
+        20e9,
+        language,
+      );
+      assert.deepEqual([band.fromNs, band.label], [10.5e9, 'n1 n2 (tear)']);
+      assert.doesNotMatch(band.detail, /named/);
+    }
+  });
+});
