@@ -8,6 +8,7 @@ import type { InvariantFindings, StateFindings } from '../contract/state.ts';
 import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
+import { undemandedProgress } from '../run/progress/undemanded.ts';
 import type { Runner } from '../run/runner.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import type { RunningSystem } from '../targets/systemUnderTest.ts';
@@ -32,9 +33,10 @@ export interface RecordedOnProcesses extends Recorded {
 }
 
 export async function recordedOf(
-  { target, config, workload, profile, defaultFaults }: Plan,
+  plan: Plan,
   { run, system, history, interrupted, durationMs, ofNodes, output, ofLinks }: EndedRun,
 ): Promise<RecordedOnProcesses> {
+  const { target, config, workload, profile, defaultFaults } = plan;
   const view = run.view(durationMs * nsPerMs);
   const systemWarnings = (await system.warnings?.()) ?? [];
   const linkCounts = linkProbes(await system.cluster.traffic());
@@ -61,6 +63,7 @@ export async function recordedOf(
       ...(target.warnings?.(config) ?? []),
       ...(config.scheduleFile === undefined ? [] : cutOffWarnings(config.schedule, config.timeLimitSeconds)),
       ...phrasesOf(view, view.warnings),
+      ...undemandedProgress(plan),
       ...systemWarnings,
       ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output?.by),
       ...(output?.exceptionWarnings() ?? []),

@@ -47,7 +47,14 @@ export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
 export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
   const { results, outcome } = checkHistory(plan, recorded, effort);
-  return { results: withObservations(results, plan, recorded), outcome };
+  return { results: withoutDoubtOfPass(withObservations(results, plan, recorded)), outcome };
+}
+
+/** After a violation, it does not matter that a stall could have passed. */
+function withoutDoubtOfPass(results: Results): Results {
+  const doubt = results.coded?.find(({ code }) => code === 'progress-not-demanded');
+  if (results.valid !== false || doubt === undefined) return results;
+  return withCoded({ ...results, warnings: results.warnings.filter((warning) => warning !== doubt.text) });
 }
 
 /** Adds what the history does not show. */

@@ -50,8 +50,6 @@ export interface FinishedRun {
   /** Whether each key is stored on only some of the nodes. */
   readonly isPartlyReplicated: boolean;
   readonly warn: (warning: Phrase) => void;
-  /** A warning that a campaign's summary shows too. */
-  readonly caveat: (caveat: Phrase) => void;
   readonly onViewProbed: (hasChanged: boolean) => void;
 }
 

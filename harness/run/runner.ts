@@ -57,7 +57,7 @@ export class Runner implements Run {
   readonly states: StateWatch | undefined;
   readonly watcher: Run['watcher'];
   private readonly progress: ProgressCheck;
-  readonly caveats: Phrase[] = [];
+  readonly caveats: readonly Phrase[];
   private readonly catchUpMs: number;
   private readonly statePolls: StatePolls | undefined;
   private readonly options: RunnerOptions;
@@ -112,6 +112,7 @@ export class Runner implements Run {
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
     this.firstWrite = this.progress.observing(firstWrite);
     this.watcher = options.stalls && this.progress.watch;
+    this.caveats = this.progress.caveats;
     this.catchUpMs = catchUpMs(this.progress, options);
     this.followUpsMs = this.longestFollowUpsMs(isProxied);
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
@@ -489,7 +490,6 @@ export class Runner implements Run {
       canCutFollower: canCutFollower(this.options),
       isPartlyReplicated: Number(config.options['n']) < config.nodes,
       warn: (warning) => this.warnings.push(warning),
-      caveat: (caveat) => this.caveats.push(caveat),
       onViewProbed: (hasChanged) => (this.viewChanged = hasChanged),
     });
     this.advance();

@@ -1,7 +1,7 @@
 /** `sim --replay` of one scenario, with the current code. It passes only if the failure cannot be brought back. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { message } from '../../contract/messages/index.ts';
+import { distinct, message, phrasesOf, withCoded } from '../../contract/messages/index.ts';
 import { stoppedGaps } from '../../results/evidence/campaign.ts';
 import type { CampaignOptions } from '../campaign.ts';
 import { originalSchedulePath, readScenario, type ScenarioFile } from '../failureFolder.ts';
@@ -9,6 +9,7 @@ import { replayLine } from '../../store/runFolder.ts';
 import { withCaveat } from '../fallback.ts';
 import { storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
 import { perMinute, simResultOf, withRepro, summaryOf, type ReplayStage, type SimResult } from '../result.ts';
+import { gaveUpIn } from '../trials/gaveUp.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { Summary } from '../trials/tally.ts';
 import { Workers } from '../workers.ts';
@@ -92,14 +93,15 @@ function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): S
   // The other runs can supply the evidence that a few steps lack.
   const all = summaryOf(trials);
   const gaps = own.gaps.length === 0 ? [] : all.gaps;
-  return {
+  return withCoded({
     ...own,
+    caveats: distinct([...phrasesOf(own, own.caveats), ...gaveUpIn(trials)]),
     failures: trials.filter(({ kind }) => kind !== null).slice(0, 1),
     unknown: firstUnknown === null ? 0 : 1,
     firstUnknown,
     notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
     gaps: isStopped ? stoppedGaps(message('replay-stopped')) : gaps,
-  };
+  });
 }
 
 function reportOf({ what, trials }: Stage): ReplayStage {

@@ -11,6 +11,7 @@ import {
   type Phrase,
 } from '../../contract/messages/index.ts';
 import { TraceHash } from '../../simulator/traceHash.ts';
+import { GaveUpTally, isGaveUp } from './gaveUp.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
@@ -67,6 +68,7 @@ export class Tally {
   private readonly probes = new Map<string, number>();
   private readonly evidence = new CampaignEvidence();
   private readonly caveats = new Map<string, Phrase>();
+  private readonly gaveUp = new GaveUpTally();
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
   private failover: FailoverReport | undefined;
@@ -79,7 +81,11 @@ export class Tally {
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
     this.evidence.add(trial);
-    for (const caveat of trial.caveats ?? []) this.caveats.set(caveat, phraseOf(trial, caveat));
+    for (const text of trial.caveats ?? []) {
+      const caveat = phraseOf(trial, text);
+      if (isGaveUp(caveat)) this.gaveUp.add(trial.seed, caveat);
+      else this.caveats.set(text, caveat);
+    }
     for (const name of trial.invariants ?? []) this.invariants.add(name);
     for (const file of trial.statements ?? []) this.statements.add(file);
     if (trial.failover) this.failover = combinedFailover(this.failover, trial.failover);
@@ -122,6 +128,7 @@ export class Tally {
       ...(this.failover && { failover: this.failover }),
       caveats: [
         ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
+        ...this.gaveUp.caveats,
         ...(vacuous?.whyVacuous === undefined
           ? []
           : [message('seed-vacuous', { seed: vacuous.seed, why: phraseOf(vacuous, vacuous.whyVacuous) })]),

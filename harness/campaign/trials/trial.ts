@@ -22,6 +22,7 @@ import type { FileStatements } from '../../contract/source.ts';
 import { checkedIn, type Checked } from '../../results/checked.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import { rejectionWarnings } from '../../results/evidence/rejections.ts';
+import { undemandedProgress } from '../../run/progress/undemanded.ts';
 import type { Runner } from '../../run/runner.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
 import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
@@ -158,6 +159,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...rejectionWarnings(results.checkers['stats']),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
+    ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
   return withCoded({

@@ -29,6 +29,7 @@ import { ownTestMessages } from './areas/ownTest.ts';
 import { planMessages } from './areas/plan.ts';
 import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
+import { progressMessages } from './areas/progress.ts';
 import { refusalMessages } from './areas/refusal.ts';
 import { rubricMessages } from './areas/rubric.ts';
 import { scheduleMessages } from './areas/schedule.ts';
@@ -72,6 +73,7 @@ export const catalogue = {
   ...planMessages,
   ...playgroundMessages,
   ...preflightMessages,
+  ...progressMessages,
   ...refusalMessages,
   ...rubricMessages,
   ...scheduleMessages,

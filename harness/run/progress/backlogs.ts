@@ -1,5 +1,6 @@
 /** Fills logs with probes, so that they are compacted while a node is away. */
 import type { NodeId } from '../../base/ids.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Waits } from '../waits.ts';
 import type { ProgressCheck } from './progressCheck.ts';
 
@@ -59,7 +60,11 @@ export class Backlogs {
       pauseAt *= 2;
       yield* watch.until(isPast, paces.pause * paceMs);
     }
-    this.isHopeless ||= sent >= watchedMax && !isPast();
+    if (!this.isHopeless && sent >= watchedMax && !isPast()) {
+      this.isHopeless = true;
+      if (compactedTo() !== undefined)
+        progress.caveats.push(message('backlog-without-snapshot', { writes: sent }));
+    }
     this.entries = Math.max(this.entries, sent);
     return accepted;
   }

@@ -2,7 +2,8 @@
  * The last follow-up, for a system that claims that every node catches up. The others can serve without a node that never
  * does, so no history need show it. It is a stall in virtual time. A real run only warns, since its machine may be busy.
  *
- * It is an *epilogue*: unless it finds something, the run has the history, the samples and the hash that it had before.
+ * It is an *epilogue*: unless it finds something, the run has the history, the samples and the hash that it had before. Where it
+ * cannot tell, it adds a caveat.
  */
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { message } from '../../contract/messages/index.ts';
@@ -12,7 +13,7 @@ import { scriptStep, type FinishedRun, type Step } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
 import type { Waits } from '../waits.ts';
 import { commitGauge, showsOneCommit } from './commitGauge.ts';
-import { copyGauge, newKeyGauge } from './copyGauge.ts';
+import { copyGauge, newKeyGauge, type OnBlind } from './copyGauge.ts';
 import { hasChangedMembers, hasWholeRoster } from './finalDemand.ts';
 import type { Gauge, Lag } from './lag.ts';
 import { missedKey, writeWithout } from './missedWrite.ts';
@@ -45,18 +46,19 @@ export function catchUpMs(
 
 export function* catchUp(run: FinishedRun): Iterable<Step> {
   const { history, roster, progress } = run;
-  if (run.catchUpMs === 0 || progress.stall !== undefined) return;
-  if (!progress.isDemandedOf(roster.nodes)) return;
-  if (hasChangedMembers(history)) return run.caveat(message('catch-up-after-change'));
-  if (!hasWholeRoster(history)) return;
+  const { caveats } = progress;
+  // undemanded.ts and finalDemand.ts say why it is not demanded.
+  if (run.catchUpMs === 0 || progress.stall !== undefined || !progress.isDemandedOf(roster.nodes)) return;
+  if (hasChangedMembers(history)) return void caveats.push(message('catch-up-after-change'));
+  if (!hasWholeRoster(history)) return void caveats.push(message('catch-up-after-problem'));
+  // Such a run lacks the evidence for a pass.
   if (faultEventsIn(history).some((event) => event.kind === 'recovery-write' && !event.ok)) return;
   let isBlind = false;
-  const onBlind = (): void => {
+  const onBlind: OnBlind = (why = message('catch-up-unseen')) => {
     isBlind = true;
-    if (roster.nodes.length > 1 && !showsOneCommit(progress.watch, roster.nodes))
-      run.caveat(message('catch-up-unseen'));
+    if (roster.nodes.length > 1 && !showsOneCommit(progress.watch, roster.nodes)) caveats.push(why);
   };
-  const byCommit = commitGauge(progress.watch, roster.nodes);
+  const byCommit = commitGauge(progress, roster.nodes);
   const gauge = byCommit ?? copyGauge(run, onBlind);
   if (gauge === undefined) return;
   let isLevel = false;
@@ -65,17 +67,33 @@ export function* catchUp(run: FinishedRun): Iterable<Step> {
     isLevel = lag === undefined;
     return lag;
   };
-  yield stepOf(run, awaitEveryNode(run, noting));
+  yield* stepOf(run, awaitEveryNode(run, noting));
   if (isLevel && !isBlind && byCommit === undefined && run.canCutFollower)
-    yield stepOf(run, awaitMissedWrite(run));
+    yield* stepOf(run, awaitMissedWrite(run));
 }
 
-function stepOf(run: FinishedRun, script: Waits): Step {
-  return {
-    ...scriptStep(script, run.port.inMs(run.catchUpMs / stepsMax)),
+/** The script as one step, with a caveat if the step's time runs out first. */
+function* stepOf(run: FinishedRun, script: Waits): Iterable<Step> {
+  const { port, progress } = run;
+  const limitMs = run.catchUpMs / stepsMax;
+  let hasEnded = false;
+  function* whole(): Waits {
+    yield* script;
+    hasEnded = true;
+  }
+  yield {
+    ...scriptStep(whole(), port.inMs(limitMs)),
     onExited: (node, why) => run.warn(exitWarning(node, why)),
     isEpilogue: true,
   };
+  if (hasEnded) return;
+  const { waitsFor } = progress.watch;
+  const seconds = Math.round(limitMs / 1000);
+  progress.caveats.push(
+    waitsFor?.what === 'catch-up'
+      ? message('catch-up-unfinished', { node: waitsFor.node, seconds })
+      : message('catch-up-reads-unfinished', { seconds }),
+  );
 }
 
 function* awaitEveryNode(run: FinishedRun, gauge: Gauge): Waits {
@@ -98,7 +116,7 @@ function* awaitMissedWrite(run: FinishedRun): Waits {
   });
 }
 
-/** Returns the lag that remains once a node has got further. If none does, it reports the node. */
+/** Returns the lag that remains once a node has got further. If none does, it reports the node, or why it cannot. */
 function* awaitProgress(run: FinishedRun, gauge: Gauge, first: Lag): Waits<Lag | undefined> {
   const { port, progress, roster } = run;
   const { watch, paceMs } = progress;
@@ -117,7 +135,11 @@ function* awaitProgress(run: FinishedRun, gauge: Gauge, first: Lag): Waits<Lag |
       report(run, lag, progress.hurried(limitMs), repeated);
       return undefined;
     }
-    if (port.elapsedMs() >= endMs) return undefined;
+    if (port.elapsedMs() >= endMs) {
+      const waited = { node: lag.node, seconds: Math.round(limitMs / 1000), detail: lag.detail };
+      progress.caveats.push(message(lag.isProven ? 'catch-up-without-writes' : 'catch-up-unproven', waited));
+      return undefined;
+    }
     watch.isWatching = true;
     watch.repeated = repeated;
     if ((yield* progress.awaitService(roster.nodes, pacesPerWrite * paceMs)) !== undefined) writes++;

@@ -3,12 +3,18 @@ import type { NodeId } from '../../base/ids.ts';
 import { message } from '../../contract/messages/index.ts';
 import type { ClusterWatch } from './clusterWatch.ts';
 import type { Gauge } from './lag.ts';
+import type { ProgressCheck } from './progressCheck.ts';
 
 /** Each node has to reach the highest commit index of now. Undefined unless the followers' states follow it. */
-export function commitGauge(watch: ClusterWatch, nodes: readonly NodeId[]): Gauge | undefined {
+export function commitGauge(
+  { watch, caveats }: Pick<ProgressCheck, 'watch' | 'caveats'>,
+  nodes: readonly NodeId[],
+): Gauge | undefined {
   const commitOf = (node: NodeId): number | undefined => watch.views.get(node)?.commit;
   const shown = nodes.filter((node) => commitOf(node) !== undefined);
   if (!watch.showsFollowersCommit || shown.length < 2) return undefined;
+  const unseen = nodes.find((node) => !shown.includes(node));
+  if (unseen !== undefined) caveats.push(message('catch-up-no-commit', { node: unseen }));
   const target = Math.max(...shown.map((node) => commitOf(node)!));
   const otherNode = shown.find((node) => commitOf(node) === target)!;
   let behind = shown;

@@ -7,7 +7,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Json } from '../../base/json.ts';
 import { attemptOutcome } from '../../client/outcome.ts';
 import { toWire } from '../../client/profile.ts';
-import { listOf, message } from '../../contract/messages/index.ts';
+import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
 import type { WireOutcome } from '../../contract/runtime.ts';
 import { describeValue, nameOfValue } from '../../specs/describe.ts';
 import { casRegister } from '../../specs/register.ts';
@@ -24,11 +24,11 @@ const keysMax = 100;
 /** A follower may have to wait for its leader's next message. */
 const pacesPerRead = 4;
 
-/**
- * Undefined if it does not apply. A check of convergence has compared the replicas already. `onBlind` is called if copies cannot be
- * compared at all.
- */
-export function copyGauge(run: FinishedRun, onBlind: () => void): Gauge | undefined {
+/** Called if copies cannot be compared. `why` is absent if they never could. */
+export type OnBlind = (why?: Phrase) => void;
+
+/** Undefined if it does not apply. A check of convergence has compared the replicas already. */
+export function copyGauge(run: FinishedRun, onBlind: OnBlind): Gauge | undefined {
   const { history, workload, roster, levels } = run;
   if (levels.includes('convergence')) return undefined;
   if (workload.spec !== casRegister.name || roster.isProxied) {
@@ -38,15 +38,16 @@ export function copyGauge(run: FinishedRun, onBlind: () => void): Gauge | undefi
   return gaugeOf(run, overwrittenValues(history), onBlind);
 }
 
-/** Finds a node that lacks the only write of a key. */
+/** Finds a node that lacks the only write of a key, once other copies have been compared. */
 export function newKeyGauge(run: FinishedRun, key: string): Gauge {
-  return gaugeOf(run, new Map([[key, new Set([nameOfValue(null)])]]));
+  const onBlind = (): void => void run.progress.caveats.push(readsFailed(run, key));
+  return gaugeOf(run, new Map([[key, new Set([nameOfValue(null)])]]), onBlind);
 }
 
 function gaugeOf(
   run: FinishedRun,
   overwrittenByKey: ReadonlyMap<string, ReadonlySet<string>>,
-  onBlind?: () => void,
+  onBlind: OnBlind,
 ): Gauge {
   const { history, roster, progress } = run;
   const unchecked = [...overwrittenByKey].slice(-keysMax);
@@ -60,12 +61,15 @@ function gaugeOf(
       const [key, overwritten] = unchecked.at(-1)!;
       const copies = yield* copiesOf(run, nodes, key);
       if (copies.size < 2) {
-        if (!hasCompared) onBlind?.();
+        onBlind(hasCompared ? readsFailed(run, key) : undefined);
         return undefined;
       }
       hasCompared = true;
-      // A node that has never served a read need not.
-      nodes = nodes.filter((node) => copies.has(node) || readers.includes(node));
+      // A node that has never served a read need not. A fixed leader has nobody to catch up with.
+      const unread = nodes.filter((node) => !copies.has(node) && !readers.includes(node));
+      nodes = nodes.filter((node) => !unread.includes(node));
+      for (const node of unread)
+        if (node !== run.fixedLeader) progress.caveats.push(message('catch-up-no-reads', { node }));
       const finding = staleCopy(key, copies, overwritten) ?? missingCopy(key, copies, nodes);
       // Reads may go through the log too.
       if (finding !== undefined) return { ...finding, entries: successes.length, isProven: true };
@@ -74,11 +78,19 @@ function gaugeOf(
   };
 }
 
+function readTimeoutMs({ timings, progress }: FinishedRun): number {
+  return Math.max(timings.attemptTimeoutMs, pacesPerRead * progress.paceMs);
+}
+
+function readsFailed(run: FinishedRun, key: string): Phrase {
+  return message('catch-up-reads-failed', { key, seconds: Math.ceil(readTimeoutMs(run) / 1000) });
+}
+
 function* copiesOf(run: FinishedRun, nodes: readonly NodeId[], key: string): Waits<Copies> {
-  const { profile, requests, port, progress, timings } = run;
+  const { profile, requests, port, progress } = run;
   const action = { kind: 'read', key } as const;
   const request = { ...toWire(profile, action), isOfOwnCopy: true } as const;
-  const timeoutMs = Math.max(timings.attemptTimeoutMs, pacesPerRead * progress.paceMs);
+  const timeoutMs = readTimeoutMs(run);
   const outcomes = new Map<NodeId, WireOutcome>();
   for (const node of nodes) {
     const onOutcome = (outcome: WireOutcome): void => void outcomes.set(node, outcome);

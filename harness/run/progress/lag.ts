@@ -15,5 +15,5 @@ export interface Lag {
   readonly detail: Phrase;
 }
 
-/** Waits for at most the pause, and then looks. Undefined if no node is behind, or if that cannot be told. */
+/** Waits for at most the pause, and then looks. Undefined if no node is behind, or if that cannot be told, which a caveat says. */
 export type Gauge = (pauseMs: number) => Waits<Lag | undefined>;

@@ -3,6 +3,7 @@
  * those that faults kept from a follower. So a leader that never sends a write again would be found only by luck.
  */
 import type { NodeId } from '../../base/ids.ts';
+import { message } from '../../contract/messages/index.ts';
 import { openLink, type ClusterAction, type LinkRule } from '../../contract/runtime.ts';
 import type { FinishedRun } from '../followUp.ts';
 import type { RunnerOptions } from '../runnerOptions.ts';
@@ -48,5 +49,8 @@ export function* writeWithout(run: FinishedRun, absent: NodeId): Waits<boolean> 
   yield* watch.until(() => probes.servedBy !== undefined || probes.errors.size === others.length, timeoutMs);
   yield* watch.until(() => false, pacesPerPause * paceMs);
   port.perform(linksWith(openLink));
-  return probes.servedBy !== undefined;
+  if (probes.servedBy !== undefined) return true;
+  const seconds = Math.ceil(timeoutMs / 1000);
+  progress.caveats.push(message('catch-up-no-missed-write', { node: absent, seconds }));
+  return false;
 }

@@ -64,6 +64,8 @@ export class ProgressCheck {
   paceMs: number;
   /** Once it is set, the run is over. */
   stall: InternalFailure | undefined;
+  /** What the checks could not decide. These are warnings that a campaign's summary shows too, and are not part of the hash. */
+  readonly caveats: Phrase[] = [];
   private readonly options: ProgressCheckOptions;
   private readonly roster: Roster;
   private isPaceKnown: boolean;
@@ -119,6 +121,11 @@ export class ProgressCheck {
 
   isDemandedOf(group: readonly NodeId[]): boolean {
     return this.canProbe && this.hasServed && whyNoProgress(this.options, group) === undefined;
+  }
+
+  /** Whether progress would be demanded of the whole cluster, had it accepted a probe. */
+  get lacksOnlyProbe(): boolean {
+    return this.canProbe && !this.hasServed && whyNoProgress(this.options) === undefined;
   }
 
   /** Learns from the time that a group took to serve. */

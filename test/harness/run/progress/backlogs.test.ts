@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Message } from '../../../../harness/contract/messages/index.ts';
 import type { NodeView } from '../../../../harness/contract/watcher.ts';
 import { Backlogs } from '../../../../harness/run/progress/backlogs.ts';
 import type { ProgressCheck } from '../../../../harness/run/progress/progressCheck.ts';
@@ -8,10 +9,15 @@ interface Leader {
   readonly interval?: number;
   /** It accepts no write beyond this index. */
   readonly lastIndex?: number;
+  /** Receives what the backlogs gave up on. */
+  readonly caveats?: Message[];
 }
 
 /** The lengths of successive backlogs, each of which would be `count` if the state did not tell. */
-function backlogsOf({ interval, lastIndex = Infinity }: Leader, ...counts: number[]): readonly number[] {
+function backlogsOf(
+  { interval, lastIndex = Infinity, caveats = [] }: Leader,
+  ...counts: number[]
+): readonly number[] {
   const views = new Map<string, NodeView>();
   let commit = 0;
   const write = () => {
@@ -23,7 +29,7 @@ function backlogsOf({ interval, lastIndex = Infinity }: Leader, ...counts: numbe
     return { isAnswered: true, servedBy: 'n1' };
   };
   const flood = (_: string, length: number) => Array.from({ length }, write);
-  const progress = { paceMs: 1000, watch: { views, until: () => [] }, flood };
+  const progress = { paceMs: 1000, watch: { views, until: () => [] }, flood, caveats };
   const backlogs = new Backlogs(progress as unknown as ProgressCheck);
   write();
   return counts.map((count) => {
@@ -42,8 +48,13 @@ describe('a backlog', () => {
     assert.deepEqual(backlogsOf({ interval: 200 }, 16, 0), [200, 0]);
   });
 
-  it('waits only once for a snapshot that does not come', () => {
-    assert.deepEqual(backlogsOf({ interval: 8192 }, 16, 16), [256, 16]);
+  it('waits only once for a snapshot that does not come, and says so', () => {
+    const caveats: Message[] = [];
+    assert.deepEqual(backlogsOf({ interval: 8192, caveats }, 16, 16), [256, 16]);
+    assert.deepEqual(
+      caveats.map(({ code, args }) => [code, args]),
+      [['backlog-without-snapshot', { writes: 256 }]],
+    );
   });
 
   it('ends when the leader accepts no more', () => {

@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { summaryOf } from '../../../../harness/campaign/result.ts';
 import { referenceSubject, shrinkSeed } from '../../../../harness/campaign/serve.ts';
 import { planScenario } from '../../../../harness/campaign/trials/scenario.ts';
 import { simulatePlan, trialOf } from '../../../../harness/campaign/trials/trial.ts';
 import { planTrial, type TrialPlan } from '../../../../harness/campaign/trials/trialPlan.ts';
+import type { RunConfig } from '../../../../harness/contract/config.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
+import { localized } from '../../../../harness/contract/messages/index.ts';
 import type { WireOutcome } from '../../../../harness/contract/runtime.ts';
+import { missedKey } from '../../../../harness/run/progress/missedWrite.ts';
 import { overwrittenValues } from '../../../../harness/run/progress/overwrittenValues.ts';
 import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
 import { nameOfValue } from '../../../../harness/specs/describe.ts';
@@ -13,14 +17,14 @@ import { modelNamed } from '../../../../nodes/index.ts';
 import type { NodeModel } from '../../../../nodes/kernel/model.ts';
 import { register } from '../../../../workloads/register.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
-import { alteredRun, type AlteredRun, type Exchange } from '../alteredRun.ts';
+import { alteredRun, type Alter, type AlteredRun, type Exchange } from '../alteredRun.ts';
 
 describe('a node whose commit index is behind', () => {
   const options = { model: 'leader-follower', set: [], nodes: 3, timeLimit: 1, faults: 'none', rate: 20 };
   const nothing = { journal: [], sends: [], replies: [], timers: [], probes: [] };
 
-  /** Its third node hears nothing from half a second after its start. */
-  function deafUntil(plan: TrialPlan<NodeModel>, untilMs: number): TrialPlan<NodeModel> {
+  /** These nodes hear nothing from half a second after their start. */
+  function deafUntil(plan: TrialPlan<NodeModel>, untilMs: number, deaf = [nodeId(3)]): TrialPlan<NodeModel> {
     const create: NodeModel['create'] = (init) => {
       const core = plan.model.create(init);
       let startMs: number | undefined;
@@ -29,7 +33,7 @@ describe('a node whose commit index is behind', () => {
         step(event, now) {
           const ageMs = now.monotonicMs - (startMs ??= now.monotonicMs);
           const isDeaf =
-            init.self === nodeId(3) && event.kind === 'message' && ageMs > 500 && ageMs < untilMs;
+            deaf.includes(init.self) && event.kind === 'message' && ageMs > 500 && ageMs < untilMs;
           return isDeaf ? nothing : core.step(event, now);
         },
       };
@@ -54,6 +58,35 @@ describe('a node whose commit index is behind', () => {
   it('leaves the run as it was if it catches up late', () => {
     const plan = planOf(15_000);
     assert.deepEqual(simulatePlan(plan), simulatePlan({ ...plan, awaitsCatchUp: false }));
+  });
+
+  /** The leader needs no acknowledgement, so it goes on serving. */
+  function majorityBehind(seed: number): TrialPlan<NodeModel> {
+    const plan = planTrial(timedCampaignOf({ ...options, set: ['ack=none'] }), seed);
+    return deafUntil(plan, Infinity, [nodeId(2), nodeId(3)]);
+  }
+
+  it('is no stall if a majority is behind, but the trial says that it gave up, and keeps its hash', () => {
+    const plan = majorityBehind(1);
+    const { kind, caveats = [], hash } = trialOf(plan, simulatePlan(plan));
+    assert.equal(kind, null);
+    assert.match(
+      caveats.join('\n'),
+      /^gave up waiting for n2 to catch up after \d+ s: its commit index stayed at \d+, .* At least half of the nodes/m,
+    );
+    assert.equal(hash, simulatePlan({ ...plan, awaitsCatchUp: false }).hash);
+  });
+
+  it('gets one line in a campaign, however many seeds gave up and in whichever order', () => {
+    const trials = [3, 1, 2].map(majorityBehind).map((plan) => trialOf(plan, simulatePlan(plan)));
+    const gaveUp = (caveats: readonly string[]): string[] => caveats.filter((one) => one.includes('n2'));
+    const summary = summaryOf(trials);
+    assert.deepEqual(gaveUp(summary.caveats), [`3 seeds, first seed 1: ${gaveUp(trials[1]!.caveats!)[0]}`]);
+    assert.deepEqual(summaryOf(trials.toReversed()).caveats, summary.caveats);
+    assert.match(
+      gaveUp(localized(summary, 'es').caveats).join(),
+      /^3 semillas, la primera 1: se dejó de esperar a que n2/,
+    );
   });
 
   it('is no stall if the claim does not promise that it catches up', () => {
@@ -123,7 +156,6 @@ describe('a node whose copy is behind', () => {
   const correct: Record<string, Parameters<typeof runWith>[0]> = {
     'catches up after a long back-off': ({ nowMs }) => (nowMs < 20_000 ? missing : current),
     'gets one entry with each write': (_, probes) => (probes < 12 ? missing : current),
-    'has never served a read': () => undefined,
   };
   for (const [name, third] of Object.entries(correct))
     it(`is not accused if it ${name}`, () => {
@@ -131,6 +163,82 @@ describe('a node whose copy is behind', () => {
       assert.ok(commands.some((one) => one.kind === 'send' && one.request.isOfOwnCopy === true));
       assert.deepEqual([runner.stall, runner.view(0).warnings], [undefined, []]);
     });
+
+  /** The warnings of a run that accuses no node. */
+  function warningsOf({ runner }: AlteredRun): string {
+    assert.equal(runner.stall, undefined);
+    return runner.view(0).warnings.join('\n');
+  }
+
+  it('is not accused if it has never served a read, which a warning says', () => {
+    assert.match(
+      warningsOf(runWith(() => undefined)),
+      /^could not check that n3 catches up: .*never served a read[^\n]*$/,
+    );
+  });
+
+  const timeout: WireOutcome = { kind: 'timeout' };
+  const isProbe = ({ request }: Exchange, key: string): boolean => JSON.stringify(request).includes(key);
+  const runAltered = (
+    alter: Alter,
+    changes: Partial<RunConfig> = {},
+    more: Partial<RunnerOptions> = inVirtualTime,
+  ): AlteredRun =>
+    alteredRun(model, register, { timeLimitSeconds: 1, rate: 20, ...changes }, alter, {
+      ...more,
+      awaitsCatchUp: true,
+    });
+
+  it('is not accused if no write succeeds meanwhile, which a warning says', () => {
+    const run = runAltered((exchange) => {
+      if (isProbe(exchange, 'probe999999')) return timeout;
+      if (exchange.request.isOfOwnCopy !== true) return undefined;
+      return exchange.node === nodeId(3) ? missing : current;
+    });
+    assert.match(
+      warningsOf(run),
+      /^gave up waiting for n3 to catch up after \d+ s: it still has .* too few succeeded/,
+    );
+  });
+
+  it('is not accused if it is still getting further when the time is up, which a warning says', () => {
+    const firstAskedMs = new Map<string, number>();
+    const run = runAltered(
+      ({ node, request, nowMs }) => {
+        if (request.isOfOwnCopy !== true) return undefined;
+        const key = JSON.stringify(request);
+        firstAskedMs.set(key, firstAskedMs.get(key) ?? nowMs);
+        return node === nodeId(3) && nowMs < firstAskedMs.get(key)! + 8000 ? missing : current;
+      },
+      { rate: 200, timeLimitSeconds: 3 },
+      {},
+    );
+    assert.match(
+      warningsOf(run),
+      /^gave up waiting for n3 to catch up after 20 s. It was behind, but not stuck/,
+    );
+  });
+
+  it('cannot be found, as a warning says, if the nodes stop serving their copies', () => {
+    let reads = 0;
+    const run = runAltered(({ request }) => {
+      if (request.isOfOwnCopy !== true) return undefined;
+      return ++reads <= 3 ? current : timeout;
+    });
+    assert.match(warningsOf(run), /^could not check .*: fewer than two served a read of k\d+ within \d+ s/);
+  });
+
+  it('cannot be made to miss a write, as a warning says, if none is acknowledged without it', () => {
+    const run = runAltered(
+      (exchange) => {
+        if (isProbe(exchange, missedKey)) return timeout;
+        return exchange.request.isOfOwnCopy === true ? current : undefined;
+      },
+      { faults: ['partition'], failover: 'fixed-leader' },
+      {},
+    );
+    assert.match(warningsOf(run), /^could not check that n3 gets a write that it missed/);
+  });
 
   it('cannot be found, as a warning says, if only the leader serves reads', () => {
     const { runner } = alteredRun(model, register, { timeLimitSeconds: 1, rate: 20 }, undefined, {

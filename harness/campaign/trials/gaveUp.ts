@@ -1,0 +1,41 @@
+/** Sums up the checks that gave up in a campaign. Their sentences name nodes and times, so they differ from seed to seed. */
+import { gaveUpMessages } from '../../contract/messages/areas/progress.ts';
+import { message, phrasesOf, type Message, type Phrase } from '../../contract/messages/index.ts';
+import type { Trial } from './trial.ts';
+
+interface Group {
+  readonly seeds: Set<number>;
+  first: { readonly seed: number; readonly what: Message };
+}
+
+export function isGaveUp(caveat: Phrase): caveat is Message {
+  return typeof caveat !== 'string' && Object.hasOwn(gaveUpMessages, caveat.code);
+}
+
+/** Takes seeds in any order. */
+export class GaveUpTally {
+  private readonly byCode = new Map<string, Group>();
+
+  add(seed: number, what: Message): void {
+    const group = this.byCode.get(what.code) ?? { seeds: new Set<number>(), first: { seed, what } };
+    group.seeds.add(seed);
+    if (seed < group.first.seed) group.first = { seed, what };
+    this.byCode.set(what.code, group);
+  }
+
+  /** One for each way of giving up. */
+  get caveats(): readonly Phrase[] {
+    return [...this.byCode.keys()].sort().map((code) => {
+      const { seeds, first } = this.byCode.get(code)!;
+      if (seeds.size === 1) return message('gave-up-in-seed', first);
+      return message('gave-up-in-seeds', { ...first, count: seeds.size });
+    });
+  }
+}
+
+export function gaveUpIn(trials: readonly Trial[]): readonly Phrase[] {
+  const tally = new GaveUpTally();
+  for (const trial of trials)
+    for (const caveat of phrasesOf(trial, trial.caveats).filter(isGaveUp)) tally.add(trial.seed, caveat);
+  return tally.caveats;
+}
