@@ -3,7 +3,6 @@
  * it runs, such as an unusual system call, can still be refused later.
  */
 import { realpathSync } from 'node:fs';
-import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { SimFlags } from '../contract/simulation.ts';
@@ -15,7 +14,6 @@ import { isSharedFolder } from '../guests/nodeFiles.ts';
 import { nodeLaunchOf } from '../guests/nodeLaunch.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import type { Plan } from '../engine/plan.ts';
-import { whyNoOfflineSandbox } from '../runtime/netns/machine.ts';
 import { withFallback } from './fallback.ts';
 import { rethrowUnsupported } from './programCampaign.ts';
 import { validate, type SimOptions } from './simulate.ts';
@@ -27,8 +25,6 @@ import { openCampaign } from './workers.ts';
 export async function requireAccepted(flags: SimFlags): Promise<void> {
   const options = effectiveOptions(flags);
   validate(options);
-  const why = flags.isolation === 'sandbox' ? whyNoOfflineSandbox() : null;
-  if (why !== null) throw new UsageError(message('cli.no-sandbox', { why }));
   await withFallback(
     () => requireOpened(options),
     () => requireOpened({ ...options, native: true }),

@@ -63,8 +63,8 @@ export class EarlyEnd {
  * The final reads are the point of a directed test, of a claim to converge, and of two guarantees. A user's own checker may
  * rely on them, and take their absence for a violation.
  */
-function mayEndEarly({ model, config }: Plan): boolean {
+function mayEndEarly({ model, workload, config }: Plan): boolean {
   if (config.guarantee === 'no-lost-writes' || config.guarantee === 'convergence') return false;
   const { converges } = model.claim(config.options);
-  return config.test === undefined && converges === undefined && config.system?.hasOwnChecks !== true;
+  return config.test === undefined && converges === undefined && workload.hasUserCheckers !== true;
 }

@@ -4,6 +4,7 @@ import type { Results } from '../contract/results.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import type { SimFlags } from '../contract/simulation.ts';
 import { changedOptions, type ModelDefaults } from '../results/repro.ts';
+import { whyNoOfflineSandbox } from '../runtime/netns/machine.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellCommand } from '../text/shellQuote.ts';
@@ -23,6 +24,7 @@ export interface FinishedRun {
 export async function simCommandAfter(run: FinishedRun, options: WorkerOptions): Promise<string | undefined> {
   const flags = simFlagsAfter(run);
   if (flags === undefined) return undefined;
+  if (flags.isolation === 'sandbox' && whyNoOfflineSandbox() !== null) return undefined;
   // Only a fresh process loads a user's file as `sim` does. Nothing that goes wrong there may cost the run its verdict.
   const isAccepted = await askWorker({}, options, { accepts: flags }).then(
     () => true,

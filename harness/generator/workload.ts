@@ -106,6 +106,8 @@ export interface Workload {
   readonly entails?: Readonly<Partial<Record<Guarantee | 'own' | 'siblings', readonly Checker[]>>>;
   /** The name of the sequential spec for its operations. */
   readonly spec: string;
+  /** Set if `always` has checkers from a user's test. */
+  readonly hasUserCheckers?: true;
   /** Set for the workload of a user's test, whose spec, if any, is not in the registry. */
   readonly custom?: {
     readonly spec: SequentialSpec | undefined;

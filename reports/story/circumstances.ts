@@ -23,7 +23,7 @@ const english = {
   seen: (time: string, when: string): string => `seen at ${time}, ${when}`,
   earlier: (when: string): string => `the earlier operation ended ${when}`,
   brokeBefore: (time: string, kind: string): string =>
-    `Before that, at ${time}, the nodes' state violated ${kind}`,
+    `Before clients saw this, at ${time}, the nodes' state violated ${kind}`,
   brokeToo: (time: string, kind: string): string => `At ${time}, the nodes' state also violated ${kind}`,
 };
 
@@ -38,7 +38,8 @@ const texts: ByLanguage<typeof english> = {
     beforeAll: 'antes de la primera situación',
     seen: (time, when) => `se observó a los ${time}, ${when}`,
     earlier: (when) => `la operación anterior terminó ${when}`,
-    brokeBefore: (time, kind) => `Antes, a los ${time}, el estado de los nodos incumplió ${kind}`,
+    brokeBefore: (time, kind) =>
+      `Antes de que los clientes lo vieran, a los ${time}, el estado de los nodos incumplió ${kind}`,
     brokeToo: (time, kind) => `A los ${time}, el estado de los nodos también incumplió ${kind}`,
   },
 };

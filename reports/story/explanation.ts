@@ -131,12 +131,14 @@ function circumstancesOf(
 
 const faultsShownMax = 4;
 
-/** The faults that the description of a violation names, the relevant one first. */
+/** The faults that the description of a violation names, the relevant one first and then in order of time. */
 export function mentionedFaults(diagnosis: Diagnosis): readonly Band[] {
   const { fault, overlapping = [] } = diagnosis;
   const relevant = fault === undefined ? [] : [fault.band];
   const crashes = crashesOnJourney(diagnosis).map(({ band }) => band);
-  return [...new Set([...relevant, ...crashes, ...overlapping.slice(0, faultsShownMax)])];
+  const others = [...crashes, ...overlapping.slice(0, faultsShownMax)];
+  others.sort((one, other) => one.fromNs - other.fromNs);
+  return [...new Set([...relevant, ...others])];
 }
 
 /** Undefined if no fault overlapped the witness. */

@@ -24,6 +24,7 @@ describe('jepsen, end to end', () => {
     const { code, results } = await jepsen('--time-limit', '6', '--seed', '7');
     assert.equal(code, 0, JSON.stringify(results.reasons));
     assert.equal(results.valid, true);
+    assert.equal(results.simCommand, 'npm run sim -- --model raft');
     assert.ok(results.operations.ok > 50, `only ${results.operations.ok} acknowledged operations`);
     assert.ok((results.probes['leader-changes'] ?? 0) >= 1, 'no change of leader');
     for (const file of [
@@ -78,7 +79,7 @@ describe('jepsen, end to end', () => {
       assert.ok((results.faults[fault]?.injected ?? 0) > 0, fault);
   });
 
-  it('a planted bug ends in exit 1, naming the operations', async () => {
+  it('a planted bug ends in exit 1, naming the operations and a search that finds it', async () => {
     const often = ['--faults', 'partition', '--fault-interval', '2', '--time-limit', '4'];
     const args = ['--bug', 'ack-before-commit', '--nodes', '3', ...often];
     const misses: unknown[] = [];
@@ -91,6 +92,20 @@ describe('jepsen, end to end', () => {
         anomaly && anomaly.ops.length > 0 && /process \d+/.test(anomaly.explanation),
         JSON.stringify(anomaly),
       );
+      const search = results.simCommand!.split(' ').slice('npm run sim --'.split(' ').length);
+      assert.deepEqual(search.slice(-2), ['--schedule', join(results.folder, 'config.json')]);
+      const found = await runCommand([
+        'sim',
+        ...search,
+        '--seed',
+        '1',
+        '--seeds',
+        '16',
+        '--jobs',
+        '1',
+        '--no-store',
+      ]);
+      assert.equal(found.code, 1, found.stdout + found.stderr);
       return;
     }
     assert.fail(`not found in four seeds: ${JSON.stringify(misses)}`);

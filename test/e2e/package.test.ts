@@ -62,10 +62,11 @@ describe('the installed package', () => {
   it('runs a cluster, stores the run in the working directory, and prints an npx repro command', () => {
     const { code, stdout, stderr } = ordeal('jepsen', '--model', 'raft', ...noFaults, '--json');
     assert.equal(code, 0, stdout + stderr);
-    const { valid, repro, folder } = JSON.parse(stdout) as Results;
+    const { valid, repro, simCommand, folder } = JSON.parse(stdout) as Results;
     assert.equal(valid, true);
     assert.ok(folder.startsWith(resolve(project, 'runs')), folder);
     assert.match(repro, /^npx ordeal jepsen --model raft --time-limit 2 --faults none --seed 1$/);
+    assert.equal(simCommand, 'npx ordeal sim --model raft --faults none');
     assert.equal(ordeal('check', 'runs/latest').code, 0);
   });
 

@@ -31,7 +31,8 @@ export function withCheckers(workload: Workload, checkers: readonly Checker[]): 
   const builtIn = [...workload.always, ...Object.values(workload.entails ?? {}).flat()];
   const duplicate = checkers.find(({ name }) => builtIn.some((other) => other.name === name));
   if (duplicate !== undefined) throw new UsageError(`the checker name '${duplicate.name}' is already in use`);
-  return { ...workload, always: [...workload.always, ...checkers] };
+  if (checkers.length === 0) return workload;
+  return { ...workload, always: [...workload.always, ...checkers], hasUserCheckers: true };
 }
 
 /** A test that has only a spec needs a checker to report an unfinished drain. */

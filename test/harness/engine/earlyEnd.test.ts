@@ -4,6 +4,7 @@ import type { RunSettings } from '../../../harness/contract/runOptions.ts';
 import type { Phase } from '../../../harness/contract/runView.ts';
 import { EarlyEnd } from '../../../harness/engine/earlyEnd.ts';
 import { planTest } from '../../../harness/engine/planTest.ts';
+import { withCheckers } from '../../../harness/targets/custom/checkers.ts';
 
 /** A write of 1, and then a read that returns `value`. */
 function historyReading(value: number | null): Op[] {
@@ -34,7 +35,9 @@ async function endOf(
   const end = new EarlyEnd(plan, () => ({ history: historyReading(read), failure: null }), {
     advance: () => breaksInvariant,
   });
-  return [0, 1, 2, 4, 8].find((seconds) => end.reasonAt({ phase, elapsedMs: 30_000 + 1000 * seconds }));
+  return [0, 1, 2, 4, 8, 12, 24, 48].find((seconds) =>
+    end.reasonAt({ phase, elapsedMs: 30_000 + 1000 * seconds }),
+  );
 }
 
 describe('the wait for a healed cluster', () => {
@@ -65,8 +68,25 @@ describe('the wait for a healed cluster', () => {
     assert.equal(await endOf({ ...raft, guarantee: 'no-lost-writes' }, 'final-reads', null), undefined);
   });
 
-  it("goes on for a user's program", async () => {
-    const program = { submission: 'test/submissions/quorum-python' };
-    assert.equal(await endOf(program, 'final-reads', null), undefined);
+  const program = { submission: 'test/submissions/quorum-python' };
+
+  it("leaves a user's program with a violation only the time to show a late write", async () => {
+    assert.equal(await endOf(program, 'recovery', null), undefined);
+    assert.equal(await endOf(program, 'final-reads', null), 12);
+  });
+
+  it("goes on for a user's program without a violation", async () => {
+    assert.equal(await endOf(program, 'final-reads', 1), undefined);
+  });
+
+  it("goes on if a user's checker may need the final reads", async () => {
+    const plan = await planTest({ ...program, seed: 1 });
+    const own = { ...plan.workload.always[0]!, name: 'own' };
+    const end = new EarlyEnd({ ...plan, workload: withCheckers(plan.workload, [own]) }, () => ({
+      history: historyReading(null),
+      failure: null,
+    }));
+    for (const elapsedMs of [0, 60_000])
+      assert.equal(end.reasonAt({ phase: 'final-reads', elapsedMs }), undefined);
   });
 });

@@ -82,6 +82,14 @@ describe('the samples of a declared route', () => {
     assert.match(given.join(), /^a commit index from GET \/state decreased/);
   });
 
+  it('name lost entries before a snapshot as the reason for a short log', () => {
+    const { warnings: given } = after(led(8, [1]), led(9, [1]));
+    assert.match(
+      given.join(),
+      /has lost committed entries, which is a bug, or it has taken a snapshot .*"logFrom"/,
+    );
+  });
+
   it('say how entries were renumbered in an explanation', () => {
     const { failure, warnings: given } = after(led(-1, []), led(0, [1, 1]), led(0, [1]));
     assert.match(failure?.explanation ?? '', /at index 2$/);
