@@ -103,6 +103,8 @@ export interface Machine extends Launch {
   readonly tracesLines: boolean;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
+  /** As in `Personality`. */
+  readonly syncsDirectWrites?: boolean | undefined;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */
   readonly sharedFolder?: object | undefined;
   /** 1 for the node's first start in this run. */

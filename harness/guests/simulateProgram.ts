@@ -4,6 +4,7 @@ import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
+import type { Personality } from '../simulator/personality.ts';
 import { Simulation, type RunSetup, type Simulated } from '../simulator/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
 import { firstDataOf } from './firstData.ts';
@@ -98,9 +99,8 @@ export class ProgramSimulator {
     const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
-      const { preempts = false, revertsFiles } = personality;
       const onSync = (node: NodeId): void => sampler?.soon(node);
-      const world = { preempts, revertsFiles, losesPower, sharedFolder, executed, excusesExit, onSync };
+      const world = { ...rulesOf(personality), losesPower, sharedFolder, executed, excusesExit, onSync };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, ...chanceAt(one.node, sim, setup) }),
       );
@@ -349,4 +349,12 @@ function clusterOf(
       startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready)));
     },
   };
+}
+
+/** The parts of a personality that act inside a process. */
+function rulesOf(
+  personality: Personality,
+): Pick<ProcessSetup, 'preempts' | 'revertsFiles' | 'syncsDirectWrites'> {
+  const { preempts = false, revertsFiles, syncsDirectWrites } = personality;
+  return { preempts, revertsFiles, syncsDirectWrites };
 }

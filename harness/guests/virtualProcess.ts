@@ -18,7 +18,12 @@ import type { Executed } from './source/executed.ts';
 import type { PowerCut } from './powerCut.ts';
 
 export interface ProcessSetup
-  extends Launch, Pick<Machine, 'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'sharedFolder'> {
+  extends
+    Launch,
+    Pick<
+      Machine,
+      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'syncsDirectWrites' | 'sharedFolder'
+    > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
   /** Whether the native guest could take over if its own refuses it. */
@@ -279,6 +284,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       preempts: this.setup.preempts,
       tracesLines: trace !== undefined,
       losesPower: this.setup.losesPower,
+      syncsDirectWrites: this.setup.syncsDirectWrites,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),

@@ -40,6 +40,8 @@ export interface Personality {
   readonly hasVolatileSetup?: boolean;
   /** For scenarios that were stored when a power loss struck on time, and returned each file to its last synced content. */
   readonly revertsFiles?: boolean;
+  /** For scenarios that were stored when a write with O_DIRECT counted as a sync. */
+  readonly syncsDirectWrites?: boolean;
 }
 
 /** The one-way latency between a client and a node. */

@@ -60,6 +60,8 @@ export interface Scenario {
   readonly breaksFiles?: boolean;
   /** Whether the `protocol` of a `--system` decides its waits and checks. Absent in scenarios from before it did. */
   readonly followsProtocol?: boolean;
+  /** Whether a power loss can undo a write with O_DIRECT that was not synced. Absent in scenarios from before it could. */
+  readonly losesDirectWrites?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
   readonly slowSyncs?: SlowSyncs;
   /** They replace the schedule and the operations. */
@@ -123,7 +125,7 @@ export function recordSeed<Model extends System>(
       hasStrictSockets: true,
       ...(config.system !== undefined && { hasDurableSetup: true }),
       ...(plan.model.protocol !== undefined && { followsProtocol: true }),
-      ...(losesPower(config.faults) && { breaksFiles: true }),
+      ...(losesPower(config.faults) && { breaksFiles: true, losesDirectWrites: true }),
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
       ...(plan.script && { rounds: plan.script.rounds }),
@@ -146,6 +148,7 @@ export function planScenario<Model extends System>(
     hasLenientSockets: scenario.hasStrictSockets !== true,
     hasVolatileSetup: scenario.hasDurableSetup !== true,
     revertsFiles: scenario.breaksFiles !== true,
+    syncsDirectWrites: scenario.losesDirectWrites !== true,
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
   };
   return { ...plan, personality };

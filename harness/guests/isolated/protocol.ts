@@ -28,7 +28,7 @@ type Constant =
 /** The parts of a `Machine` that never change. */
 export interface MachineFacts extends Pick<
   Machine,
-  Constant | 'preempts' | 'losesPower' | 'tracesLines' | 'hasEndlessInput'
+  Constant | 'preempts' | 'losesPower' | 'syncsDirectWrites' | 'tracesLines' | 'hasEndlessInput'
 > {
   readonly seed: string;
   readonly hasSlowSyncs: boolean;

@@ -129,14 +129,14 @@ export class RemoteGuest implements Guest {
 
 function factsOf(machine: Machine): MachineFacts {
   const { script, args, env, hostname, pid, incarnation, workingDirectory, sharedFolder } = machine;
-  const { preempts, losesPower, tracesLines, hasEndlessInput } = machine;
+  const { preempts, losesPower, syncsDirectWrites, tracesLines, hasEndlessInput } = machine;
   if (sharedFolder !== undefined && !sharedFolders.has(sharedFolder))
     sharedFolders.set(sharedFolder, ++lastSharedFolder);
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     subfolder: machine.subfolder,
     hasNewDisk: machine.hasNewDisk,
-    ...{ preempts, losesPower, tracesLines, hasEndlessInput },
+    ...{ preempts, losesPower, syncsDirectWrites, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },

@@ -19,7 +19,7 @@ import {
   type Calls,
   type Parameter,
 } from './call.ts';
-import { isSink, noteChange, RWF, startSync } from './files.ts';
+import { diskWorkOf, isSink, noteChange, RWF, startDiskWork, type DiskWork } from './files.ts';
 import { unlessFull } from './locations.ts';
 
 const IOCB_CMD = { PREAD: 0, PWRITE: 1, FSYNC: 2, FDSYNC: 3, POLL: 5, PREADV: 7, PWRITEV: 8 } as const;
@@ -73,20 +73,23 @@ function requestAt({ memory, process }: Caller, address: number): Request {
   };
 }
 
-/** Returns the request's result, and whether a sync has to follow. A malformed request fails the call instead. */
-function transfer(caller: Caller, { command, flags, file, args }: Request): [result: number, syncs: boolean] {
+/** Returns the request's result, and the disk's work that has to follow. A malformed request fails the call instead. */
+function transfer(
+  caller: Caller,
+  { command, flags, file, args }: Request,
+): [result: number, work?: DiskWork | undefined] {
   if (command === IOCB_CMD.FSYNC || command === IOCB_CMD.FDSYNC) {
     const isValid = flags === 0 && args.slice(1).every((value) => value === 0) && !isSink(file.location);
-    return isValid ? [0, true] : fail(errno.EINVAL);
+    return isValid ? [0, 'sync'] : fail(errno.EINVAL);
   }
   const isWrite = command in writes;
   const name = { ...reads, ...writes }[command] ?? fail(errno.EINVAL);
   if (args[3]! < 0) fail(errno.EINVAL);
-  if (isWrite && has(flags, RWF.NOWAIT) && !file.isDirect) return [-errno.EOPNOTSUPP, false];
+  if (isWrite && has(flags, RWF.NOWAIT) && !file.isDirect) return [-errno.EOPNOTSUPP];
   const result = unlessFull(caller, caller.tracee.perform(args, name));
   if (result === -errno.EBADF) fail(errno.EBADF);
   const isChanged = isWrite && noteChange(caller, file, result);
-  return [result, isChanged && (file.syncsWrites || has(flags, RWF.DSYNC | RWF.SYNC))];
+  return isChanged ? [result, diskWorkOf(caller.kernel, file, has(flags, RWF.DSYNC | RWF.SYNC))] : [result];
 }
 
 /** Returns the condition for which `io_submit` blocks, if it does. */
@@ -94,8 +97,8 @@ function start(caller: Caller, context: IoContext, request: Request): Wait['isRe
   const { kernel } = caller;
   const { tag, command, file, counter } = request;
   if (context.running + context.events.length >= context.capacity) fail(errno.EAGAIN);
-  const [result, syncs] = transfer(caller, request);
-  if (syncs && kernel.machine.losesPowerAtCall()) return () => false;
+  const [result, work] = transfer(caller, request);
+  if (work !== undefined && kernel.machine.losesPowerAtCall()) return () => false;
   let hasEnded = false;
   const end = (): void => {
     hasEnded = true;
@@ -104,10 +107,10 @@ function start(caller: Caller, context: IoContext, request: Request): Wait['isRe
     counter?.signal();
   };
   context.running++;
-  if (syncs) startSync(kernel, file, end);
-  else end();
+  if (work === undefined) end();
+  else startDiskWork(kernel, file, work, end);
   // A write through the page cache is not asynchronous at all.
-  return syncs && command in writes && !file.isDirect ? () => hasEnded : undefined;
+  return work === 'sync' && command in writes && !file.isDirect ? () => hasEnded : undefined;
 }
 
 function submit(caller: Caller, context: IoContext, count: number, list: number, started = 0): Outcome {

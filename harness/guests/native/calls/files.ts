@@ -47,6 +47,12 @@ const LOCK_NB = 4;
 const FALLOC_FL_KEEP_SIZE = 1;
 const changingFlags = O.WRONLY | O.RDWR | O.CREAT | O.TRUNC;
 
+/**
+ * What a call waits for at the disk. Both take the same time, but only a sync makes data durable. A transfer is a write with
+ * O_DIRECT alone: it bypasses the page cache, but flushes neither the file's size nor the disk's own cache (open(2)).
+ */
+export type DiskWork = 'sync' | 'transfer';
+
 const usualSyncNs = { shortest: 100_000, longest: 2_000_000 } as const;
 const lockRetryNs = 1_000_000;
 
@@ -123,19 +129,27 @@ function stallNs({ machine }: Kernel, isNew: boolean): number {
   return 1000 * (machine.syncDelayUs?.(isNew) ?? 0);
 }
 
-/** Null stands for all files. The entries of a folder are durable already. */
-function durableOf({ disk }: Kernel, file: DiskFile | null): DurableFiles | undefined {
-  return file?.listing === undefined ? disk.files.durable : undefined;
+/** What a write to this file waits for, if anything. `syncs` tells whether the call itself asks for a sync. */
+export function diskWorkOf({ machine }: Kernel, file: DiskFile, syncs: boolean): DiskWork | undefined {
+  if (syncs || file.isSynchronous) return 'sync';
+  if (!file.isDirect) return undefined;
+  return machine.syncsDirectWrites === true ? 'sync' : 'transfer';
 }
 
-/** A sync that goes on without its thread, and even if its process is killed. */
-export function startSync(
+/** Undefined if the work makes nothing durable. Null stands for all files. The entries of a folder are durable already. */
+function durableOf({ disk }: Kernel, file: DiskFile | null, work: DiskWork): DurableFiles | undefined {
+  return work === 'sync' && file?.listing === undefined ? disk.files.durable : undefined;
+}
+
+/** The work goes on without its thread, and even if its process is killed. */
+export function startDiskWork(
   kernel: Kernel,
   file: DiskFile | null,
+  work: DiskWork,
   done: () => void,
   firstNs = stallNs(kernel, true),
 ): void {
-  const end = durableOf(kernel, file)?.beginFsync(file && file.inode.realNumber);
+  const end = durableOf(kernel, file, work)?.beginFsync(file && file.inode.realNumber);
   const after = (ns: number, next: () => void): void =>
     new Timer(kernel.clock, next).set(kernel.clock.nowNs + ns);
   const wait = (ns: number): void => {
@@ -149,18 +163,22 @@ export function startSync(
 }
 
 /** Takes time, so that other threads run and the power can fail before it is done. */
-function sync({ kernel }: Caller, file: DiskFile | null, result = 0): Outcome {
+function awaitDisk({ kernel }: Caller, file: DiskFile | null, work: DiskWork, result: number): Outcome {
   if (file !== null && isSink(file.location)) return -errno.EINVAL;
   if (kernel.machine.losesPowerAtCall()) return untilPowerFails;
   const firstNs = stallNs(kernel, true);
   if (firstNs === 0)
     return kernel.after(syncNs(kernel), () => {
-      durableOf(kernel, file)?.fsync(file && file.inode.realNumber);
+      durableOf(kernel, file, work)?.fsync(file && file.inode.realNumber);
       return result;
     });
   let isDone = false;
-  startSync(kernel, file, () => (isDone = true), firstNs);
+  startDiskWork(kernel, file, work, () => (isDone = true), firstNs);
   return { untilNs: Infinity, isReady: () => isDone, finish: () => result };
+}
+
+function sync(caller: Caller, file: DiskFile | null): Outcome {
+  return awaitDisk(caller, file, 'sync', 0);
 }
 
 /** Follows a call that may have added this much to the node's files. */
@@ -176,9 +194,9 @@ function requireRoom({ kernel, process }: Caller, bytes: number): void {
 /** Has Linux perform the current call, which changes the file. */
 export function changeFile(caller: Caller, file: DiskFile, syncs = false, args: Arguments = []): Outcome {
   const result = unlessFull(caller, caller.tracee.perform(args));
-  return noteChange(caller, file, result) && (syncs || file.syncsWrites)
-    ? sync(caller, file, result)
-    : result;
+  if (!noteChange(caller, file, result)) return result;
+  const work = diskWorkOf(caller.kernel, file, syncs);
+  return work === undefined ? result : awaitDisk(caller, file, work, result);
 }
 
 /** Follows a call with this result. Returns whether it has changed one of the node's own files. */

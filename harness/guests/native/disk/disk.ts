@@ -124,11 +124,6 @@ export class DiskFile extends OpenFile {
     this.inode = inode;
   }
 
-  /** As in a real run, a direct write survives a power loss. */
-  get syncsWrites(): boolean {
-    return this.isSynchronous || this.isDirect;
-  }
-
   events(): number {
     return readable | writable;
   }

@@ -35,14 +35,14 @@ _PROCESSORS = {
         0xC000003E, 104, 144,
         dict(
             socket=41, fsync=74, fdatasync=75, sync=162, syncfs=306, msync=26, openat=257, pwritev2=328,
-            ftruncate=77,
+            ftruncate=77, io_submit=209, io_uring_setup=425,
         ),
     ),
     "aarch64": Processor(
         0xC00000B7, 184, 184,
         dict(
             socket=198, fsync=82, fdatasync=83, sync=81, syncfs=267, msync=227, openat=56, pwritev2=287,
-            ftruncate=46,
+            ftruncate=46, io_submit=2, io_uring_setup=425,
         ),
     ),
 }

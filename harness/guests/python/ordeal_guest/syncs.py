@@ -15,7 +15,7 @@ from typing import Any
 
 from . import host, program, seccomp, truncations
 from .refusals import refuse
-from .seccomp import ALLOW, EQUALS, HAS_BITS, TRAP, Rule
+from .seccomp import ALLOW, EQUALS, ERRNO, HAS_BITS, TRAP, Rule
 
 # They may write through a mapping, or sync in threads of their own.
 _STORES_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", "rocksdict", "shelve"
@@ -23,7 +23,7 @@ _STORES_IN_C = "dbm", "duckdb", "leveldb", "lmdb", "mmap", "plyvel", "rocksdb", 
 _CALLING_C = "apsw", "cffi", "ctypes", "posix"
 
 # What a trapped call does. The filter passes it to the handler; that of watchdog.py passes 0.
-_OPENS_SOCKET, _SYNCS_FILE, _SYNCS_ALL, _WRITES_SYNCHRONOUSLY, _TRUNCATES = range(5)
+_OPENS_SOCKET, _SYNCS_FILE, _SYNCS_ALL, _WRITES_SYNCHRONOUSLY, _TRUNCATES, _SUBMITS_IO = range(6)
 _MS_SYNC, _RWF_DSYNC, _RWF_SYNC, _SA_SIGINFO = 4, 2, 4, 4
 _SI_ERRNO_AT = 4
 _RULES = [
@@ -34,6 +34,9 @@ _RULES = [
     Rule("msync", TRAP | _SYNCS_ALL, (2, HAS_BITS, _MS_SYNC)),
     Rule("openat", TRAP | _WRITES_SYNCHRONOUSLY, (2, HAS_BITS, os.O_DSYNC)),
     Rule("pwritev2", TRAP | _WRITES_SYNCHRONOUSLY, (5, HAS_BITS, _RWF_DSYNC | _RWF_SYNC)),
+    # A filter cannot see whether their requests sync. io_uring is absent, as in real runs.
+    Rule("io_submit", TRAP | _SUBMITS_IO),
+    Rule("io_uring_setup", ERRNO | errno.ENOSYS),
     Rule("ftruncate", ALLOW, (2, EQUALS, truncations.OWN_CALL)),
     Rule("ftruncate", TRAP | _TRUNCATES),
 ]
@@ -103,6 +106,8 @@ def _on_trap(_: int, information: int, context: int) -> None:
         refuse("C code that opens a socket")
     if meaning == _WRITES_SYNCHRONOUSLY:
         cannot_follow("O_SYNC or RWF_SYNC")
+    if meaning == _SUBMITS_IO:
+        cannot_follow("io_submit")
     descriptor = ctypes.c_int.from_address(context + seccomp.processor.argument_at).value
     result = ctypes.c_long.from_address(context + seccomp.processor.result_at)
     if meaning == _TRUNCATES:

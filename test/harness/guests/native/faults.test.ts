@@ -20,6 +20,7 @@ const ignore = (): void => undefined;
 function printedWith(
   body: string,
   fault: (node: VirtualProcess, scheduler: Scheduler) => void,
+  syncsDirectWrites = false,
 ): Promise<readonly string[]> {
   return withMain(body, async ({ folder, command }) => {
     const [language, launch] = launchOf({ command, folder });
@@ -52,6 +53,7 @@ function printedWith(
         create,
         preempts: false,
         losesPower: true,
+        syncsDirectWrites,
         prng: createPrng(at),
         simulation,
         transport,
@@ -177,26 +179,52 @@ describe('a Linux program under faults', () => {
     ['kept', '0', 'pwritev2(fd, &(struct iovec){"x", 1}, 1, 0, RWF_DSYNC);'],
     ['kept', 'O_SYNC', 'write(dup(fd), "x", 1);'],
     ['kept', 'O_DSYNC', 'pwrite(fd, "x", 1, 0);'],
-    ['kept', '0', 'fcntl(fd, F_SETFL, O_DIRECT); write(fd, "x", 1);'],
+    ['lost', 'O_DIRECT', 'write(fd, "x", 1);'],
+    ['lost', 'O_DIRECT', 'pwritev2(fd, &(struct iovec){"x", 1}, 1, 0, 0); sync_file_range(fd, 0, 1, 7);'],
+    [
+      'lost',
+      'O_DIRECT',
+      'write(open("/data/new", O_WRONLY), "x", 1); ftruncate(fd, 2); fallocate(fd, 0, 0, 3);',
+    ],
+    ['lost', '0', 'fcntl(fd, F_SETFL, O_DIRECT); write(fd, "x", 1);'],
+    ['lost', '0', 'fcntl(fd, F_SETFL, O_DSYNC); write(fd, "x", 1);'],
+    ['kept', 'O_DSYNC', 'fcntl(fd, F_SETFL, O_DIRECT); write(fd, "x", 1);'],
+    ['kept', 'O_DIRECT', 'write(fd, "x", 1); fdatasync(fd);'],
+    ['kept', 'O_DIRECT', 'pwritev2(fd, &(struct iovec){"x", 1}, 1, 0, RWF_SYNC);'],
     ['lost', 'O_DIRECT', 'fcntl(fd, F_SETFL, 0); write(fd, "x", 1);'],
     ['lost', '0', 'SUBMIT(WRITE); COLLECT();'],
     ['kept', '0', 'SUBMIT(WRITE, .aio_rw_flags = RWF_DSYNC); COLLECT();'],
+    ['lost', 'O_DIRECT', 'SUBMIT(WRITE); COLLECT();'],
+    ['lost', 'O_DIRECT', 'SUBMIT(WRITE, .aio_rw_flags = RWF_NOWAIT | RWF_HIPRI); COLLECT();'],
+    ['kept', 'O_DIRECT', 'SUBMIT(WRITE, .aio_rw_flags = RWF_DSYNC); COLLECT();'],
+    ['kept', 'O_DIRECT', 'SUBMIT(WRITE, .aio_rw_flags = RWF_SYNC); COLLECT();'],
+    ['kept', 'O_DIRECT', 'SUBMIT(WRITE); COLLECT(); SUBMIT(.aio_lio_opcode = IOCB_CMD_FSYNC); COLLECT();'],
     ['kept', 'O_DIRECT | O_DSYNC', 'SUBMIT(WRITE, .aio_rw_flags = RWF_NOWAIT); COLLECT();'],
     ['kept', '0', 'write(fd, "x", 1); SUBMIT(.aio_lio_opcode = IOCB_CMD_FDSYNC); COLLECT();'],
   ] as const;
+
+  async function fateOf(flags: string, save: string, syncsDirectWrites = false): Promise<string | undefined> {
+    const body = `${asyncIo}
+      char byte = 0;
+      if (read(open("/data/saved", O_RDONLY), &byte, 1) >= 0) return printf(byte ? "kept" : "lost");
+      int fd = open("/data/new", O_RDWR | O_CREAT | ${flags}, 0600);
+      ${save}
+      rename("/data/new", "/data/saved");
+      pause();`;
+    const losePower = (node: VirtualProcess): void => {
+      node.kill('cut');
+      node.start(ignore);
+    };
+    const [printed] = await printedWith(body, losePower, syncsDirectWrites);
+    return printed;
+  }
+
   for (const [fate, flags, save] of ways)
     it(`has ${fate} its data in a power loss after open(${flags}); ${save}`, async () => {
-      const body = `${asyncIo}
-        char byte = 0;
-        if (read(open("/data/saved", O_RDONLY), &byte, 1) >= 0) return printf(byte ? "kept" : "lost");
-        int fd = open("/data/new", O_RDWR | O_CREAT | ${flags}, 0600);
-        ${save}
-        rename("/data/new", "/data/saved");
-        pause();`;
-      const [printed] = await printedWith(body, (node) => {
-        node.kill('cut');
-        node.start(ignore);
-      });
-      assert.equal(printed, fate);
+      assert.equal(await fateOf(flags, save), fate);
     });
+
+  it('keeps a direct write in a scenario that was stored when that counted as a sync', async () => {
+    assert.equal(await fateOf('O_DIRECT', 'write(fd, "x", 1);', true), 'kept');
+  });
 });

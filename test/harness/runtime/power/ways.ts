@@ -91,6 +91,12 @@ export const ways: readonly Way[] = [
     'refused',
   ),
   way('sync_file_range', libc('libc.sync_file_range(write(inside), None, None, 7)'), 'lost'),
+  way(
+    'io_submit in C',
+    libc('write(inside); libc.syscall({"x86_64": 209, "aarch64": 2}[os.uname().machine], None, None, None)'),
+    'lost',
+    'refused',
+  ),
 
   way('SQLite', sqlite(), 'kept', 'kept', 'kept'),
   way('SQLite without syncs', sqlite('synchronous=off'), 'lost', 'lost', 'refused'),
