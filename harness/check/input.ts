@@ -1,7 +1,9 @@
 /** Applies the spec, the operation names and the initial state to a recording, and plans its check. */
 import { choose } from '../text/choice.ts';
+import { MalformedHistory } from '../contract/event.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message, phrase, type Phrase } from '../contract/messages/index.ts';
+import { withKeysOfCas } from '../history/casKeys.ts';
 import { changedWrite } from '../history/changedWrites.ts';
 import type { History } from '../history/columns/history.ts';
 import { withElementsOfRows } from '../history/elementsOfRows.ts';
@@ -39,7 +41,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   if (custom !== undefined) return custom;
   const { path, file, run } = recording.source;
   const { initial, nulls = [], operations, spec: given } = options.mapping;
-  const recorded = renamed(recording.history, recording.mapped ? undefined : operations);
+  const recorded = withKeys(recording, renamed(recording.history, recording.mapped ? undefined : operations));
   const name = given ?? run?.workload.spec;
   const named = name === undefined ? counterIn(recorded) : choose('spec', specs, name);
   const translated = normalizeNames(recorded, named ? [named] : specs);
@@ -104,4 +106,16 @@ function inferredSpec(file: string, history: History, { mapping }: InputOptions)
     `${file}: no spec has all of these operations: ${operationNames(history).join(', ')}. Run check --list to see ` +
       'the operations of each spec, and rename yours with --mapping. Use a separate file for each kind of object',
   );
+}
+
+/** Moves keys out of the values if a cas is `[key from to]`. A run has a field for its keys. */
+function withKeys({ source, lineOf }: Recording, history: History): History {
+  if (source.run !== undefined) return history;
+  try {
+    return withKeysOfCas(history);
+  } catch (error) {
+    if (error instanceof MalformedHistory)
+      throw new HistoryFileError(source.file, lineOf(error.index), error.message);
+    throw error;
+  }
 }

@@ -19,6 +19,7 @@ import { withElementsOfRows } from '../history/elementsOfRows.ts';
 import { historyOf, type HistoryInput } from '../history/eventInput.ts';
 import { jsonOf } from '../history/givenValue.ts';
 import { partitioned } from '../history/partitioned.ts';
+import { withKeysOfCas } from '../history/casKeys.ts';
 import { normalizeOutputs } from '../history/normalizeOutputs.ts';
 import { normalizeNames } from '../history/operationNames.ts';
 import { MalformedHistory } from '../contract/event.ts';
@@ -85,7 +86,9 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   const subject = subjectOf(options);
   const levels = levelsOf(options, subject.spec);
   validateCheckers(options.checkers);
-  const history = inTermsOf(subject.spec, partitioned(historyOf(input, readingOf(options)), subject.spec));
+  const recorded = historyOf(input, readingOf(options));
+  const keyed = specs.includes(subject.spec) ? withKeysOfCas(recorded) : recorded;
+  const history = inTermsOf(subject.spec, partitioned(keyed, subject.spec));
   validateHistory(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   rejectDuplicateNames(plan, options.checkers);

@@ -18,11 +18,11 @@ import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 
-type Tuple = readonly [key: Json, value: Json];
+export type Tuple = readonly [key: Json, value: Json];
 
 /** Splits the tuples if the rule above applies. Throws MalformedHistory. O(events). */
 export function splitKeys(events: Events, isTagged: boolean): Events {
-  return hasTuples(events, isTagged) ? split(events) : events;
+  return hasTuples(events, isTagged) ? splitTuples(events) : events;
 }
 
 function tupleOf(value: Json): Tuple | undefined {
@@ -67,7 +67,8 @@ function requestsVersion(input: Json): boolean {
   return pair !== undefined && pair[0] === null && pair[1] === null;
 }
 
-function split(events: Events): Events {
+/** Splits the tuples without asking whether they are any. Throws MalformedHistory. O(events). */
+export function splitTuples(events: Events): Events {
   const keyNames = new Names();
   const values = new Values();
   const key = new Int32Array(events.length).fill(noName);

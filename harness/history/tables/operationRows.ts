@@ -106,7 +106,8 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
       `expected an operation name in ${columns.f}, such as read or write, found ${JSON.stringify(name)}`,
     );
   const whole = (part: Json): Json => (hasParts(f) ? wholeValue(f, part, table.fields(row)) : part);
-  const input = isObserver(f) ? null : ((f === 'cas' ? pairIn(value) : undefined) ?? whole(value));
+  const readInput = columns.output !== undefined && cell('key') === null && isKeyOnly(value) ? value : null;
+  const input = isObserver(f) ? readInput : ((f === 'cas' ? pairIn(value) : undefined) ?? whole(value));
   const result = columns.output === undefined ? value : response;
   const isEcho = response === null || f === 'write' || f === 'put' || f === 'set';
   const swapped = f === 'cas' ? flagIn(cell('swapped')) : undefined;
@@ -128,6 +129,11 @@ function callIn(mapped: MappedTable, row: number, columns: Columns): Call {
   const problem =
     call.outcome === 'ok' ? responseAmbiguity(call, value, columns, status !== null) : undefined;
   return problem === undefined ? call : table.reject(row, problem);
+}
+
+/** `[key, null]`: the input of a read where every value starts with its key. */
+function isKeyOnly(value: Json): boolean {
+  return Array.isArray(value) && value.length === 2 && value[0] !== null && value[1] === null;
 }
 
 /** Porcupine's users give an operation that timed out the largest int64 as its return time. */
