@@ -13,6 +13,7 @@ import { BenchFolder } from './folder.ts';
 import { measure, secondsToMeasure } from './measure.ts';
 import { baselineFor, readBaseline } from './plan/baselineFile.ts';
 import { planBench, type BenchPlan } from './plan/plan.ts';
+import { withProgramNetwork } from './plan/setup.ts';
 import { loadTarget } from './plan/targets.ts';
 import { parseThresholds } from './plan/threshold.ts';
 import { reproOf, resultsOf, writeResults, type Measurements } from './results.ts';
@@ -96,7 +97,9 @@ export async function runBench(options: BenchOptions = {}): Promise<BenchOutcome
   const isLegacy = earlier !== undefined && earlier.effort === undefined;
   const asked: BenchConfig = { ...given, set, sweep, seed, ...(isLegacy && { isLegacy }) };
   const comparable = earlier !== undefined && earlier.search === undefined ? withoutSearch(asked) : asked;
-  const config = resumed ? resumedConfig(resumed.config, given, resumed.path) : comparable;
+  const config = resumed
+    ? resumedConfig(resumed.config, given, resumed.path)
+    : withProgramNetwork(comparable, earlier);
   if (config.sim !== true) requirePosix('a benchmark without --sim');
   const loaded = await loadTarget(config);
   const plan = planBench(config, loaded);

@@ -32,6 +32,7 @@ export function Reference({ subjects }: { readonly subjects: readonly SubjectVie
   const words = useWords(pageWords);
   const rows = subjects.flatMap(rowOf);
   if (rows[0] === undefined) return null;
+  const hasFittedEnds = subjects.some(({ measured }) => measured?.hasFittedEnds);
   const cellOf = ({ own, reference }: Row, figure: keyof Figures): JSX.Element => {
     const longest = Math.max(...rows.flatMap((row) => [row.own[figure] ?? 0, row.reference[figure] ?? 0]));
     const textOf = (value: number): string => (figure === 'fresh' ? share : milliseconds)(value, language);
@@ -52,6 +53,7 @@ export function Reference({ subjects }: { readonly subjects: readonly SubjectVie
     <section id="reference">
       <h2>{words.besideReference}</h2>
       <p class="note">{words.aboutReference(rows[0].reference.protocol)}</p>
+      {hasFittedEnds && <p class="note">{words.referenceDisk}</p>}
       <Table head={['', words.meanRead, words.meanWrite, words.freshAtOnce]}>
         {rows.map((row) => (
           <tr key={row.name}>

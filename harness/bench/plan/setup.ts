@@ -27,7 +27,13 @@ import {
   type Effort,
 } from './effort.ts';
 import { shareIn } from './requirements.ts';
-import { defaultModel, takesQuorumSizes, targetsOf, type NamedTarget } from './targets.ts';
+import {
+  defaultModel,
+  simulatedProgramOf,
+  takesQuorumSizes,
+  targetsOf,
+  type NamedTarget,
+} from './targets.ts';
 
 export interface BenchSetup {
   readonly config: BenchConfig;
@@ -49,6 +55,11 @@ export const mixes = [
 export const keyChoices = [{ name: 'uniform' }, { name: 'zipfian' }] as const;
 /** On this network, quorum sizes matter more than CPU noise, and writes replicate slowly enough to cause stale reads. */
 export const defaultNetwork = 'lnkd-disk';
+/**
+ * For a user's program in virtual time. `defaultNetwork` delays the messages that store something, which a program reveals only by
+ * its HTTP methods. This one delays all messages alike and no disk, and varies enough to cause stale reads too.
+ */
+export const programNetwork = 'exponential:2ms';
 /** The real processes of a `--system` connect directly. */
 const loopback = { name: 'loopback', places: ['this machine'], between: {} };
 
@@ -74,6 +85,19 @@ export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSet
     effort: isPlanned ? acrossRegions(effort, network) : effort,
     loads: loadsOf(config, loaded !== undefined && workloadOf(loaded, program) !== 'register'),
   };
+}
+
+/**
+ * Names the default network of a simulated program, so that the journal and the repeat command hold it. A `baseline` that was
+ * measured on `defaultNetwork` can be compared only there.
+ */
+export function withProgramNetwork(
+  config: BenchConfig,
+  baseline: Pick<BenchResults, 'network'> | undefined,
+): BenchConfig {
+  if (config.latency !== undefined || simulatedProgramOf(config) === undefined) return config;
+  const latency = baseline?.network.name === defaultNetwork ? defaultNetwork : programNetwork;
+  return { ...config, latency };
 }
 
 function isOnLoopback({ system, sim }: BenchConfig): boolean {

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Command, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { resumeCommand } from '../../bench/config.ts';
-import { defaultNetwork, keyChoices, mixes } from '../../bench/plan/setup.ts';
+import { defaultNetwork, keyChoices, mixes, programNetwork } from '../../bench/plan/setup.ts';
 import { benchJson } from '../../bench/results.ts';
 import {
   benchLimits,
@@ -67,7 +67,9 @@ export function benchCommand(): Command {
         '--sweep <option=values>',
         'try several values, such as r=1,3 or r=1..3; several sweeps try every combination',
       ).argParser(repeated),
-      flag('latency', { byDefault: `${defaultNetwork}, a model of delays measured at LinkedIn` }),
+      flag('latency', {
+        byDefault: `${defaultNetwork}, measured at LinkedIn; ${programNetwork} for your program with --sim`,
+      }),
       new Option('--sim', 'only in virtual time: fast and deterministic'),
       new Option('--real', 'only on real processes'),
     ],

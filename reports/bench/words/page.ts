@@ -38,7 +38,8 @@ const english = {
   besideReference: 'Your program beside the reference',
   referenceLink: 'Reference',
   aboutReference: (protocol: string) =>
-    `Mean latencies, and the share of reads that see a write at once. The grey figures are those of the reference model (${protocol}), with the same r, w and network. If yours do not change with r or w as they do, your program may wait for more nodes than its quorum. The reference also waits for its own disk, which takes your program no virtual time. Between your nodes, only HTTP requests other than GET take as long as a write.`,
+    `Mean latencies, and the share of reads that see a write at once. The grey figures are those of the reference model (${protocol}), with the same r, w and network. If yours do not change with r or w as they do, your program may wait for more nodes than its quorum.`,
+  referenceDisk: 'On this network, the reference also waits for its own disk, and your program does not.',
   meanRead: 'read',
   meanWrite: 'write',
   freshAtOnce: 'fresh at once',
@@ -100,7 +101,8 @@ export const pageWords: ByLanguage<typeof english> = {
     besideReference: 'Tu programa junto a la referencia',
     referenceLink: 'Referencia',
     aboutReference: (protocol) =>
-      `Latencias medias, y proporción de lecturas que ven una escritura de inmediato. Las cifras grises son las del modelo de referencia (${protocol}), con los mismos r, w y red. Si las tuyas no cambian con r o w como ellas, puede que tu programa espere a más nodos que su quórum. La referencia espera además a su propio disco, que a tu programa no le cuesta tiempo virtual. Entre tus nodos, solo las peticiones HTTP distintas de GET tardan lo que una escritura.`,
+      `Latencias medias, y proporción de lecturas que ven una escritura de inmediato. Las cifras grises son las del modelo de referencia (${protocol}), con los mismos r, w y red. Si las tuyas no cambian con r o w como ellas, puede que tu programa espere a más nodos que su quórum.`,
+    referenceDisk: 'En esta red, la referencia espera además a su propio disco, y tu programa no.',
     meanRead: 'lectura',
     meanWrite: 'escritura',
     freshAtOnce: 'al día de inmediato',

@@ -3,13 +3,40 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withProgramNetwork } from '../../../../harness/bench/plan/setup.ts';
 import { runBench } from '../../../../harness/bench/runBench.ts';
 import { outcomeText } from '../../../../harness/cli/bench/outcome.ts';
+import type { BenchResults } from '../../../../harness/contract/bench.ts';
 import { ProgramError } from '../../../../harness/contract/exit.ts';
+import type { Language } from '../../../../harness/contract/language.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
+import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 const unit = 'harness/grading/units/read-write-quorums';
+
+/** Lets the example store answer a peer's read that comes as a POST. */
+const postedRead = `            if self.path.startswith("/read_request/"):
+                self.rfile.read(int(self.headers["Content-Length"]))
+                return self.do_GET()
+`;
+
+describe('the default network of a benchmark', () => {
+  const ofModels = { sim: true, set: [], sweep: [], seed: 1 };
+  const ofProgram = { ...ofModels, submission: 'program' };
+  const measuredOn = (name: string): Pick<BenchResults, 'network'> => ({ network: networkNamed(name) });
+
+  it('changes only for a simulated program', () => {
+    assert.equal(withProgramNetwork(ofProgram, undefined).latency, 'exponential:2ms');
+    for (const config of [ofModels, { ...ofProgram, sim: false }, { ...ofProgram, latency: 'lnkd-disk' }])
+      assert.deepEqual(withProgramNetwork(config, undefined), config);
+  });
+
+  it('stays that of the reference models if the baseline was measured on it', () => {
+    assert.equal(withProgramNetwork(ofProgram, measuredOn('lnkd-disk')).latency, 'lnkd-disk');
+    assert.equal(withProgramNetwork(ofProgram, measuredOn('lan')).latency, 'exponential:2ms');
+  });
+});
 
 describe('a benchmark of a program in virtual time', function () {
   this.timeout(300_000);
@@ -38,6 +65,38 @@ describe('a benchmark of a program in virtual time', function () {
       /^w=3 .* 100 % fresh \(100 %\)$[^]*does not measure a program’s CPU time/m,
     );
     assert.match(readFileSync(join(folder, 'bench.html'), 'utf8'), /Your program beside the reference/);
+  });
+
+  it('gives a read the same latency whether the nodes ask each other with GET or with POST', async () => {
+    rmSync(submission, { recursive: true });
+    cpSync('test/submissions/quorum-python', submission, { recursive: true });
+    const flags = { sim: true, set: ['r=2', 'w=2'], seed: 1, submission, out };
+    const withGet = await runBench(flags);
+    const file = join(submission, 'register.py');
+    const source = readFileSync(file, 'utf8')
+      .replace('ask(needed, "GET", path)', 'ask(needed, "POST", path, {"key": key})')
+      .replace('def do_POST(self):\n', `$&${postedRead}`);
+    assert.doesNotMatch(source, /"GET"/);
+    writeFileSync(file, source);
+    const withPost = await runBench(flags);
+
+    const [get, post] = [withGet, withPost].map(({ results }) => results.subjects[0]!.sim!);
+    assert.equal(post!.loads[0]!.all.errors, 0);
+    assert.equal(post!.loads[0]!.read.response.meanMs, get!.loads[0]!.read.response.meanMs);
+    // The writes of both take two round trips.
+    const ratio = post!.loads[0]!.write.response.meanMs! / post!.reference!.writeMs!;
+    assert(Math.abs(ratio - 1) < 0.15, `a write takes ${ratio} times as long as in the reference`);
+    assert.match(withPost.results.repro, /--latency exponential:2ms/);
+
+    const said = (results: BenchResults, language: Language): string =>
+      outcomeText(results, [], false, language).replace(/\s+/g, ' ');
+    const sameDelays = /get the same delays, in the program and in the reference/;
+    assert.match(said(withPost.results, 'en'), sameDelays);
+    assert.match(said(withPost.results, 'es'), /los mismos retardos, en el programa y en la referencia/);
+    assert.match(readFileSync(join(withPost.folder, 'bench.html'), 'utf8'), sameDelays);
+    const onDisks = { ...withPost.results, network: networkNamed('lnkd-disk') };
+    assert.match(said(onDisks, 'en'), /On lnkd-disk, a POST.* takes as long as a disk write/);
+    assert.match(said(onDisks, 'es'), /En lnkd-disk, un POST.* tarda lo que una escritura en disco/);
   });
 
   it('measures a counter by its own operations', async () => {
