@@ -174,7 +174,8 @@ function reaction(outcome: TurnOutcome, told: readonly Started[], context: Story
   if (takeovers.length > 0 && !isFullRestart) return [takeoverClause(outcome, told, language), ...stall];
   if (writes === undefined || stall.length > 0) return stall;
   if (writes.longestGapMs >= gapMinMs) return [words.writesStopped(seconds(writes.longestGapMs, language))];
-  return [words.writesSucceeded(writes.count)];
+  // The run may have ended a moment after the turn began.
+  return writes.count === 0 ? [] : [words.writesSucceeded(writes.count)];
 }
 
 /** The time counts from the last fault that hit the leader. A delay counts only if there was no other. */

@@ -82,7 +82,7 @@ describe('the plan of a default run', () => {
     });
 
   it('takes frequent snapshots, unless the user or the planted bug has chosen their interval', async () => {
-    const interval = async (settings) => (await plan(settings)).config.options.snapshotEntries;
+    const interval = async (settings: object) => (await plan(settings)).config.options.snapshotEntries;
     assert.equal(await interval({}), 50);
     assert.equal(await interval({ model: 'leader-follower' }), 50);
     assert.equal(await interval({ schedule: stored((await plan()).config) }), 50);

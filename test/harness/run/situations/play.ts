@@ -1,10 +1,13 @@
 /** Plays the plan of a default run on the reference models, in virtual time. */
+import type { NodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
 import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
+import type { NodeView } from '../../../../harness/contract/watcher.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
 import { Runner } from '../../../../harness/run/runner.ts';
+import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
 
@@ -29,11 +32,11 @@ export function play(settings: RunSettings, only?: string, isLive = false) {
 }
 
 /** Real nodes show the extent of their logs, and simulated ones only their commit index. The extent follows from that and the options. */
-function liveRun(options) {
+function liveRun(options: RunnerOptions) {
   const run = new Runner({ ...options, isLive: true });
   const { watch } = run['progress'];
-  const every = options.config.options.snapshotEntries;
-  const onView = (node, view) => {
+  const every = Number(options.config.options.snapshotEntries);
+  const onView = (node: NodeId, view: NodeView) => {
     const lastIndex = view.commit ?? 0;
     const compactedTo = Math.max(0, lastIndex - (lastIndex % every) - every / 2);
     return watch.onView(node, { ...view, log: { lastIndex, compactedTo } });

@@ -1,19 +1,25 @@
 /** What a run on real processes records about its situations, and how that is told. These runs play in virtual time. */
 import assert from 'node:assert/strict';
+import { fieldsOf, type JsonObject } from '../../../../harness/base/json.ts';
 import { LiveView } from '../../../../harness/cli/jepsen/liveView.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import type { Language } from '../../../../harness/contract/language.ts';
+import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { bandsOf } from '../../../../reports/data/bands.ts';
 import { situationSpans } from '../../../../reports/data/situationSpans.ts';
 import { turnsOf } from '../../../../reports/data/turns.ts';
 import { play } from './play.ts';
 
-const live = (settings, only?) => play(settings, only, true);
-const storiesOf = ({ history, config }, language = 'en') =>
+type Played = ReturnType<typeof play>;
+
+const live = (settings: RunSettings, only?: string) => play(settings, only, true);
+const storiesOf = ({ history, config }: Played, language: Language = 'en') =>
   turnsOf(history, config, language).map(({ story }) => story);
 
 /** What the live view writes for the nemesis events of a run. */
-function logOf({ history, config }, language, isTTY = false) {
+function logOf({ history, config }: Played, language: Language, isTTY = false) {
   let text = '';
-  const stream = { isTTY, columns: 200, on: () => {}, write: (more) => Boolean((text += more)) };
+  const stream = { isTTY, columns: 200, on: () => {}, write: (more: string) => Boolean((text += more)) };
   const view = new LiveView(config, stream, language);
   view.start();
   for (const op of history) view.onRecord(op);
@@ -22,12 +28,12 @@ function logOf({ history, config }, language, isTTY = false) {
 }
 
 describe('the story of a default run', () => {
-  let run;
+  let run: Played;
   before(() => (run = live({ rate: 100 })));
 
   it('has one line for each turn, and none for single faults', () => {
     const turns = run.events.filter(({ kind }) => kind === 'situation').length;
-    for (const language of ['en', 'es']) {
+    for (const language of ['en', 'es'] as const) {
       const lines = logOf(run, language).trimEnd().split('\n');
       assert.deepEqual(
         lines.map((line) => line.replace(/^\[.*? s\] /, '')),
@@ -96,7 +102,7 @@ describe('the line of a turn', () => {
     const stop = run.history.find(({ f }) => f === 'stop-pause');
     const [, paused, successor, seconds] =
       /^paused leader: (n\d) was paused, and (n\d) took over after ([\d.]+) s$/.exec(storiesOf(run)[0]);
-    assert.deepEqual([paused, successor], [first.value.leader, second.value.leader]);
+    assert.deepEqual([paused, successor], [fieldsOf(first.value).leader, fieldsOf(second.value).leader]);
     assert.ok(seconds >= 0.2 && seconds * 1e9 <= stop.timeNs - first.timeNs + 5e7);
   });
 
@@ -145,7 +151,7 @@ describe('the line of a turn', () => {
       /^shifting majority \(did not arise\): n\d was cut off, and no write succeeded for/,
       /\(no se dio\)/,
     ],
-  ])
+  ] as const)
     it(`tells ${situation} of ${JSON.stringify(settings)}`, () => {
       const run = live({ rate: 60, ...settings }, situation);
       assert.match(storiesOf(run)[0], english);
@@ -159,10 +165,10 @@ describe('the line of a turn', () => {
 
   it('is left out if its last event is malformed, and shows odd names as text', () => {
     const run = live({ rate: 30 }, 'leader-pauses');
-    const edited = (change) => ({
+    const edited = (change: JsonObject) => ({
       ...run,
       history: run.history.map((op) =>
-        op.f === 'situation-ended' ? { ...op, value: { ...op.value, ...change } } : op,
+        op.f === 'situation-ended' ? { ...op, value: { ...fieldsOf(op.value), ...change } } : op,
       ),
     });
     assert.equal(storiesOf(edited({ takeovers: [null] }))[0], undefined);
@@ -171,11 +177,18 @@ describe('the line of a turn', () => {
 });
 
 describe('the band of a fault', () => {
-  const event = (timeNs, f, value) => ({ index: 0, timeNs, process: 'nemesis', type: 'info', f, value });
+  const event = (timeNs: number, f: string, value: JsonObject): Op => ({
+    index: 0,
+    timeNs,
+    process: 'nemesis',
+    type: 'info',
+    f,
+    value,
+  });
 
   it('begins when the first node was taken down, and does not say "named"', () => {
     const value = { entry: 1, target: 'named', nodes: ['n1', 'n2'], mode: 'tear', tookMs: 1500 };
-    for (const language of ['en', 'es']) {
+    for (const language of ['en', 'es'] as const) {
       const [band] = bandsOf(
         [event(12e9, 'start-disk', value), event(13e9, 'stop-disk', value)],
         20e9,
