@@ -39,6 +39,7 @@ export interface Execution extends Omit<RecordedOnProcesses, 'problem'> {
 }
 
 const viewIntervalMs = 100;
+const onRealProcesses = { sampling: 'polled', overtimeMs: overtimeMaxMs, isLive: true } as const;
 
 /** Throws ProgramError if the system does not start. */
 export async function execute(
@@ -68,11 +69,7 @@ export async function execute(
   try {
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
-    const run = runnerOf(withCatchUp(plan, isGraded), {
-      sampling: 'polled',
-      overtimeMs: overtimeMaxMs,
-      isLive: true,
-    });
+    const run = runnerOf(withCatchUp(plan, isGraded), onRealProcesses);
     const preflight = target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     let nextViewNs = 0;

@@ -116,11 +116,7 @@ export function planSeeded<Model extends System>(
   const identity = target.describe(options, workload.name, nodes);
   const profile = target.profile(options);
   requireSupported(target, workload, options);
-  const level = settings.directed?.level;
-  const requested = settings.guarantee ?? level ?? target.defaultGuarantee?.(options, workload.name) ?? null;
-  if (requested === null) requireCheckable(target, workload, options);
-  const isClaimed = level !== undefined && model.claim(options).guarantees.some((one) => implies(one, level));
-  const guarantee = isClaimed ? (settings.guarantee ?? null) : requested;
+  const guarantee = chooseGuarantee(target, settings, workload, options);
 
   const { faults, schedule, defaultFaults } = planFaults(target, settings, runtime, {
     ...{ options, nodes, seed, faultIntervalSeconds, timeLimitSeconds },
@@ -167,6 +163,21 @@ export function planSeeded<Model extends System>(
     ),
     defaultFaults,
   };
+}
+
+/** Null if the system's whole claim is to be checked. Throws UsageError. */
+function chooseGuarantee(
+  target: SystemUnderTest,
+  { guarantee, directed }: PlanSettings,
+  workload: Plan['workload'],
+  options: OptionValues,
+): string | null {
+  const level = directed?.level;
+  const requested = guarantee ?? level ?? target.defaultGuarantee?.(options, workload.name) ?? null;
+  if (requested === null) requireCheckable(target, workload, options);
+  const isClaimed =
+    level !== undefined && target.model.claim(options).guarantees.some((one) => implies(one, level));
+  return isClaimed ? (guarantee ?? null) : requested;
 }
 
 function withSituationDefaults(config: RunConfig, model: System, settings: PlanSettings): RunConfig {

@@ -45,7 +45,7 @@ describe('a run of situations', () => {
     assert.equal(await names.count(), ends.length);
 
     // Zoom in on the first turn.
-    const { x, y, width } = await bar.boundingBox();
+    const { x, y, width } = (await bar.boundingBox())!;
     await page.mouse.move(x - 20, y);
     await page.mouse.down();
     await page.mouse.move(x + width / 2, y);

@@ -2,7 +2,10 @@
 import type { NodeId } from '../../../../harness/base/ids.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { judgeTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
-import { faultEventsIn } from '../../../../harness/contract/faultEvent.ts';
+import type { RunConfig } from '../../../../harness/contract/config.ts';
+import type { Op } from '../../../../harness/contract/event.ts';
+import { faultEventsIn, type FaultEvent } from '../../../../harness/contract/faultEvent.ts';
+import type { Results } from '../../../../harness/contract/results.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import type { NodeView } from '../../../../harness/contract/watcher.ts';
 import { planRun } from '../../../../harness/engine/plan.ts';
@@ -11,8 +14,15 @@ import type { RunnerOptions } from '../../../../harness/run/runnerOptions.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { simulatedReference } from '../../../../harness/targets/reference/simulated.ts';
 
+export interface Played {
+  readonly config: RunConfig;
+  readonly history: readonly Op[];
+  readonly events: readonly FaultEvent[];
+  readonly results: Results;
+}
+
 /** With `only`, that situation is repeated for five seconds. `isLive` gives the run what it has on real processes. */
-export function play(settings: RunSettings, only?: string, isLive = false) {
+export function play(settings: RunSettings, only?: string, isLive = false): Played {
   const target = simulatedReference({ model: 'raft', seed: 1, rate: only ? 300 : 60, ...settings });
   const showsLogs = isLive && target.model.leaderless !== true;
   const state = showsLogs ? { logExtent: () => undefined } : undefined;

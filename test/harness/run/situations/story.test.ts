@@ -8,9 +8,7 @@ import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { bandsOf } from '../../../../reports/data/bands.ts';
 import { situationSpans } from '../../../../reports/data/situationSpans.ts';
 import { turnsOf } from '../../../../reports/data/turns.ts';
-import { play } from './play.ts';
-
-type Played = ReturnType<typeof play>;
+import { play, type Played } from './play.ts';
 
 const live = (settings: RunSettings, only?: string) => play(settings, only, true);
 const storiesOf = ({ history, config }: Played, language: Language = 'en') =>
