@@ -3,17 +3,19 @@
  * and does nothing if that already has what it would add.
  */
 import type { NodeId } from '../base/ids.ts';
-import type { ConvergenceTiming } from '../contract/claim.ts';
+import { rosterOf } from '../contract/roster.ts';
 import type { Next } from './director.ts';
 import type { FinishedRun, FollowUp, Step } from './followUp.ts';
 import { lateWrites } from './lateWrites.ts';
 import { missedReads } from './missedReads.ts';
-import { catchUp } from './progress/catchUp.ts';
+import { catchUp, catchUpMs } from './progress/catchUp.ts';
 import { finalDemand } from './progress/finalDemand.ts';
+import type { ProgressCheck } from './progress/progressCheck.ts';
 import { recoveryWrite } from './recoveryWrite.ts';
 import { replicaReads } from './replicaReads.ts';
 import { surveyMs } from './replicaSurvey.ts';
-import { recoveryWriteMs, type RunTimings } from './runnerOptions.ts';
+import { recoveryWriteMs, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
+import { settlingFor } from './sessions.ts';
 import { viewProbe } from './viewProbe.ts';
 
 /** The writes come last, because they could repair what the reads should show. */
@@ -27,12 +29,18 @@ const followUps: readonly FollowUp[] = [
   catchUp,
 ];
 
-/** The longest that all of them can take. `behindProxy` is the timing of replicas that may be read directly. */
-export function followUpsMs(timings: RunTimings, behindProxy: ConvergenceTiming | undefined): number {
+/** The longest that all of them can take. */
+export function followUpsMs(options: RunnerOptions, timings: RunTimings, progress: ProgressCheck): number {
+  const { model, config, stalls } = options;
   const { finalReadsTimeoutMs } = timings;
+  const { isProxied } = rosterOf(model, config.options, config.nodes);
+  // The timing of replicas that may be read directly.
+  const behindProxy = isProxied ? settlingFor(model.claim?.(config.options), config.guarantee) : undefined;
   const replicasMs = behindProxy && surveyMs(timings) + finalReadsTimeoutMs + behindProxy.deadlineMs;
+  const demandMs = stalls?.atEnd === undefined ? 0 : 2 * progress.limitMs;
+  const progressMs = demandMs + catchUpMs(progress, options);
   // Missed reads, late writes and the view's probe each get the time of the final reads.
-  return 3 * finalReadsTimeoutMs + (replicasMs ?? 0) + recoveryWriteMs(timings);
+  return 3 * finalReadsTimeoutMs + (replicasMs ?? 0) + recoveryWriteMs(timings) + progressMs;
 }
 
 export class FollowUps {

@@ -96,7 +96,7 @@ export class Runner implements Run {
   constructor(options: RunnerOptions) {
     const { config, workload, model, profile = keyValueProfile } = options;
     const roster = rosterOf(model, config.options, config.nodes);
-    const { fronts, all, entrances, roles, isProxied } = roster;
+    const { fronts, all, entrances, roles } = roster;
     const { port } = this;
     const send = port.send.bind(port);
     const requests = new BackgroundRequests(send);
@@ -105,8 +105,7 @@ export class Runner implements Run {
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
-    const leaderless = model.leaderless === true;
-    this.entranceEvent = this.settling && entranceEventOf(roster, leaderless);
+    this.entranceEvent = this.settling && entranceEventOf(roster, model.leaderless === true);
     this.requests = requests;
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
@@ -114,7 +113,7 @@ export class Runner implements Run {
     this.watcher = options.stalls && this.progress.watch;
     this.caveats = this.progress.caveats;
     this.catchUpMs = catchUpMs(this.progress, options);
-    this.followUpsMs = this.longestFollowUpsMs(isProxied);
+    this.followUpsMs = followUpsMs(options, this.timings, this.progress);
     const { attemptTimeoutMs, operationTimeoutMs } = this.timings;
     this.clients = new ClientPool({
       config,
@@ -164,11 +163,6 @@ export class Runner implements Run {
     this.states = this.watchStates(fronts);
     this.statePolls =
       options.sampling === 'polled' && this.states ? new StatePolls(this.states, requests, port) : undefined;
-  }
-
-  private longestFollowUpsMs(isProxied: boolean): number {
-    const demandMs = this.options.stalls?.atEnd === undefined ? 0 : 2 * this.progress.limitMs;
-    return followUpsMs(this.timings, isProxied ? this.settling : undefined) + demandMs + this.catchUpMs;
   }
 
   private createRecovery(fronts: readonly NodeId[], entrances: readonly NodeId[]): Recovery {
@@ -287,12 +281,7 @@ export class Runner implements Run {
       leader,
       term,
       probes: { ...this.clients.probes, 'leader-changes': changes, elections },
-      warnings: [
-        ...this.faults.warnings,
-        ...(this.director?.warnings ?? []),
-        ...this.warnings,
-        ...this.caveats,
-      ],
+      warnings: [this.faults.warnings, this.director?.warnings ?? [], this.warnings, this.caveats].flat(),
     });
   }
 
