@@ -29,6 +29,7 @@ import { temporaryFolder } from './folder.ts';
 interface Results {
   readonly valid: boolean;
   readonly repro: string;
+  readonly simCommand?: string;
   readonly folder: string;
 }
 
