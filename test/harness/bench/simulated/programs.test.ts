@@ -11,6 +11,7 @@ import { ProgramError } from '../../../../harness/contract/exit.ts';
 import type { Language } from '../../../../harness/contract/language.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { networkNamed } from '../../../../harness/latency/networks.ts';
+import { itLong } from '../../../depth.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 const unit = 'harness/grading/units/read-write-quorums';
@@ -65,9 +66,26 @@ describe('a benchmark of a program in virtual time', function () {
       /^w=3 .* 100 % fresh \(100 %\)$[^]*does not measure a program’s CPU time/m,
     );
     assert.match(readFileSync(join(folder, 'bench.html'), 'utf8'), /Your program beside the reference/);
+
+    // The program replicates with POST, and waits as long for that as the reference does.
+    assert(
+      Math.abs(slow! / all!.reference!.writeMs! - 1) < 0.15,
+      `${slow} ms, not ${all!.reference!.writeMs}`,
+    );
+    assert.match(results.repro, /--latency exponential:2ms/);
+
+    const said = (shown: BenchResults, language: Language): string =>
+      outcomeText(shown, [], false, language).replace(/\s+/g, ' ');
+    const sameDelays = /get the same delays, in the program and in the reference/;
+    assert.match(said(results, 'en'), sameDelays);
+    assert.match(said(results, 'es'), /los mismos retardos, en el programa y en la referencia/);
+    assert.match(readFileSync(join(folder, 'bench.html'), 'utf8'), sameDelays);
+    const onDisks = { ...results, network: networkNamed('lnkd-disk') };
+    assert.match(said(onDisks, 'en'), /On lnkd-disk, a POST.* takes as long as a disk write/);
+    assert.match(said(onDisks, 'es'), /En lnkd-disk, un POST.* tarda lo que una escritura en disco/);
   });
 
-  it('gives a read the same latency whether the nodes ask each other with GET or with POST', async () => {
+  itLong('gives a read the same latency whether the nodes ask each other with GET or with POST', async () => {
     rmSync(submission, { recursive: true });
     cpSync('test/submissions/quorum-python', submission, { recursive: true });
     const flags = { sim: true, set: ['r=2', 'w=2'], seed: 1, submission, out };
@@ -86,17 +104,6 @@ describe('a benchmark of a program in virtual time', function () {
     // The writes of both take two round trips.
     const ratio = post!.loads[0]!.write.response.meanMs! / post!.reference!.writeMs!;
     assert(Math.abs(ratio - 1) < 0.15, `a write takes ${ratio} times as long as in the reference`);
-    assert.match(withPost.results.repro, /--latency exponential:2ms/);
-
-    const said = (results: BenchResults, language: Language): string =>
-      outcomeText(results, [], false, language).replace(/\s+/g, ' ');
-    const sameDelays = /get the same delays, in the program and in the reference/;
-    assert.match(said(withPost.results, 'en'), sameDelays);
-    assert.match(said(withPost.results, 'es'), /los mismos retardos, en el programa y en la referencia/);
-    assert.match(readFileSync(join(withPost.folder, 'bench.html'), 'utf8'), sameDelays);
-    const onDisks = { ...withPost.results, network: networkNamed('lnkd-disk') };
-    assert.match(said(onDisks, 'en'), /On lnkd-disk, a POST.* takes as long as a disk write/);
-    assert.match(said(onDisks, 'es'), /En lnkd-disk, un POST.* tarda lo que una escritura en disco/);
   });
 
   it('measures a counter by its own operations', async () => {
