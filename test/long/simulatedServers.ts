@@ -15,7 +15,7 @@ const limitSeconds = 1800;
 function passes(server: Server, flags: string, count: number): Unit {
   return {
     name: `${count} simulated seeds are clean: ${flags}`,
-    seconds: 2 * count,
+    seconds: (server === 'etcd' ? 4 : 2) * count,
     lacking: () => [...missingProgram(server), ...missingProgram('cc')],
     run: async () => {
       const args = `${flags} --seeds ${count} --seed 1`.split(' ');

@@ -3,7 +3,13 @@ import { nodeId } from '../../../harness/base/ids.ts';
 import type { RunConfig } from '../../../harness/contract/config.ts';
 import { campaignOf } from '../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
-import { whyNoProgress } from '../../../harness/contract/replication.ts';
+import { replicationOf, whyNoProgress } from '../../../harness/contract/replication.ts';
+import type { System } from '../../../harness/contract/system.ts';
+import { systemOf } from '../../../harness/targets/database/asSystem.ts';
+import { databases } from '../../../harness/targets/database/index.ts';
+import { validateSystem } from '../../../harness/targets/custom/validate.ts';
+import { plan as planOfTest } from '../targets/custom/inProcess.ts';
+import { missingProgram, needs } from '../../programs.ts';
 
 describe('the progress that three nodes claim', () => {
   const rows = [
@@ -30,4 +36,83 @@ describe('the progress that three nodes claim', () => {
       const config = { ...plan.config, submission: {} } as RunConfig;
       assert.equal(whyNoProgress({ ...plan, config }, group) === undefined, ofProgram);
     });
+});
+
+/** What follows for the whole cluster, and for its last two nodes. */
+function demandsOf(model: System, config: RunConfig): readonly unknown[] {
+  const { leadership, catchesUp } = replicationOf(model, config);
+  const claimant = { model, config, profile: {} };
+  const lastTwo = [nodeId(config.nodes - 1), nodeId(config.nodes)];
+  return [leadership, catchesUp, whyNoProgress(claimant), whyNoProgress(claimant, lastTwo)];
+}
+
+const ofRaft = ['elected', true, undefined, undefined];
+const undeclared = (leadership: string): readonly unknown[] => [
+  leadership,
+  false,
+  'undeclared',
+  'undeclared',
+];
+
+describe('what a test declares', () => {
+  const server = { port: 8000, count: 3, command: () => ['server'] };
+  const raft = { protocol: 'raft', state: () => ({}) };
+  const common = {
+    nodes: { server },
+    connect: () => null,
+    workload: 'register',
+    guarantee: 'linearizable',
+    operations: { read: () => null, write: () => null },
+    faults: ['kill'],
+  };
+  const demandsOfTest = (fields: object): readonly unknown[] => {
+    const { model, config } = planOfTest({ ...common, ...fields });
+    return demandsOf(model, config);
+  };
+
+  const rows: readonly (readonly [string, object, readonly unknown[]])[] = [
+    ['nothing', {}, undeclared('none')],
+    ['only a state', { state: () => ({}) }, undeclared('none')],
+    ['only a leader', { status: () => ({ isReady: true }) }, undeclared('unknown')],
+    ['Raft', raft, ofRaft],
+    [
+      'Raft on five nodes',
+      { ...raft, nodes: { server: { ...server, count: 5 } } },
+      ofRaft.with(3, 'too-few'),
+    ],
+    [
+      'Raft beside another role',
+      { ...raft, nodes: { server, proxy: server } },
+      ['elected', true, 'other-roles', 'other-roles'],
+    ],
+  ];
+  for (const [name, fields, expected] of rows)
+    it(name, () => assert.deepEqual(demandsOfTest(fields), expected));
+
+  it('the protocol of a built-in database, if that is its only role', function () {
+    needs(this, missingProgram('etcd'));
+    assert.deepEqual(demandsOfTest({ nodes: { db: 'etcd' } }), ofRaft);
+    assert.deepEqual(demandsOfTest({ nodes: { app: server, db: 'etcd' } }), undeclared('unknown'));
+  });
+});
+
+describe('what a database declares', () => {
+  const config = { nodes: 3, options: {} } as RunConfig;
+  const etcd = databases.find(({ name }) => name === 'etcd')!;
+
+  it('is Raft for etcd alone', () => {
+    const demanding = databases.filter(
+      (one) => whyNoProgress({ model: systemOf(one), config, profile: {} }) !== 'undeclared',
+    );
+    assert.deepEqual(demanding, [etcd]);
+    assert.deepEqual(demandsOf(systemOf(etcd), config), ofRaft);
+  });
+
+  it('is nothing if its protocol is another, or if it names no leader', () => {
+    const { status: _, ...withoutStatus } = etcd;
+    for (const definition of [{ ...etcd, protocol: 'http' }, withoutStatus]) {
+      assert.equal(demandsOf(systemOf(definition), config)[2], 'undeclared');
+      assert.match(validateSystem({ ...definition }).warnings.join(), /protocol was ignored/);
+    }
+  });
 });

@@ -4,13 +4,14 @@ import dgram from 'node:dgram';
 import fs from 'node:fs';
 import http from 'node:http';
 
-const [me, ports, file] = [
-  +process.argv[2],
-  process.argv[3].split(',').map(Number),
-  `${process.argv[4]}/state`,
-];
+const [me, file] = [+process.argv[2], `${process.argv[4]}/state`];
+// Each is PORT or HOST:PORT.
+const places = process.argv[3].split(',').map((place) => {
+  const [port, host = '127.0.0.1'] = place.split(':').reverse();
+  return [Number(port), host];
+});
 const { MISTAKE, SHOWS_LOG, SNAPSHOT = 8 } = process.env;
-const peers = ports.map((_, at) => at + 1).filter((id) => id !== me);
+const peers = places.map((_, at) => at + 1).filter((id) => id !== me);
 // `log` holds the entries after index `base`.
 const s = fs.existsSync(file)
   ? JSON.parse(fs.readFileSync(file, 'utf8'))
@@ -24,8 +25,8 @@ const last = () => s.base + s.log.length;
 const termAt = (index) =>
   s.log[index - s.base - 1]?.term ?? (index === s.image.index ? s.image.term : undefined);
 const send = (to, body) =>
-  socket.send(JSON.stringify({ ...body, from: me, term: s.term }), ports[to - 1], '127.0.0.1');
-const isMajority = (count) => 2 * count > ports.length;
+  socket.send(JSON.stringify({ ...body, from: me, term: s.term }), ...places[to - 1]);
+const isMajority = (count) => 2 * count > places.length;
 
 function save() {
   const fd = fs.openSync(`${file}.new`, 'w');
@@ -48,6 +49,7 @@ function wait() {
     () => {
       wait();
       if (role === 'leader') return;
+      if (MISTAKE === 'two-terms' && s.term >= 2) return;
       [role, s.vote, votes] = ['candidate', me, new Set([me])];
       s.term++;
       save();
@@ -150,7 +152,7 @@ socket
     }
     handlers[message.type]?.(message);
   })
-  .bind(ports[me - 1], '127.0.0.1');
+  .bind(...places[me - 1]);
 
 http
   .createServer((request, response) => {
@@ -167,7 +169,7 @@ http
         else propose({ f, key, ...JSON.parse(text || '{}') }, respond);
       });
   })
-  .listen(ports[me - 1], '127.0.0.1');
+  .listen(...places[me - 1]);
 
 setInterval(() => role === 'leader' && peers.forEach(replicate), 120);
 wait();
