@@ -20,8 +20,9 @@ const english = {
   after: (title: string): string => `after “${title}”`,
   afterAttempt: (title: string): string => `after an attempt at “${title}”`,
   beforeAll: 'before the first situation',
+  afterHealing: 'after all faults were healed',
   seen: (time: string, when: string): string => `seen at ${time}, ${when}`,
-  earlier: (when: string): string => `the earlier operation ended ${when}`,
+  missed: (when: string): string => `the operation that the read missed ended ${when}`,
   brokeBefore: (time: string, kind: string): string =>
     `Before clients saw this, at ${time}, the nodes' state violated ${kind}`,
   brokeToo: (time: string, kind: string): string => `At ${time}, the nodes' state also violated ${kind}`,
@@ -36,8 +37,9 @@ const texts: ByLanguage<typeof english> = {
     after: (title) => `después de «${title}»`,
     afterAttempt: (title) => `después de un intento de «${title}»`,
     beforeAll: 'antes de la primera situación',
+    afterHealing: 'tras repararse todos los fallos',
     seen: (time, when) => `se observó a los ${time}, ${when}`,
-    earlier: (when) => `la operación anterior terminó ${when}`,
+    missed: (when) => `la operación que la lectura no vio terminó ${when}`,
     brokeBefore: (time, kind) =>
       `Antes de que los clientes lo vieran, a los ${time}, el estado de los nodos incumplió ${kind}`,
     brokeToo: (time, kind) => `A los ${time}, el estado de los nodos también incumplió ${kind}`,
@@ -56,13 +58,20 @@ export function situationOfWitness(
   witness: Witness,
   language: Language,
 ): Row | undefined {
+  const words = texts[language];
   const seenNs = seenAtNs(witness);
-  const row = seenNs === undefined ? undefined : situationAt(events, seenNs, language);
-  const missed = missedBy(witness);
-  if (seenNs === undefined || row === undefined || missed === undefined) return row;
-  const [earlier, seen] = [missed, seenNs].map((timeNs) => placeOf(events, timeNs, language));
-  if (earlier === undefined || earlier === seen) return row;
-  return { ...row, text: `${row.text}; ${texts[language].earlier(earlier)}` };
+  if (seenNs === undefined) return undefined;
+  const missedNs = missedBy(witness);
+  const missed = missedNs === undefined ? undefined : placeOf(events, missedNs, language);
+  const seen = placeOf(events, seenNs, language);
+  if (missed === undefined || seen === undefined || missed === seen)
+    return situationAt(events, seenNs, language);
+  // A final read follows whichever situation happened to be last, so that name would mislead.
+  const isHealed = events.some(
+    ({ process, f, timeNs }) => process === 'nemesis' && f === 'heal' && timeNs <= seenNs,
+  );
+  const when = words.seen(atSeconds(seenNs, language), isHealed ? words.afterHealing : seen);
+  return { label: words.label, text: `${when}; ${words.missed(missed)}` };
 }
 
 /** Undefined in a run without situations. */

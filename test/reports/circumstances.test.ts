@@ -99,7 +99,13 @@ describe('the situation of a failure', () => {
       'comes with that of the missed write, if that is another',
       2,
       5,
-      'seen at 5.000 s, during “late replies”; the earlier operation ended during “leader crash”',
+      'seen at 5.000 s, during “late replies”; the operation that the read missed ended during “leader crash”',
+    ],
+    [
+      'is only that of the missed write after healing',
+      2,
+      10,
+      'seen at 10.000 s, after all faults were healed; the operation that the read missed ended during “leader crash”',
     ],
   ] as const;
   for (const [title, writtenAt, readAt, text] of rows)
