@@ -166,7 +166,7 @@ function messagesBetween(from: readonly string[], to: readonly string[], context
 function reaction(outcome: TurnOutcome, told: readonly Started[], context: StoryContext): readonly string[] {
   const { nodes: size, language } = context;
   const words = storyWords[language];
-  const { ending, takeovers, caughtUp, writes } = outcome;
+  const { ending, takeovers, caughtUp, writes, operations } = outcome;
   const stall = ending === 'not-serving' && writes !== undefined ? [words.notRecovered] : [];
   // After a full restart, the length of the outage says more than the name of the leader.
   const isFullRestart = told.some((one) => nodeFaultOf(one) !== undefined && one.nodes.length >= size);
@@ -175,14 +175,19 @@ function reaction(outcome: TurnOutcome, told: readonly Started[], context: Story
   if (writes === undefined || stall.length > 0) return stall;
   if (writes.longestGapMs >= gapMinMs) return [words.writesStopped(seconds(writes.longestGapMs, language))];
   // The run may have ended a moment after the turn began.
-  return writes.count === 0 ? [] : [words.writesSucceeded(writes.count)];
+  if (writes.count === 0) return [];
+  return [
+    operations === undefined ? words.writesSucceeded(writes.count) : words.operationsSucceeded(operations),
+  ];
 }
 
 /** The time counts from the last fault that hit the leader. A delay counts only if there was no other. */
 function takeoverClause({ takeovers }: TurnOutcome, told: readonly Started[], language: Language): string {
   const words = storyWords[language];
   const successors = takeovers.map(({ node }) => node);
-  if (successors.length > 1) return words.severalTookOver(nameList(successors, language));
+  // A list that ends in a count must not count a node twice.
+  const shown = successors.length > namesMax ? [...new Set(successors)] : successors;
+  if (shown.length > 1) return words.severalTookOver(nameList(shown, language));
   const { node, atMs } = takeovers[0]!;
   const hits = told.filter((one) => one.fields['leaderHit'] === true && one.atMs <= atMs);
   const cause = hits.findLast(({ fault }) => fault !== 'slow') ?? hits.at(-1);

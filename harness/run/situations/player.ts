@@ -14,6 +14,7 @@ import { decodeFaultEvent } from '../../contract/faultEvent.ts';
 import { situationEvents, type SituationName, type TurnOutcome } from '../../contract/situation.ts';
 import { attemptOf, losesMemory } from '../../faults/faultReports.ts';
 import { isOfSituation, turnsIn, type Turn } from '../../faults/situationEntries.ts';
+import { specOfWorkload } from '../../generator/workload.ts';
 import { writesIn } from '../../generator/writes.ts';
 import type { DirectedRun } from '../director.ts';
 import { FaultSteps } from '../faultSteps.ts';
@@ -55,7 +56,8 @@ export class SituationPlayer {
 
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
   advance(): number | null {
-    this.record?.onLeader(this.run.faults.leaderWatch.leader);
+    const { leaderWatch } = this.run.faults;
+    this.record?.onLeader(leaderWatch.leader, leaderWatch.term);
     return this.script.next().value?.untilNs ?? null;
   }
 
@@ -127,7 +129,7 @@ export class SituationPlayer {
     const isSeen = yield* situations[name].play(stage);
     const hasArisen = isSeen && hasServed && !stage.isSpoiled && reactions.invokedWrites > invokedWrites;
     if (hasArisen) clients.recordNemesis({ f: situationEvents.arose, value: { name } }, port.nowNs);
-    this.record?.onPlayed(hasArisen, stage.caughtUp);
+    this.record?.onPlayed(hasArisen);
   }
 
   private startRecord(name: SituationName): TurnRecord | undefined {
@@ -137,6 +139,7 @@ export class SituationPlayer {
       name,
       clock: this.run.port,
       isWrite: writesIn([], workload),
+      knowsReads: (specOfWorkload(workload)?.observers.length ?? 0) > 0,
       scheduled: new Set(config.schedule.map(({ id }) => id)),
       leader: this.run.faults.leaderWatch.leader,
     });
@@ -146,7 +149,8 @@ export class SituationPlayer {
     const { record, run } = this;
     if (record === undefined) return;
     this.record = undefined;
-    run.clients.recordNemesis({ f: situationEvents.ended, value: record.outcome(ending) }, run.port.nowNs);
+    const value = record.outcome(ending, this.stage?.caughtUp);
+    run.clients.recordNemesis({ f: situationEvents.ended, value }, run.port.nowNs);
   }
 
   /** Nodes restart last, because that takes long and they may need their peers for it. */

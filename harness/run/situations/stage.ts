@@ -34,8 +34,8 @@ export class Stage {
   readonly isLeaderKnown: boolean;
   /** A fault could not start, so the situation did not arise, whatever its script saw. */
   isSpoiled = false;
-  /** A node that the script saw catch up. */
-  caughtUp: NodeId | undefined;
+  /** A node that returned from behind a snapshot, and the end of the leader's log at that time. */
+  returned: { readonly node: NodeId; readonly leaderIndex: number } | undefined;
   /** Whether the faults that start now are left out of the turn's line. */
   isAside = false;
   private readonly options: StageOptions;
@@ -66,6 +66,13 @@ export class Stage {
   /** Whether the turn's cuts deliver their messages afterwards. Maelstrom's network never does. */
   get holdsMessages(): boolean {
     return this.options.entries.some(({ params }) => params['mode'] === 'hold');
+  }
+
+  /** The node that `returned`, once its log has the entries that it missed. */
+  get caughtUp(): NodeId | undefined {
+    if (this.returned === undefined) return undefined;
+    const { node, leaderIndex } = this.returned;
+    return (this.logOf(node)?.lastIndex ?? 0) >= leaderIndex ? node : undefined;
   }
 
   except(...nodes: readonly NodeId[]): readonly NodeId[] {

@@ -10,6 +10,8 @@ export interface TurnRecordOptions {
   readonly name: SituationName;
   readonly clock: { readonly nowNs: number };
   readonly isWrite: IsWrite;
+  /** If not, as with transactions, `isWrite` may also hold for an operation that only reads. */
+  readonly knowsReads: boolean;
   /** The ids of the schedule's entries. Timed faults have them, and those that a script starts do not. */
   readonly scheduled: ReadonlySet<number>;
   /** Null if it is unknown. */
@@ -18,16 +20,17 @@ export interface TurnRecordOptions {
 
 export class TurnRecord {
   private hasArisen = false;
-  private caughtUp: NodeId | undefined;
   private readonly options: TurnRecordOptions;
   private readonly startNs: number;
   private readonly entries: number[] = [];
   private readonly takeovers: Takeover[] = [];
   private leader: NodeId | null;
+  private readonly earlierLeaders = new Set<NodeId>();
   /** The clients that wait for a write which they invoked during the turn. */
   private readonly writers = new Set<Process>();
   private hasTriedToWrite = false;
   private writes = 0;
+  private operations = 0;
   private lastWriteNs: number;
   private longestGapNs = 0;
 
@@ -41,6 +44,7 @@ export class TurnRecord {
   /** Receives each event of the history. */
   observe(op: Op): void {
     if (op.process === 'nemesis') return this.onNemesis(op);
+    if (op.type === 'ok') this.operations++;
     if (op.type === 'invoke') {
       if (!this.options.isWrite(op)) return;
       this.hasTriedToWrite = true;
@@ -53,21 +57,25 @@ export class TurnRecord {
   }
 
   /** The first leader that becomes known need not be a new one. */
-  onLeader(leader: NodeId | null): void {
+  onLeader(leader: NodeId | null, term: number | null): void {
     if (leader === null || leader === this.leader) return;
+    // A deposed leader may go on claiming its role. Only a term tells that from a second election.
+    if (term === null && this.earlierLeaders.has(leader)) return;
     const atMs = Math.round((this.options.clock.nowNs - this.startNs) / 1e6);
-    if (this.leader !== null) this.takeovers.push({ node: leader, atMs });
+    if (this.leader !== null) {
+      this.earlierLeaders.add(this.leader);
+      this.takeovers.push({ node: leader, atMs });
+    }
     this.leader = leader;
   }
 
   /** The script has ended. The turn goes on until the cluster has recovered. */
-  onPlayed(hasArisen: boolean, caughtUp: NodeId | undefined): void {
+  onPlayed(hasArisen: boolean): void {
     this.hasArisen = hasArisen;
-    this.caughtUp = caughtUp;
   }
 
-  outcome(ending: TurnOutcome['ending']): TurnOutcome {
-    const { entries, takeovers, caughtUp } = this;
+  outcome(ending: TurnOutcome['ending'], caughtUp: NodeId | undefined): TurnOutcome {
+    const { entries, takeovers, operations } = this;
     const writes = { count: this.writes, longestGapMs: Math.round(this.gapNs / 1e6) };
     return {
       name: this.options.name,
@@ -77,6 +85,7 @@ export class TurnRecord {
       takeovers,
       ...(caughtUp !== undefined && { caughtUp }),
       ...(this.hasTriedToWrite && { writes }),
+      ...(!this.options.knowsReads && { operations }),
     };
   }
 

@@ -177,8 +177,9 @@ export const behindSnapshot: Situation = {
     stage.releaseClients();
     yield* stage.aside(stage.start(unreliability, { nodes: [follower] }));
     yield* stage.stop(away);
-    const hasCaughtUp = yield* wait.until(() => (stage.logOf(follower)?.lastIndex ?? 0) > endMax, 2);
-    if (isBehind && hasCaughtUp) stage.caughtUp = follower;
+    if (isBehind)
+      stage.returned = { node: follower, leaderIndex: stage.logOf(leader)?.lastIndex ?? Infinity };
+    yield* wait.until(() => (stage.logOf(follower)?.lastIndex ?? 0) > endMax, 2);
     return isBehind;
   },
 };
