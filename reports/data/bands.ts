@@ -123,7 +123,7 @@ function openBand(op: Op, fault: string, language: Language): OpenBand {
 }
 
 /** A `target` or `shape` of `named` says only that the event lists its nodes. */
-function withoutPlaceholders(value: Json): Json {
+export function withoutPlaceholders(value: Json): Json {
   if (value !== fieldsOf(value)) return value;
   return Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, field]) => field !== 'named'));
 }

@@ -7,7 +7,7 @@ import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { orElse } from '../../harness/base/orElse.ts';
 import type { NodeState } from '../../harness/contract/trace.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
-import type { Band } from '../data/bands.ts';
+import { withoutPlaceholders, type Band } from '../data/bands.ts';
 import { describeRequest, labelOf as labelOfOperation, verbOf } from '../data/describe.ts';
 import { faultName } from '../data/faultNames.ts';
 import { duration } from '../data/format.ts';
@@ -310,7 +310,7 @@ function eventSteps(
       timeNs: fromNs,
       label: fault === messageFault ? words.trapStarts : words.starts(faultName(fault, language)),
       aside: label.replace(/^one /, ''),
-      content: history.at(index)?.value,
+      content: withoutPlaceholders(history.at(index)?.value ?? null),
     },
     ...(toNs < endNs
       ? [

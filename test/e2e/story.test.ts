@@ -25,7 +25,8 @@ describe('a run of situations', () => {
     assert.equal(ends.length, history.filter(({ f }) => f === 'situation').length);
     assert.ok('tookMs' in fieldsOf(history.find(({ f }) => f === 'start-kill').value));
     assert.match(stderr, /\] leader in a minority.*: n\d was cut off, and /);
-    assert.doesNotMatch(stdout + stderr, /named|start-|stop-/);
+    assert.doesNotMatch(stdout + stderr, /named|start-|stop-|recovery-write/);
+    assert.doesNotMatch(read('report.html'), />named</);
     assert.ok((stdout + stderr).split('\n').length <= 50);
 
     const { page, consoleMessages } = await open(read('report.html'), { link: '#overview' });

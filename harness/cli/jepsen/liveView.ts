@@ -157,9 +157,10 @@ export class LiveView {
     // The summary gives the counts of writes, and the situations that arose.
     if (op.f === 'disk-writes' || op.f === situationEvents.arose) return false;
     if (op.f === situationEvents.tried) return this.isTerminal;
-    const { kind, problems } = decodeFaultEvent(op);
-    if (problems.length > 0 || !this.hasSituations) return true;
-    return kind !== 'heal' && !(routineKinds.includes(kind) && this.isAmidSituations(op.timeNs / 1e6));
+    const event = decodeFaultEvent(op);
+    if (event.problems.length > 0 || !this.hasSituations) return true;
+    if (event.kind === 'heal' || (event.kind === 'recovery-write' && event.ok)) return false;
+    return !(routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6));
   }
 
   /** After the time limit, a held fault may go on for a minute, and no situation's line tells of it. */

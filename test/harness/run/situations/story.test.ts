@@ -1,10 +1,12 @@
 /** What a run on real processes records about its situations, and how that is told. These runs play in virtual time. */
 import assert from 'node:assert/strict';
+import type { NodeId } from '../../../../harness/base/ids.ts';
 import { fieldsOf, type JsonObject } from '../../../../harness/base/json.ts';
 import { LiveView } from '../../../../harness/cli/jepsen/liveView.ts';
 import type { Op } from '../../../../harness/contract/event.ts';
 import type { Language } from '../../../../harness/contract/language.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
+import { TurnRecord } from '../../../../harness/run/situations/turnRecord.ts';
 import { bandsOf } from '../../../../reports/data/bands.ts';
 import { situationSpans } from '../../../../reports/data/situationSpans.ts';
 import { turnsOf } from '../../../../reports/data/turns.ts';
@@ -13,6 +15,14 @@ import { play, type Played } from './play.ts';
 const live = (settings: RunSettings, only?: string) => play(settings, only, true);
 const storiesOf = ({ history, config }: Played, language: Language = 'en') =>
   turnsOf(history, config, language).map(({ story }) => story);
+
+/** Changes the event that ends each turn. */
+const withEndings = (run: Played, change: JsonObject): Played => ({
+  ...run,
+  history: run.history.map((op) =>
+    op.f === 'situation-ended' ? { ...op, value: { ...fieldsOf(op.value), ...change } } : op,
+  ),
+});
 
 /** What the live view writes for the nemesis events of a run. */
 function logOf({ history, config }: Played, language: Language, isTTY = false) {
@@ -52,6 +62,14 @@ describe('the story of a default run', () => {
     const exit = { ...run.history[at], f: 'node-exited', value: { node: 'n2', why: 'exited with code 1' } };
     const history = run.history.toSpliced(at, 0, exit);
     assert.match(logOf({ ...run, history }, 'en'), /n2: exited with code 1/);
+  });
+
+  it('reports the write after the faults only if it failed', () => {
+    const last = run.history.findLast(({ process }) => process === 'nemesis');
+    const logWith = (ok: boolean) =>
+      logOf({ ...run, history: [{ ...last, f: 'recovery-write', value: { ok, node: 'n1' } }] }, 'en');
+    assert.equal(logWith(true), '');
+    assert.match(logWith(false), /recovery-write n1/);
   });
 
   it('gives each turn a time that holds its faults, and that no other turn has', () => {
@@ -144,6 +162,12 @@ describe('the line of a turn', () => {
     ],
     [{ model: 'quorum' }, 'partial-partition', /: only n\d linked n\d with n\d, and/, /: solo n\d unía/],
     [
+      { workload: 'list-append' },
+      'late-messages',
+      /, and \d+ operations succeeded$/,
+      /, y hubo \d+ operaciones con éxito$/,
+    ],
+    [
       { model: 'quorum', set: ['w=3'] },
       'shifting-majority',
       /^shifting majority \(did not arise\): n\d was cut off, and no write succeeded for/,
@@ -156,6 +180,31 @@ describe('the line of a turn', () => {
       assert.match(storiesOf(run, 'es')[0], spanish);
     });
 
+  it('counts no takeover when a deposed leader goes on claiming its role', () => {
+    const successorsOf = (claims: readonly (readonly [NodeId, number | null])[]) => {
+      const record = new TurnRecord({
+        name: 'leader-in-minority',
+        clock: { nowNs: 0 },
+        isWrite: () => true,
+        knowsReads: true,
+        scheduled: new Set(),
+        leader: 'n1',
+      });
+      for (const [node, term] of claims) record.onLeader(node, term);
+      return record.outcome('serving', undefined).takeovers.map(({ node }) => node);
+    };
+    const withoutTerms = (['n2', 'n1', 'n2', 'n1'] as const).map((node) => [node, null] as const);
+    assert.deepEqual(successorsOf(withoutTerms), ['n2']);
+    const withTerms = (['n2', 'n1'] as const).map((node, at) => [node, at + 2] as const);
+    assert.deepEqual(successorsOf(withTerms), ['n2', 'n1']);
+  });
+
+  it('counts each node once in a long list of leaders', () => {
+    const run = live({ rate: 30 }, 'leader-pauses');
+    const takeovers = [1, 2, 1, 2, 1, 2, 3].map((number) => ({ node: `n${number}`, atMs: 900 }));
+    assert.match(storiesOf(withEndings(run, { takeovers }))[0], /, and n1, n2 and n3 took over$/);
+  });
+
   it('says that the run ended during it', () => {
     const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
     assert.match(storiesOf(run).at(-1), /\(cut short\): /);
@@ -163,12 +212,7 @@ describe('the line of a turn', () => {
 
   it('is left out if its last event is malformed, and shows odd names as text', () => {
     const run = live({ rate: 30 }, 'leader-pauses');
-    const edited = (change: JsonObject) => ({
-      ...run,
-      history: run.history.map((op) =>
-        op.f === 'situation-ended' ? { ...op, value: { ...fieldsOf(op.value), ...change } } : op,
-      ),
-    });
+    const edited = (change: JsonObject) => withEndings(run, change);
     assert.equal(storiesOf(edited({ takeovers: [null] }))[0], undefined);
     assert.doesNotMatch(storiesOf(edited({ takeovers: [{ node: '\u001b[2J', atMs: 900 }] }))[0], /\p{Cc}/u);
   });
