@@ -65,6 +65,8 @@ export const onlySampledVariable = 'ORDEAL_ONLY_SAMPLED';
 
 export interface RaftReading {
   readonly raft: RaftState;
+  /** Its role is one without a vote. `raft` calls it a follower. */
+  readonly isLearner?: true;
   /** The log started with a placeholder, which `raft` omits and `commit` may or may not count. */
   readonly hasPlaceholder?: boolean;
   /** The program's own index for the first entry of `raft.log`, if `raft.logFrom` differs from it. */

@@ -11,6 +11,8 @@ export interface LogExtent {
 export interface NodeView {
   /** False also if its state does not tell. */
   readonly isLeader: boolean;
+  /** Whether it says that it has no vote. */
+  readonly isLearner?: boolean | undefined;
   readonly term: number;
   /** Its commit index, in the program's own numbers. */
   readonly commit?: number | undefined;

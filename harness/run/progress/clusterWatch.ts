@@ -20,6 +20,8 @@ export class ClusterWatch implements Watcher {
   readonly followsStatus: boolean;
   readonly traffic = new TrafficLeader();
   readonly views = new Map<NodeId, NodeView>();
+  /** The nodes whose last view said that they have no vote, even if they have been killed since. */
+  readonly learners = new Set<NodeId>();
   private readonly port: RuntimePort;
   private arrivals = 0;
   private awaited: (() => boolean) | undefined;
@@ -99,6 +101,8 @@ export class ClusterWatch implements Watcher {
     this.hasRoles ||= view.isLeader === true;
     this.showsFollowersCommit ||= commitsAsFollower(this.views.get(node), view);
     this.views.set(node, view);
+    if (view.isLearner === true) this.learners.add(node);
+    else this.learners.delete(node);
     return this.isDue;
   }
 

@@ -120,7 +120,16 @@ export class ProgressCheck {
   }
 
   isDemandedOf(group: readonly NodeId[]): boolean {
-    return this.canProbe && this.hasServed && whyNoProgress(this.options, group) === undefined;
+    if (!this.canProbe || !this.hasServed) return false;
+    return whyNoProgress(this.options, group) === undefined && !this.lacksVoters(group);
+  }
+
+  /** With learners, a majority of the nodes need not be a majority of those that vote. */
+  private lacksVoters(group: readonly NodeId[]): boolean {
+    const { learners } = this.watch;
+    const voters = this.roster.nodes.filter((node) => !learners.has(node));
+    const absent = voters.filter((node) => !group.includes(node));
+    return learners.size > 0 && absent.length > 0 && 2 * absent.length >= voters.length;
   }
 
   /** Whether progress would be demanded of the whole cluster, had it accepted a probe. */

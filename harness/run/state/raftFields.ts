@@ -5,11 +5,13 @@ import type { RaftReading } from '../../contract/state.ts';
 import { raftFields, type RaftField, type RaftFieldNames, type RaftState } from '../../contract/trace.ts';
 import { entryValuesOf } from './entryValues.ts';
 
+const learner = /^(learner|observer)$/;
 /** A pre-candidate has not started an election, and a learner takes no part in one. */
 const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [
   [/^(leader|l[ií]der)$/, 'leader'],
   [/^candidat[eo]$/, 'candidate'],
-  [/^(follower|seguidor|precandidate|prevote|learner|observer)$/, 'follower'],
+  [/^(follower|seguidor|precandidate|prevote)$/, 'follower'],
+  [learner, 'follower'],
 ];
 /** How programs say that they have not voted. 0 may be a node. */
 const nobody = /^(|-1|none|null|nil|false)$/i;
@@ -40,7 +42,9 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
   });
   const raft: RaftState = Object.fromEntries(fields);
   const values = raft.log && entryValuesOf(fieldAt(state, names.log ?? 'log') as readonly Json[]);
-  return { ...fromFirstEntry({ ...raft, ...(values && { values }) }), problems };
+  const isLearner = learner.test(roleWordOf(fieldAt(state, names.role ?? 'role')));
+  const reading = fromFirstEntry({ ...raft, ...(values && { values }) });
+  return { ...reading, ...(isLearner && { isLearner }), problems };
 }
 
 /** Drops a placeholder, and gives a whole log the index 1. */
@@ -73,15 +77,19 @@ const readers: { readonly [Field in RaftField]: (given: Json) => RaftState[Field
   logFrom: integerOf,
 };
 
-/** Accepts the names of enum members too, such as `Role.LEADER` and `StateLeader`. */
 function roleOf(given: Json): RaftState['role'] {
-  if (typeof given !== 'string' || given.length > voteLengthMax) return undefined;
-  const word = given
+  const word = roleWordOf(given);
+  return roles.find(([pattern]) => pattern.test(word))?.[1];
+}
+
+/** Accepts the names of enum members too, such as `Role.LEADER` and `StateLeader`. Empty for what cannot be a role. */
+function roleWordOf(given: Json | undefined): string {
+  if (typeof given !== 'string' || given.length > voteLengthMax) return '';
+  return given
     .toLowerCase()
     .replace(/^.*[.:]/, '')
     .replace(/[\s_-]/g, '')
     .replace(/^(raft|node)?(state|role)?/, '');
-  return roles.find(([pattern]) => pattern.test(word))?.[1];
 }
 
 /** Protocol buffers send 64-bit numbers as strings. */

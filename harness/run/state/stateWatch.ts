@@ -71,6 +71,7 @@ export class StateWatch implements SampledStates {
     this.log.add(timeNs, node, life, state, reading?.raft);
     this.onView?.(node, {
       ...viewOf(state, reading?.raft),
+      isLearner: reading?.isLearner,
       commit: this.commitIn(state, reading?.raft),
       log: this.source.logExtent?.(state, reading?.raft),
     });

@@ -59,9 +59,9 @@ export const gaveUpMessages = {
   }),
   'probe-never-accepted': entry({
     en: () =>
-      "progress was not demanded, so a stall could go unnoticed: the system did not accept Ordeal's own first write. Check that it starts in time, and accepts a key that starts with 'probe'",
+      "progress was not demanded, so a stall could go unnoticed: the system did not accept a first write. Check that it starts in time, and accepts a key that starts with 'probe'",
     es: () =>
-      "no se exigió progreso, así que un estancamiento podría pasar inadvertido: el sistema no aceptó la primera escritura de Ordeal. Comprueba que arranca a tiempo y que acepta una clave que empieza por 'probe'",
+      "no se exigió progreso, así que un estancamiento podría pasar inadvertido: el sistema no aceptó una primera escritura. Comprueba que arranca a tiempo y que acepta una clave que empieza por 'probe'",
   }),
   'backlog-without-snapshot': entry<Texts<'writes'>>({
     en: ({ writes }) =>
