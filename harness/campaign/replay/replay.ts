@@ -80,7 +80,7 @@ async function replayFailure(
 }
 
 /** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */
-function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): Summary {
+export function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): Summary {
   const own = summaryOf(exact.trials);
   const trials = stages.flatMap((stage) => stage.trials);
   // A changed timing may miss the situation that a verdict needs, through no fault of the program.

@@ -13,6 +13,7 @@ import type { RunConfig } from '../../../harness/contract/config.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
 import { planDirected } from '../../../harness/engine/directedPlan.ts';
 import { planRun, type PlanSettings } from '../../../harness/engine/plan.ts';
+import { runTest } from '../../../harness/engine/runTest.ts';
 import { effectiveSettings } from '../../../harness/engine/userSettings.ts';
 import { reproLine } from '../../../harness/results/repro.ts';
 import { referenceTarget } from '../../../harness/targets/reference/target.ts';
@@ -147,4 +148,26 @@ describe('a stored run as a schedule', function () {
       'the time limit of 2 s left out some faults of the schedule; --time-limit 41 plays them all',
     ]);
   });
+
+  it('says so on real processes too, and cannot pass without a fault', async () => {
+    const schedule = join(folderWith([{ ...kill, atMs: 40_000 }]), 'config.json');
+    const { valid, warnings } = await runTest({ model: 'quorum', nodes: 3, schedule, timeLimit: 1, out });
+    assert.equal(valid, 'unknown');
+    assert.match(warnings.join('\n'), /^the time limit of 1 s left out some faults .* --time-limit 41 /m);
+  });
+
+  const skipped = {
+    'a change of fixed members': { ...kill, fault: 'membership' },
+    'a leader that does not exist': { ...kill, params: { target: 'leader' } },
+  };
+  for (const [name, entry] of Object.entries(skipped))
+    it(`cannot pass with nothing but ${name}`, async () => {
+      const schedule = join(folderWith([entry]), 'config.json');
+      const options = { model: 'quorum', nodes: 3, schedule, timeLimit: 2, seed: 1, seeds: 1, jobs: 1 };
+      const { gaps } = await simulate(options);
+      assert.deepEqual(
+        gaps.map(({ code }) => code),
+        ['no-fault'],
+      );
+    });
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
+import { combined } from '../../../../harness/campaign/replay/replay.ts';
 import { summaryOf } from '../../../../harness/campaign/result.ts';
 import { referenceSubject, shrinkSeed } from '../../../../harness/campaign/serve.ts';
 import { planScenario } from '../../../../harness/campaign/trials/scenario.ts';
@@ -87,6 +88,17 @@ describe('a node whose commit index is behind', () => {
       gaveUp(localized(summary, 'es').caveats).join(),
       /^3 semillas, la primera 1: se dejó de esperar a que n2/,
     );
+  });
+
+  it('gets one line in a replay, whether its scenario gave up or only another timing', () => {
+    const trialIn = (plan: TrialPlan<NodeModel>) => trialOf(plan, simulatePlan(plan));
+    const gaveUp = trialIn(majorityBehind(1));
+    for (const own of [gaveUp, trialIn(planOf(0))]) {
+      const exact = { what: 'scenario', trials: [own] } as const;
+      const { caveats } = combined(exact, [exact, { what: 'timings', trials: [gaveUp, gaveUp] }], false);
+      const lines = caveats.filter((caveat) => caveat.includes('gave up'));
+      assert.match(lines.join('\n'), /^seed 1: gave up waiting for n2 [^\n]*$/);
+    }
   });
 
   it('is no stall if the claim does not promise that it catches up', () => {
