@@ -6,6 +6,7 @@ import type { SimFlags } from '../contract/simulation.ts';
 import { changedOptions, type ModelDefaults } from '../results/repro.ts';
 import { whyNoOfflineSandbox } from '../runtime/netns/machine.ts';
 import { optionName } from '../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { flagArgs } from '../text/flags.ts';
 import { shellCommand } from '../text/shellQuote.ts';
 import { askWorker, type WorkerOptions } from './worker.ts';
@@ -14,6 +15,7 @@ export interface FinishedRun {
   /** What the user chose, with whatever a planted bug needs. */
   readonly settings: RunSettings;
   readonly config: RunConfig;
+  readonly target: Pick<SystemUnderTest, 'runsAt'>;
   readonly model: ModelDefaults;
   readonly valid: Results['valid'];
   /** The path of the run's config.json. */
@@ -23,10 +25,11 @@ export interface FinishedRun {
 /** Undefined if there is nothing to search for, or if the simulator would refuse the command on this machine. */
 export async function simCommandAfter(run: FinishedRun, options: WorkerOptions): Promise<string | undefined> {
   const flags = simFlagsAfter(run);
-  if (flags === undefined) return undefined;
+  // The file of a running cluster may act on that cluster when it is loaded.
+  if (flags === undefined || run.target.runsAt !== undefined) return undefined;
   if (flags.isolation === 'sandbox' && whyNoOfflineSandbox() !== null) return undefined;
   // Only a fresh process loads a user's file as `sim` does. Nothing that goes wrong there may cost the run its verdict.
-  const isAccepted = await askWorker({}, options, { accepts: flags }).then(
+  const isAccepted = await askWorker({}, { ...options, isSilent: true }, { accepts: flags }).then(
     () => true,
     () => false,
   );

@@ -24,6 +24,8 @@ export interface WorkerOptions {
   readonly onProgress?: ((progress: RunProgress) => void) | undefined;
   /** Kills a worker that has not finished this long after `signal` aborted. By default there is no limit. */
   readonly killAfterMs?: number;
+  /** Discards what a user's file prints. */
+  readonly isSilent?: boolean;
   /** Added to the worker's environment. */
   readonly env?: Readonly<Record<string, string>>;
   /** The script that the user ran. Default: that of this process. */
@@ -118,7 +120,7 @@ function killGroupOf(worker: ChildProcess): void {
   }
 }
 
-async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProcess> {
+async function spawnWorker({ env, isolation, isSilent }: WorkerOptions): Promise<ChildProcess> {
   // Compiled code is at the same depth in the package as this file is in a checkout.
   const entry = fileURLToPath(new URL('../../harness/build/startWorker.js', import.meta.url));
   if (!existsSync(entry))
@@ -127,11 +129,12 @@ async function spawnWorker({ env, isolation }: WorkerOptions): Promise<ChildProc
   const { spawn } = await import('node:child_process');
   const command = [process.execPath, entry];
   const [program = '', ...args] = isolation?.wrap(command) ?? command;
+  // The engine prints nothing, but a user's system definition may.
+  const output = isSilent === true ? 'ignore' : 'inherit';
   return spawn(program, args, {
     // Leave the terminal's process group, so that the caller controls how Ctrl-C is handled.
     detached: true,
-    // The engine prints nothing, but a user's system definition may.
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],
+    stdio: ['ignore', output, output, 'ipc', 'pipe'],
     env: { ...process.env, ...env },
   });
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { openCampaign } from '../../../harness/campaign/workers.ts';
@@ -23,10 +23,10 @@ describe('the sim command after a run', () => {
 
   async function finished(given: RunSettings, valid: Validity): Promise<FinishedRun> {
     const settings = effectiveSettings({ ...given, seed: 1 });
-    const { config, model } = await planTest(settings);
+    const { config, model, target } = await planTest(settings);
     const configFile = join(folder, 'config.json');
     writeFileSync(configFile, JSON.stringify(config));
-    return { settings, config, model, valid, configFile };
+    return { settings, config, model, target, valid, configFile };
   }
 
   async function commandAfter(given: RunSettings, valid: Validity): Promise<string | undefined> {
@@ -104,15 +104,22 @@ describe('the sim command after a run', () => {
     assert.equal(await simCommandAfter(await finished({ submission }, true), {}), undefined);
   });
 
-  it('is withheld for a test of a running cluster', async () => {
+  it('is withheld for a test of a running cluster, whose file is not loaded again', async () => {
     const system = join(folder, 'running.mjs');
+    const loads = join(folder, 'loads');
     writeFileSync(
       system,
-      `export default {
+      `import { appendFileSync } from 'node:fs';
+      appendFileSync(${JSON.stringify(loads)}, 'loaded;');
+      export default {
         nodes: ['http://127.0.0.1:1'], connect: () => null, operations: { get: () => 1 }, generate: () => ({ f: 'get' }),
         spec: { init: 1, step: (state) => state },
       };`,
     );
+    const run = await finished({ system, network: 'loopback' }, true);
+    writeFileSync(loads, '');
+    assert.equal(await simCommandAfter(run, {}), undefined);
+    assert.equal(readFileSync(loads, 'utf8'), '');
     await assert.rejects(askWorker({}, {}, { accepts: { system } }), /running/);
   });
 });
