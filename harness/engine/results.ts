@@ -1,10 +1,11 @@
 /** Writes the record, the results and the report of a run to its folder. */
 import type { ReportInput } from '../../reports/data/view.ts';
-import { brokenInvariantOf, withoutInvariantWarning } from '../../reports/story/circumstances.ts';
+import { brokenInvariantOf } from '../../reports/story/circumstances.ts';
 import { deadlineBudget } from '../checkers/budget.ts';
 import { MalformedHistory, type Op } from '../contract/event.ts';
 import type { Language } from '../contract/language.ts';
 import type { Results } from '../contract/results.ts';
+import { withoutInvariantWarning } from '../results/invariantWarning.ts';
 import type { NodeState, SimTrace } from '../contract/trace.ts';
 import { directedTestNamed } from '../directed/index.ts';
 import { specOfWorkload, type Workload } from '../generator/workload.ts';

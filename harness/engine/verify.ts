@@ -3,6 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Interrupted } from '../contract/exit.ts';
 import { rowsOf, type Explanation } from '../contract/explanation.ts';
 import type { RunProgress, RunResult, RunTestOptions } from '../contract/runOptions.ts';
+import { withoutInvariantWarning } from '../results/invariantWarning.ts';
 import { runTest } from './runTest.ts';
 
 export type VerifyOptions = Pick<
@@ -52,7 +53,8 @@ export async function verify(file: string | URL, options: VerifyOptions = {}): P
 }
 
 function messageOf(result: RunResult, explanation: Explanation | undefined): string {
-  const { model, valid, problem, reasons, warnings, folder, repro } = result;
+  const { model, valid, problem, reasons, folder, repro } = result;
+  const { warnings } = explanation?.invariant === undefined ? result : withoutInvariantWarning(result);
   const details =
     valid === false && explanation !== undefined
       ? detailsOf(explanation)
@@ -74,9 +76,11 @@ export function pathOf(file: string | URL): string {
 }
 
 export function detailsOf(
-  explanation: Pick<Explanation, 'what' | 'rows' | 'situation' | 'faults'>,
+  explanation: Pick<Explanation, 'what' | 'invariant' | 'rows' | 'situation' | 'faults'>,
 ): readonly string[] {
-  return [explanation.what, ...rowsOf(explanation).map(({ label, text }) => `${label}: ${text}.`)];
+  const { what, invariant } = explanation;
+  const rows = rowsOf(explanation).map(({ label, text }) => `${label}: ${text}.`);
+  return invariant === undefined ? [what, ...rows] : [what, invariant, ...rows];
 }
 
 export function indented(text: string): string {

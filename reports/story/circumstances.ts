@@ -5,7 +5,7 @@
 import type { Op } from '../../harness/contract/event.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
-import { localized, phraseOf } from '../../harness/contract/messages/index.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import type { InternalFailure, Results } from '../../harness/contract/results.ts';
 import { situationEvents } from '../../harness/contract/situation.ts';
 import { atSeconds } from '../data/format.ts';
@@ -105,17 +105,6 @@ export function describeInvariant(
   const time = atSeconds(timeNs, language) + (place !== undefined && isElsewhere ? `, ${place}` : '');
   const broke = seenNs !== undefined && timeNs < seenNs ? words.brokeBefore : words.brokeToo;
   return `${broke(time, kind)}: ${explanation}.`;
-}
-
-/** The results without the warning that `describeInvariant` replaces. They must not have been translated yet. */
-export function withoutInvariantWarning<Shown extends Pick<Results, 'warnings' | 'coded'>>(
-  results: Shown,
-): Shown {
-  const isKept = (warning: string): boolean => {
-    const phrase = phraseOf(results, warning);
-    return typeof phrase === 'string' || phrase.code !== 'state-also-violates';
-  };
-  return { ...results, warnings: results.warnings.filter(isKept) };
 }
 
 /** When the operation ended whose value the witness's read lacks. */

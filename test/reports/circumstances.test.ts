@@ -8,6 +8,7 @@ import type { InternalFailure, Results } from '../../harness/contract/results.ts
 import { situationEvents, type SituationName } from '../../harness/contract/situation.ts';
 import { judge } from '../../harness/results/judge.ts';
 import { planTest } from '../../harness/engine/planTest.ts';
+import { VerificationError } from '../../harness/engine/verify.ts';
 import { unlimited } from '../../harness/checkers/budget.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { situationAt } from '../../reports/story/circumstances.ts';
@@ -136,6 +137,17 @@ describe('an invariant that broke besides what clients saw', () => {
       lines[2]!,
       /^ {2}Before clients saw this, at 2\.000 s, during “leader crash”, the nodes' state violated durable-log: n2 /,
     );
+    assert.equal(lines.filter((line) => line.includes('durable-log')).length, 1);
+  });
+
+  it('does so in the error of `verify` too', () => {
+    const results = resultsOf(history, invariantAt(2));
+    const error = new VerificationError(
+      { ...results, folder: '/run' },
+      explainRun(languages.en, history, results),
+    );
+    const lines = error.message.split('\n');
+    assert.match(lines[2]!, /^ {2}Before clients saw this, .* violated durable-log/);
     assert.equal(lines.filter((line) => line.includes('durable-log')).length, 1);
   });
 
