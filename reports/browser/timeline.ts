@@ -76,23 +76,16 @@ function stretchPlots(scatter: Scatter): void {
     viewBox.baseVal.width = (spanNs / plot.endNs) * plot.width;
   }
   for (const label of all('.band-label')) {
-    const { from, to, full = '', short = '' } = label.dataset;
+    // A label may be `room` times as wide as its band.
+    const { from, to, full = '', short = '', room = 1 } = label.dataset;
     const [left, right] = [Math.max(0, xOf(from)), Math.min(plot.width, xOf(to))];
     label.setAttribute('x', String((left + right) / 2));
     label.textContent =
-      [full, short].find(({ length }) => length * characterWidth + 10 <= right - left) ?? '';
-  }
-  for (const name of all('.situation-name')) {
-    const { from, to, next, width, last } = name.dataset;
-    const x = Math.max(0, xOf(from));
-    const hasRoom = next === undefined || Number(width) + 8 <= xOf(next) - x;
-    name.setAttribute('x', String(Math.min(x, Number(last))));
-    name.classList.toggle('hidden', !hasRoom || xOf(to) < 0 || x > plot.width);
+      [full, short].find(({ length }) => length * characterWidth + 10 <= (right - left) * Number(room)) ?? '';
   }
   for (const mark of all(':is(.heal-label, .violation-mark)')) {
     const x = xOf(mark.dataset['at']);
-    if (mark.matches('.heal-label')) mark.setAttribute('x', String(x));
-    else mark.setAttribute('transform', `translate(${x} 17)`);
+    mark.setAttribute('transform', `translate(${x} 17)`);
     mark.classList.toggle('hidden', x < -1 || x > plot.width + 1);
   }
   const ticks = secondTicks(fromNs, fromNs + spanNs, 12).map(({ ns, text }) =>

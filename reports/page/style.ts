@@ -134,7 +134,7 @@ summary{cursor:pointer;color:var(--link)}
 .band-label{font-size:11.5px;paint-order:stroke;stroke:var(--panel);stroke-width:9px;stroke-linejoin:round;pointer-events:none}
 .stories th{font-weight:400;color:var(--muted);white-space:nowrap;text-align:right;font-variant-numeric:tabular-nums;width:1%}
 .situation-bar{fill:var(--muted)}
-.situation-name{font-size:11.5px;paint-order:stroke;stroke:var(--panel);stroke-width:3px;pointer-events:none}
+.situation-name{stroke-width:3px}
 .hidden{display:none}
 .violation-line{stroke:var(--bad);stroke-width:1.5;stroke-dasharray:5 3;fill:none;vector-effect:non-scaling-stroke}
 .heal-line{stroke:var(--muted);stroke-width:1;stroke-dasharray:2 3;fill:none;vector-effect:non-scaling-stroke}

@@ -121,13 +121,14 @@ function BandLabel({ stage, band, y }: BandProps): JSX.Element {
   );
 }
 
+/** It is placed like the mark of a violation, so that the page's script moves both alike. */
 function HealLabel({ stage }: { readonly stage: Stage }): JSX.Element | null {
   if (stage.healedNs === null) return null;
   return (
     <text
       class="tick heal-label"
-      x={round(stage.x(stage.healedNs))}
-      y={-6}
+      transform={`translate(${round(stage.x(stage.healedNs))} 17)`}
+      y={-23}
       text-anchor="middle"
       data-at={Math.round(stage.healedNs / 1e3)}
     >

@@ -2,14 +2,14 @@
 import type { JSX } from 'preact';
 import { atSeconds } from '../data/format.ts';
 import type { Turn } from '../data/turns.ts';
-import { EventLines, headroom, left, plotWidth, right, round, width, Zoomed, type Stage } from './frame.tsx';
+import { EventLines, headroom, left, plotWidth, round, width, Zoomed, type Stage } from './frame.tsx';
 
 const rowHeight = 25;
 const barHeight = 6;
 /** In a long run, the names that do not fit into this many rows appear only when the user zooms in. */
-const rowsMax = 6;
-/** An upper bound on the average width of the characters of a name. */
-const characterWidth = 6.2;
+const rowsMax = 7;
+/** As for the labels of faults, which the page's script moves in the same way. */
+const characterWidth = 6.6;
 
 export function SituationBands({ stage }: { readonly stage: Stage }): JSX.Element | null {
   const { words, view } = stage;
@@ -41,7 +41,13 @@ export function SituationBands({ stage }: { readonly stage: Stage }): JSX.Elemen
         </Zoomed>
         <rect class="plot-edge" width={plotWidth} height={height} />
         {turns.map((turn, at) => (
-          <TurnName key={at} stage={stage} turn={turn} next={turns[at + rows]} y={topOf(at) + 15} />
+          <TurnName
+            key={at}
+            stage={stage}
+            turn={turn}
+            room={roomOf(stage, turns, at, rows)}
+            y={topOf(at) + 15}
+          />
         ))}
       </g>
     </svg>
@@ -51,13 +57,23 @@ export function SituationBands({ stage }: { readonly stage: Stage }): JSX.Elemen
 /** A name is wider than its bar, so the turns descend through the rows. Returns the fewest in which every name fits. */
 function rowCount(stage: Stage, turns: readonly Turn[]): number {
   for (let rows = 1; rows < rowsMax; rows++)
-    if (turns.every((turn, at) => hasRoom(stage, turn, turns[at + rows]))) return rows;
+    if (turns.every((turn, at) => fits(turn, roomOf(stage, turns, at, rows)))) return rows;
   return rowsMax;
 }
 
-/** `next` is the next turn in the same row. */
-function hasRoom({ x }: Stage, turn: Turn, next: Turn | undefined): boolean {
-  return next === undefined || turn.title.length * characterWidth + 8 <= x(next.startNs) - x(turn.startNs);
+/** How wide the name of a turn may be: the distance to the nearest other name in its row. */
+function roomOf(stage: Stage, turns: readonly Turn[], at: number, rows: number): number {
+  const middle = middleOf(stage, turns[at]!);
+  const neighbours = [turns[at - rows], turns[at + rows]].filter((turn) => turn !== undefined);
+  return Math.min(plotWidth, ...neighbours.map((turn) => Math.abs(middleOf(stage, turn) - middle)));
+}
+
+function middleOf({ x }: Stage, { startNs, endNs }: Turn): number {
+  return x((startNs + endNs) / 2);
+}
+
+function fits({ title }: Turn, room: number): boolean {
+  return title.length * characterWidth + 10 <= room;
 }
 
 interface TurnProps {
@@ -82,22 +98,22 @@ function TurnBar({ stage, turn, y }: TurnProps): JSX.Element {
   );
 }
 
-function TurnName({ stage, turn, next, y }: TurnProps & { readonly next: Turn | undefined }): JSX.Element {
-  const nameWidth = turn.title.length * characterWidth;
-  // A name may run into the margin, but not out of the picture.
-  const lastX = plotWidth + right - nameWidth;
+function TurnName({ stage, turn, room, y }: TurnProps & { readonly room: number }): JSX.Element {
+  const fromUs = Math.round(turn.startNs / 1e3);
+  const toUs = Math.max(fromUs + 1, Math.round(turn.endNs / 1e3));
+  const barWidth = stage.x(toUs * 1e3) - stage.x(fromUs * 1e3);
   return (
     <text
-      class={hasRoom(stage, turn, next) ? 'situation-name' : 'situation-name hidden'}
-      x={round(Math.min(stage.x(turn.startNs), lastX))}
+      class="band-label situation-name"
+      x={round(middleOf(stage, turn))}
       y={y}
-      data-from={Math.round(turn.startNs / 1e3)}
-      data-to={Math.round(turn.endNs / 1e3)}
-      data-next={next && Math.round(next.startNs / 1e3)}
-      data-width={round(nameWidth)}
-      data-last={round(lastX)}
+      text-anchor="middle"
+      data-from={fromUs}
+      data-to={toUs}
+      data-full={turn.title}
+      data-room={(room / barWidth).toPrecision(6)}
     >
-      {turn.title}
+      {fits(turn, room) ? turn.title : ''}
     </text>
   );
 }

@@ -34,12 +34,16 @@ describe('a run of situations', () => {
     assert.equal(stories.length, ends.length);
     for (const story of stories) assert.ok(stderr.includes(`] ${story}\n`), story);
 
-    const names = page.locator('.situation-name:not(.hidden)');
+    const names = page.locator('.situation-name:not(:empty)');
     const bar = page.locator('.situation-bar').first();
     const assertNamed = async () => {
       const [name, time] = [await names.first().boundingBox(), await bar.boundingBox()];
       assert.equal(await names.first().textContent(), 'leader in a minority');
-      assert.ok(Math.abs(name.x - time.x) < 4 && name.y < time.y, JSON.stringify([name, time]));
+      const middle = name.x + name.width / 2;
+      assert.ok(
+        middle > time.x && middle < time.x + time.width && name.y < time.y,
+        JSON.stringify([name, time]),
+      );
     };
     await bar.scrollIntoViewIfNeeded();
     await assertNamed();
