@@ -48,8 +48,8 @@ export interface FaultInjectionOptions {
   readonly aim: 'target' | 'literalTarget';
   /** See `BatchesOptions`. */
   readonly awaitsRestarts: boolean;
-  /** Whether the start of a fault that takes nodes down says how long that took. */
-  readonly timesCrashes?: boolean;
+  /** Whether the start of a crash and the end of a partition say how long they took. */
+  readonly timesActions?: boolean;
   /** The client pool records events and must know the current nodes. */
   readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
   readonly onHealed: () => void;
@@ -325,11 +325,15 @@ export class FaultInjection implements DirectedFaults {
     if (this.nemesis.healed) onHealed();
   }
 
-  /** A fault is recorded once its last node is down. A power loss or a graceful stop disrupts the service well before that. */
+  /**
+   * An event is recorded once all its actions are complete. A power loss or a graceful stop disrupts the service well before
+   * that, and messages cross a partition as soon as its first link is open again.
+   */
   private withDuration(event: NemesisEvent): NemesisEvent {
-    const { port, timesCrashes = false } = this.options;
-    if (!timesCrashes || this.actingSinceNs === undefined) return event;
-    if (!this.active.some(({ fault }) => event.f === `start-${fault}` && losesMemory(fault))) return event;
+    const { port, timesActions = false } = this.options;
+    if (!timesActions || this.actingSinceNs === undefined) return event;
+    const isCrash = this.active.some(({ fault }) => event.f === `start-${fault}` && losesMemory(fault));
+    if (!isCrash && event.f !== 'stop-partition') return event;
     const tookMs = Math.round((port.nowNs - this.actingSinceNs) / 1e6);
     return { ...event, value: { ...event.value, tookMs } };
   }

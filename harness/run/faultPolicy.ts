@@ -6,14 +6,14 @@ import type { RunnerOptions } from './runnerOptions.ts';
 
 export function faultPolicyOf(
   options: RunnerOptions,
-): Pick<FaultInjectionOptions, 'leaders' | 'aim' | 'awaitsRestarts' | 'timesCrashes'> {
+): Pick<FaultInjectionOptions, 'leaders' | 'aim' | 'awaitsRestarts' | 'timesActions'> {
   const { config, state, sampling, leader, hasLiteralFaults = false } = options;
   const isSampled = state?.raft !== undefined && sampling !== undefined;
   return {
     leaders: { trust: trustOf(options), isSampled, assumed: leader },
     aim: hasLiteralFaults ? 'literalTarget' : 'target',
     awaitsRestarts: hasLiteralFaults || testsReferenceModel(config),
-    timesCrashes: options.isLive === true,
+    timesActions: options.isLive === true,
   };
 }
 

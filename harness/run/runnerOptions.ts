@@ -45,7 +45,7 @@ export interface RunnerOptions {
   /** Whether every node has to catch up at the end, if the claim promises that. */
   readonly awaitsCatchUp?: boolean | undefined;
   /**
-   * Set on real processes. The history then also says how each situation ended and how long it took to bring nodes down, and a
+   * Set on real processes. The history then also says how each situation ended and how long some faults took to start or stop, and a
    * situation waits for its turn until it can arise. A stored scenario must keep its history, so the simulator does without.
    */
   readonly isLive?: boolean;

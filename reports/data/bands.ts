@@ -17,6 +17,8 @@ export interface Band {
   /** For a fault that takes nodes down, when it began to do so. */
   readonly fromNs: number;
   readonly toNs: number;
+  /** When a partition began to heal, if that is recorded. From then on, some of its links may have been open. */
+  readonly healingNs?: number;
   /** A short description of the target: `isolate leader n3`. */
   readonly label: string;
   /** Only the node names, for narrow bands. */
@@ -47,9 +49,10 @@ type OpenBand = Omit<Band, 'toNs'>;
 export function bandsOf(history: readonly Op[], endNs: number, language: Language = 'en'): Band[] {
   const open = new Map<string, OpenBand>();
   const bands: Band[] = [];
-  const close = (id: string, timeNs: number): void => {
+  const close = (id: string, timeNs: number, tookNs = 0): void => {
     const started = open.get(id);
-    if (started) bands.push({ ...started, toNs: Math.max(timeNs, started.fromNs) });
+    const healing = tookNs > 0 && { healingNs: timeNs - tookNs };
+    if (started) bands.push({ ...started, toNs: Math.max(timeNs, started.fromNs), ...healing });
     open.delete(id);
   };
   for (const op of history) {
@@ -59,13 +62,24 @@ export function bandsOf(history: readonly Op[], endNs: number, language: Languag
     if (verb === 'start') {
       close(id, op.timeNs);
       open.set(id, openBand(op, fault, language));
-    } else if (verb === 'stop') close(id, op.timeNs);
+    } else if (verb === 'stop') close(id, op.timeNs, tookNsOf(op));
     else if (op.f === 'disk-damaged') noteDamage(open, fieldsOf(op.value));
     else if (op.f === 'node-ready' || op.f === 'node-not-ready') extendCrash(bands, op);
     else if (op.f === 'heal') for (const openId of [...open.keys()]) close(openId, op.timeNs);
   }
   for (const openId of [...open.keys()]) close(openId, endNs);
   return bands.sort((a, b) => a.fromNs - b.fromNs || a.index - b.index);
+}
+
+/** How long before the event its actions began. */
+function tookNsOf({ value }: Op): number {
+  const { tookMs } = fieldsOf(value);
+  return typeof tookMs === 'number' ? Math.max(0, tookMs) * 1e6 : 0;
+}
+
+/** Until when a fault is known to have been in full effect. A cause that needs a closed link must not rely on a later time. */
+export function heldUntilNs({ healingNs, toNs }: Band): number {
+  return healingNs ?? toNs;
 }
 
 /** A node is down until its restart has ended, which may be after its fault has. */
@@ -116,8 +130,7 @@ function identityOf(fault: string, fields: JsonObject): string {
 function openBand(op: Op, fault: string, language: Language): OpenBand {
   const detail = `${visible(op.f, 60)} ${visibleJson(withoutPlaceholders(op.value), 400)}`;
   const fields = fieldsOf(op.value);
-  const tookMs = typeof fields['tookMs'] === 'number' ? Math.max(0, fields['tookMs']) : 0;
-  const fromNs = Math.max(0, op.timeNs - tookMs * 1e6);
+  const fromNs = Math.max(0, op.timeNs - tookNsOf(op));
   const band = { fault, fromNs, ...labelsOf(fields, language), detail, index: op.index };
   return fields['mode'] === 'erase' ? { ...band, erases: true } : band;
 }

@@ -1,6 +1,6 @@
 /** Views operations as observations of nodes, and infers properties of those nodes from the whole history. */
 import type { Json } from '../../harness/base/json.ts';
-import { activeIn, type Band } from '../data/bands.ts';
+import { activeIn, heldUntilNs, type Band } from '../data/bands.ts';
 import type { TimedOperation } from '../data/view.ts';
 import type { Observation } from './witness.ts';
 
@@ -48,8 +48,11 @@ export function isLongList(value: Json): value is readonly Json[] {
 /** The partition that cut the node off from a majority for the whole operation. Both end together if the history stops there. */
 export function isolationOf({ node, operation }: Observation, bands: readonly Band[]): Band | undefined {
   return bands.find(
-    ({ cutOff, fromNs, toNs }) =>
-      node !== undefined && cutOff.includes(node) && fromNs < operation.startNs && toNs >= operation.endNs,
+    (band) =>
+      node !== undefined &&
+      band.cutOff.includes(node) &&
+      band.fromNs < operation.startNs &&
+      heldUntilNs(band) >= operation.endNs,
   );
 }
 

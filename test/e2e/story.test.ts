@@ -23,7 +23,8 @@ describe('a run of situations', () => {
       .map((line) => JSON.parse(line) as Op);
     const ends = history.filter(({ f }) => f === 'situation-ended');
     assert.equal(ends.length, history.filter(({ f }) => f === 'situation').length);
-    assert.ok('tookMs' in fieldsOf(history.find(({ f }) => f === 'start-kill').value));
+    for (const name of ['start-kill', 'stop-partition'])
+      assert.ok('tookMs' in fieldsOf(history.find(({ f }) => f === name).value), name);
     assert.match(stderr, /\] leader in a minority.*: n\d was cut off, and /);
     assert.doesNotMatch(stdout + stderr, /named|start-|stop-|recovery-write/);
     assert.doesNotMatch(read('report.html'), />named</);

@@ -127,6 +127,24 @@ describe('the situation of a failure', () => {
   });
 });
 
+describe('a write that is acknowledged while a partition heals', () => {
+  const causeWith = (tookMs: number): string | undefined => {
+    const cut = { entry: 1, nodes: ['n1'], groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] };
+    const partition = [
+      nemesis(1, 'start-partition', { ...cut, changed: true }),
+      nemesis(2.04, 'stop-partition', { ...cut, tookMs }),
+    ];
+    return printed(historyOf(partition, staleRead(2, 2.1)), null).find((line) =>
+      line.includes('Likely cause'),
+    );
+  };
+
+  it('is blamed on its node only if no link can have been open yet', () => {
+    assert.match(causeWith(10)!, /acknowledges an entry before it is committed/);
+    assert.doesNotMatch(causeWith(60) ?? '', /acknowledges/);
+  });
+});
+
 describe('an invariant that broke besides what clients saw', () => {
   const history = historyOf(turns, staleRead(4.5, 5));
 

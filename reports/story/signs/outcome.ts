@@ -1,7 +1,7 @@
 /** Signs in a request that did not end as a directed test expected. */
 import { hasStatus, isCrashSymptom } from '../../../harness/contract/operationError.ts';
 import { sameValue } from '../../../harness/specs/describe.ts';
-import { activeIn } from '../../data/bands.ts';
+import { activeIn, heldUntilNs } from '../../data/bands.ts';
 import { isBefore, observationOf, readNames } from '../observations.ts';
 import { lastWriteBefore } from '../registers.ts';
 import { hits } from '../relevantFault.ts';
@@ -23,8 +23,10 @@ export function writerCouldNotResend({ witness: { request }, ofKey, context: { b
   const { startNs, endNs } = write.operation;
   const returnedNs = Math.min(...activeIn(bands, startNs, endNs).map(({ toNs }) => toNs));
   return bands.some(
-    ({ cutOff, fromNs, toNs }) =>
-      cutOff.includes(write.node ?? '') && fromNs <= returnedNs && toNs >= request.operation.startNs,
+    (band) =>
+      band.cutOff.includes(write.node ?? '') &&
+      band.fromNs <= returnedNs &&
+      heldUntilNs(band) >= request.operation.startNs,
   );
 }
 

@@ -1,4 +1,5 @@
 /** Signs in a sale beyond the stock: which other sales the seller must have overlooked. */
+import { heldUntilNs } from '../../data/bands.ts';
 import { lotOf } from '../../../harness/specs/inventory.ts';
 import type { TimedOperation } from '../../data/view.ts';
 import { isBefore, observationOf } from '../observations.ts';
@@ -52,7 +53,7 @@ export function overlookedOtherSide(violation: Other): boolean {
       (band) =>
         hits(band, sale.node) !== hits(band, blamed.node) &&
         band.fromNs <= sale.operation.startNs &&
-        band.toNs >= blamed.operation.endNs,
+        heldUntilNs(band) >= blamed.operation.endNs,
     ),
   );
 }

@@ -1,4 +1,5 @@
 /** Signs in a stale read or a lost write. */
+import { heldUntilNs } from '../../data/bands.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { sameValue } from '../../../harness/specs/describe.ts';
 import type { Journey } from '../../messages/journey.ts';
@@ -38,8 +39,10 @@ export function readerWasIsolated({ witness: { read, order }, context }: Stale):
 /** Otherwise, a write that had reached no other node may only have been read too early. */
 export function writerWasCutOffFromRead({ witness: { read, newer }, context }: Stale): boolean {
   return context.bands.some(
-    ({ cutOff, fromNs, toNs }) =>
-      cutOff.includes(newer.node ?? '') && fromNs < read.operation.startNs && toNs > read.operation.endNs,
+    (band) =>
+      band.cutOff.includes(newer.node ?? '') &&
+      band.fromNs < read.operation.startNs &&
+      heldUntilNs(band) > read.operation.endNs,
   );
 }
 
