@@ -95,5 +95,7 @@ function outcomeOf(
     ? `${explanation.headline}. ${explanation.what}`
     : (anomalies[0]?.explanation ?? 'violated');
   const advice = (explanation ? rowsOf(explanation) : []).map(({ label, text }) => `${label}: ${text}.`);
-  return { outcome: 'failed', message, detail: [...advice, reproduceLine(repro, language)].join('\n') };
+  const invariant = explanation?.invariant === undefined ? [] : [explanation.invariant];
+  const detail = [...invariant, ...advice, reproduceLine(repro, language)].join('\n');
+  return { outcome: 'failed', message, detail };
 }

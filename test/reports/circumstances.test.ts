@@ -10,6 +10,7 @@ import { judge } from '../../harness/results/judge.ts';
 import { planTest } from '../../harness/engine/planTest.ts';
 import { VerificationError } from '../../harness/engine/verify.ts';
 import { unlimited } from '../../harness/checkers/budget.ts';
+import { suiteOfRun } from '../../reports/ci/cases.ts';
 import { renderReport } from '../../reports/report.tsx';
 import { situationAt } from '../../reports/story/circumstances.ts';
 import { explainRun } from '../../reports/story/explanation.ts';
@@ -184,6 +185,15 @@ describe('an invariant that broke besides what clients saw', () => {
     assert.doesNotMatch(lines[2]!, /\bterm\b/);
     assert.equal(lines.filter((line) => line.includes('durable-log')).length, 1);
     assert.ok(lines.includes('  Situación: se observó a los 5,000 s, durante «respuestas tardías».'));
+  });
+
+  it('begins the details of the failure for a CI server', () => {
+    const results = resultsOf(history, invariantAt(2));
+    const { cases } = suiteOfRun(results, 1, explainRun(languages.en, history, results));
+    assert.match(
+      cases.find(({ name }) => name === 'linearizable')!.detail!,
+      /^Before .* violated durable-log/,
+    );
   });
 
   it('stands above the counterexample on the page', () => {
