@@ -53,7 +53,7 @@ export type TurnOutcome = {
   readonly takeovers: readonly Takeover[];
   /** A node that was behind the leader's snapshot, and now has the entries that it missed. */
   readonly caughtUp?: string;
-  /** The writes that succeeded, and the longest time without one. Absent if none was tried. */
+  /** The writes that succeeded, and the longest time for which all attempts failed or waited. Absent if none was tried. */
   readonly writes?: { readonly count: number; readonly longestGapMs: number };
   /** All operations that succeeded. Present if the workload does not tell reads apart, so that `writes` may include them. */
   readonly operations?: number;

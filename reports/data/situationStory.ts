@@ -173,7 +173,8 @@ function reaction(outcome: TurnOutcome, told: readonly Started[], context: Story
   if (caughtUp !== undefined) return [words.caughtUp, ...stall];
   if (takeovers.length > 0 && !isFullRestart) return [takeoverClause(outcome, told, language), ...stall];
   if (writes === undefined || stall.length > 0) return stall;
-  if (writes.longestGapMs >= gapMinMs) return [words.writesStopped(seconds(writes.longestGapMs, language))];
+  if (writes.longestGapMs >= gapMinMs || isFullRestart)
+    return [words.writesStopped(seconds(writes.longestGapMs, language))];
   // The run may have ended a moment after the turn began.
   if (writes.count === 0) return [];
   return [

@@ -53,7 +53,6 @@ const eventsKept = 3;
 /** The events of single faults that went as planned. */
 const routineKinds: readonly FaultEvent['kind'][] = [
   'start',
-  'stop',
   'unavailable',
   'power-lost',
   'members-changed',
@@ -88,6 +87,8 @@ export class LiveView {
   private readonly hasSituations: boolean;
   /** The nemesis events of the situation that is under way. */
   private turn: Op[] = [];
+  /** The faults whose start got a line, and whose end therefore gets one. */
+  private readonly shownEntries = new Set<number | undefined>();
 
   constructor(config: RunConfig, stream: LiveStream = process.stderr, language: Language = 'en') {
     this.config = config;
@@ -160,7 +161,10 @@ export class LiveView {
     const event = decodeFaultEvent(op);
     if (event.problems.length > 0 || !this.hasSituations) return true;
     if (event.kind === 'heal' || (event.kind === 'recovery-write' && event.ok)) return false;
-    return !(routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6));
+    if (event.kind === 'stop') return this.shownEntries.has(event.entry);
+    const isShown = !(routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6));
+    if (isShown && event.kind === 'start') this.shownEntries.add(event.entry);
+    return isShown;
   }
 
   /** After the time limit, a held fault may go on for a minute, and no situation's line tells of it. */
@@ -188,18 +192,24 @@ export class LiveView {
 
   private state(view: RunView): LiveState {
     const { config, events, language } = this;
-    const activeFaults = view.activeFaults.map((fault) => ({
-      ...fault,
-      description: withOwnNames(fault.description, rolesOf(config)),
-    }));
     return {
       config,
       language,
-      view: { ...view, activeFaults },
+      view: { ...view, activeFaults: this.shownFaults(view) },
       rates: this.rates(),
       events,
       note: this.lastNote,
     };
+  }
+
+  /** A situation stands for its faults. */
+  private shownFaults({ activeFaults }: RunView): RunView['activeFaults'] {
+    const [first] = activeFaults;
+    const [turn] = turnsOf(this.turn.slice(0, 1), this.config, this.language);
+    if (first !== undefined && turn !== undefined)
+      return [{ ...first, description: turn.title, sinceMs: turn.startNs / 1e6 }];
+    const roles = rolesOf(this.config);
+    return activeFaults.map((fault) => ({ ...fault, description: withOwnNames(fault.description, roles) }));
   }
 
   /** Keeps the samples of the last two seconds, plus the one before them. */

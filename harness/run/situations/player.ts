@@ -57,7 +57,7 @@ export class SituationPlayer {
   /** Takes every step that is possible now. Returns when to call again if nothing happens earlier. */
   advance(): number | null {
     const { leaderWatch } = this.run.faults;
-    this.record?.onLeader(leaderWatch.leader, leaderWatch.term);
+    this.record?.onLeader(leaderWatch.leader, leaderWatch.changes);
     return this.script.next().value?.untilNs ?? null;
   }
 
@@ -142,6 +142,7 @@ export class SituationPlayer {
       knowsReads: (specOfWorkload(workload)?.observers.length ?? 0) > 0,
       scheduled: new Set(config.schedule.map(({ id }) => id)),
       leader: this.run.faults.leaderWatch.leader,
+      changes: this.run.faults.leaderWatch.changes,
     });
   }
 

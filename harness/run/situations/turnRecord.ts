@@ -16,6 +16,8 @@ export interface TurnRecordOptions {
   readonly scheduled: ReadonlySet<number>;
   /** Null if it is unknown. */
   readonly leader: NodeId | null;
+  /** The run's count of leader changes so far. */
+  readonly changes: number;
 }
 
 export class TurnRecord {
@@ -25,19 +27,18 @@ export class TurnRecord {
   private readonly entries: number[] = [];
   private readonly takeovers: Takeover[] = [];
   private leader: NodeId | null;
-  private readonly earlierLeaders = new Set<NodeId>();
   /** The clients that wait for a write which they invoked during the turn. */
   private readonly writers = new Set<Process>();
   private hasTriedToWrite = false;
   private writes = 0;
   private operations = 0;
-  private lastWriteNs: number;
+  /** Since when the clients have been trying to write without success. At a low rate, they often are not trying. */
+  private tryingSinceNs: number | undefined;
   private longestGapNs = 0;
 
   constructor(options: TurnRecordOptions) {
     this.options = options;
     this.startNs = options.clock.nowNs;
-    this.lastWriteNs = this.startNs;
     this.leader = options.leader;
   }
 
@@ -48,22 +49,24 @@ export class TurnRecord {
     if (op.type === 'invoke') {
       if (!this.options.isWrite(op)) return;
       this.hasTriedToWrite = true;
+      this.tryingSinceNs ??= this.options.clock.nowNs;
       this.writers.add(op.process);
     } else if (this.writers.delete(op.process) && hasWritten(op)) {
       this.longestGapNs = this.gapNs;
-      this.lastWriteNs = this.options.clock.nowNs;
+      this.tryingSinceNs = this.writers.size > 0 ? this.options.clock.nowNs : undefined;
       this.writes++;
     }
   }
 
-  /** The first leader that becomes known need not be a new one. */
-  onLeader(leader: NodeId | null, term: number | null): void {
+  /**
+   * `changes` is the run's count of leader changes. A deposed leader may go on claiming its role, so another name is a
+   * takeover only if that count confirms it. The first leader that becomes known need not be a new one.
+   */
+  onLeader(leader: NodeId | null, changes: number): void {
     if (leader === null || leader === this.leader) return;
-    // A deposed leader may go on claiming its role. Only a term tells that from a second election.
-    if (term === null && this.earlierLeaders.has(leader)) return;
-    const atMs = Math.round((this.options.clock.nowNs - this.startNs) / 1e6);
     if (this.leader !== null) {
-      this.earlierLeaders.add(this.leader);
+      if (changes - this.options.changes <= this.takeovers.length) return;
+      const atMs = Math.round((this.options.clock.nowNs - this.startNs) / 1e6);
       this.takeovers.push({ node: leader, atMs });
     }
     this.leader = leader;
@@ -89,9 +92,10 @@ export class TurnRecord {
     };
   }
 
-  /** The longest time without a successful write, including the time since the last. */
+  /** The longest time for which writes were tried without success, including the present one. */
   private get gapNs(): number {
-    return Math.max(this.longestGapNs, this.options.clock.nowNs - this.lastWriteNs);
+    const { nowNs } = this.options.clock;
+    return Math.max(this.longestGapNs, nowNs - (this.tryingSinceNs ?? nowNs));
   }
 
   private onNemesis(op: Op): void {

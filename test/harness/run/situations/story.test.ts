@@ -57,6 +57,31 @@ describe('the story of a default run', () => {
     for (const story of storiesOf(run)) assert.ok(text.includes(`] ${story}\n`), story);
   });
 
+  it('shows the situation in place of its faults in a line of progress', () => {
+    let text = '';
+    const view = new LiveView(run.config, { on: () => {}, write: (more) => Boolean((text += more)) });
+    view.start();
+    view.onRecord(run.history.find(({ f }) => f === 'situation'));
+    view.onView({
+      ...{ phase: 'faults', elapsedMs: 6000, remainingMs: 24_000, latencyMs: null, leader: null, term: null },
+      ...{ operations: { ok: 9, fail: 0, info: 0, open: 0 }, probes: {}, warnings: [] },
+      activeFaults: [{ entry: 50, fault: 'partition', description: 'partition n1 (hold)', sinceMs: 2000 }],
+    });
+    view.stop();
+    assert.match(text, /; active: leader in a minority\n$/);
+  });
+
+  it('does not show the end of a fault without its start', () => {
+    const config = { ...run.config, timeLimitSeconds: 3 };
+    const history = run.history.slice(
+      0,
+      run.history.findIndex(({ f }) => f === 'situation-ended'),
+    );
+    assert.ok(history.some(({ f, timeNs }) => f === 'stop-partition' && timeNs > 3e9));
+    const log = logOf({ ...run, config, history }, 'en');
+    assert.equal(log.match(/stop-/g)?.length, log.match(/start-/g)?.length);
+  });
+
   it('still reports a node that exits during a turn', () => {
     const at = run.history.findIndex(({ f }) => f === 'start-partition');
     const exit = { ...run.history[at], f: 'node-exited', value: { node: 'n2', why: 'exited with code 1' } };
@@ -144,7 +169,7 @@ describe('the line of a turn', () => {
     [
       {},
       'full-restart',
-      /^full restart: all nodes lost power, and /,
+      /^full restart: all nodes lost power, and no write succeeded for 0\.\d s$/,
       /todos los nodos se quedaron sin energía/,
     ],
     [{ nodes: 13, rate: 20 }, 'leader-in-minority', /: n.*, n.*, n.* and 3 others were cut off/, /y otros 3/],
@@ -181,7 +206,7 @@ describe('the line of a turn', () => {
     });
 
   it('counts no takeover when a deposed leader goes on claiming its role', () => {
-    const successorsOf = (claims: readonly (readonly [NodeId, number | null])[]) => {
+    const successorsOf = (claims: readonly (readonly [NodeId, number])[]) => {
       const record = new TurnRecord({
         name: 'leader-in-minority',
         clock: { nowNs: 0 },
@@ -189,20 +214,26 @@ describe('the line of a turn', () => {
         knowsReads: true,
         scheduled: new Set(),
         leader: 'n1',
+        changes: 1,
       });
-      for (const [node, term] of claims) record.onLeader(node, term);
+      for (const [node, changes] of claims) record.onLeader(node, changes);
       return record.outcome('serving', undefined).takeovers.map(({ node }) => node);
     };
-    const withoutTerms = (['n2', 'n1', 'n2', 'n1'] as const).map((node) => [node, null] as const);
-    assert.deepEqual(successorsOf(withoutTerms), ['n2']);
-    const withTerms = (['n2', 'n1'] as const).map((node, at) => [node, at + 2] as const);
-    assert.deepEqual(successorsOf(withTerms), ['n2', 'n1']);
+    const oneChange = (['n2', 'n1', 'n2', 'n1'] as const).map((node) => [node, 2] as const);
+    assert.deepEqual(successorsOf(oneChange), ['n2']);
+    const twoChanges = (['n2', 'n1'] as const).map((node, at) => [node, at + 2] as const);
+    assert.deepEqual(successorsOf(twoChanges), ['n2', 'n1']);
   });
 
   it('counts each node once in a long list of leaders', () => {
     const run = live({ rate: 30 }, 'leader-pauses');
     const takeovers = [1, 2, 1, 2, 1, 2, 3].map((number) => ({ node: `n${number}`, atMs: 900 }));
     assert.match(storiesOf(withEndings(run, { takeovers }))[0], /, and n1, n2 and n3 took over$/);
+  });
+
+  it('does not take the time between slow clients for an outage', () => {
+    const run = live({ model: 'eventual', rate: 3 }, 'long-split');
+    assert.match(storiesOf(run)[0], /, and \d+ writes? succeeded$/);
   });
 
   it('says that the run ended during it', () => {
