@@ -43,7 +43,7 @@ export interface FaultInjectionOptions {
   /** Null if the nodes take no membership requests. */
   readonly membership: MembershipRequests | null;
   readonly memberHooks?: MemberHooks | undefined;
-  readonly leaders: Pick<LeaderWatchOptions, 'trust' | 'isSampled' | 'assumed'>;
+  readonly leaders: Pick<LeaderWatchOptions, 'trust' | 'isSampled' | 'assumed' | 'acceptsCorrections'>;
   /** Which of the leader watch's nodes a fault that is meant for the leader hits. */
   readonly aim: 'target' | 'literalTarget';
   /** See `BatchesOptions`. */

@@ -7,13 +7,13 @@ import type { RunnerOptions } from './runnerOptions.ts';
 export function faultPolicyOf(
   options: RunnerOptions,
 ): Pick<FaultInjectionOptions, 'leaders' | 'aim' | 'awaitsRestarts' | 'timesActions'> {
-  const { config, state, sampling, leader, hasLiteralFaults = false } = options;
+  const { config, state, sampling, leader, hasLiteralFaults = false, isLive = false } = options;
   const isSampled = state?.raft !== undefined && sampling !== undefined;
   return {
-    leaders: { trust: trustOf(options), isSampled, assumed: leader },
+    leaders: { trust: trustOf(options), isSampled, assumed: leader, acceptsCorrections: isLive },
     aim: hasLiteralFaults ? 'literalTarget' : 'target',
     awaitsRestarts: hasLiteralFaults || testsReferenceModel(config),
-    timesActions: options.isLive === true,
+    timesActions: isLive,
   };
 }
 

@@ -41,6 +41,8 @@ export interface LeaderWatchOptions {
   /** The polling interval when no fault needs the leader. */
   readonly pollMs: number;
   readonly trust: RouteTrust;
+  /** Whether a status may name another leader for the same term. Not in the simulator, whose stored runs aim without that. */
+  readonly acceptsCorrections?: boolean;
   /** Whether `onSample` will be called. */
   readonly isSampled: boolean;
   /** The node that the program is told to make its first leader. */
@@ -80,7 +82,9 @@ export class LeaderWatch {
   /** The leader according to the state, and its term. */
   private stated: NodeId | null = null;
   private statedTerm: number | null = null;
-  /** The stated leader has since shown another role in its term. */
+  /** The node whose status first had that term. */
+  private statedBy: NodeId | null = null;
+  /** The stated leader has since shown another role in its term, or is no longer named by `statedBy`. */
   private isDisowned = false;
   /** The writes that another node has accepted since, as the only writer and without faults. */
   private contradictions = 0;
@@ -260,8 +264,17 @@ export class LeaderWatch {
     const isCurrent = term === undefined || term >= (this.statedTerm ?? -1);
     if (trust !== 'hint') this.byStatus.onStatement(polled, isCurrent ? node : null);
     if (trust === 'hint' && name !== '') this.hint(name, term);
-    else if (node !== null) this.claim(node, term);
+    else if (node !== null) this.onNamed(polled, node, term);
     this.announce();
+  }
+
+  /** The node that was first to name the leader of a term may correct itself, as that Sentinel does once its failover ends. */
+  private onNamed(polled: NodeId, node: NodeId, term: number | undefined): void {
+    const { stated, statedTerm } = this;
+    const isRetracted = polled === this.statedBy && node !== stated && term === statedTerm;
+    if (isRetracted && this.options.acceptsCorrections === true) this.isDisowned = true;
+    this.claim(node, term);
+    if (this.statedTerm !== statedTerm) this.statedBy = polled;
   }
 
   private hint(name: string, term: number | undefined): void {

@@ -23,6 +23,7 @@ function watch(
     assumed,
     trust,
     isSampled: false,
+    acceptsCorrections: true,
     requests: cluster.requests,
     wantedNs: () => wantedNs,
     onChange: () => told.push(leaders.leader),
@@ -55,6 +56,23 @@ function after(events: string): LeaderWatch {
 }
 
 describe('the leader watch', () => {
+  it('follows a status that gives the new term before it names the new leader', () => {
+    const { leaders, cluster } = watch();
+    const hear = (...answers: readonly (readonly [string, number])[]): NodeId | null => {
+      leaders.poll(0);
+      const first = cluster.asked.length - answers.length;
+      for (const [at, [leader, term]] of answers.entries())
+        cluster.requests.onOutcome(first + at, response({ leader, term }));
+      return leaders.leader;
+    };
+    assert.equal(hear(['n1', 0], ['n1', 0], ['n1', 0]), 'n1');
+    leaders.setCalm(false);
+    assert.equal(hear(['n1', 0], ['n1', 1], ['n1', 0]), 'n1');
+    assert.equal(hear(['n1', 0], ['n3', 1], ['n3', 1]), 'n3');
+    // Only the node that gave the term first can change its leader.
+    assert.equal(hear(['n1', 1], ['n3', 1], ['n3', 1]), 'n3');
+  });
+
   const cases = [
     ['the only node that accepts writes', '-1 -2 +3 +3', 'n3 writes n3'],
     ['one acknowledgement', '-1 -2 +3', 'null unknown n3'],
