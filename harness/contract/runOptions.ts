@@ -112,6 +112,12 @@ export type RunProgress =
   | { readonly kind: 'checking' }
   | Checked;
 
+/** The user's settings, and what a command asks of the run besides. */
+export interface WorkerSettings extends RunSettings {
+  /** The results get `simCommand`, which takes another process to find. */
+  readonly suggestsSim?: true;
+}
+
 /** Sent even when the run folder could not be written, in which case the run then fails. */
 export interface Checked {
   readonly kind: 'checked';

@@ -7,7 +7,7 @@ import { HarnessError, Interrupted, ProgramError } from '../contract/exit.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import type { Results } from '../contract/results.ts';
-import type { RunProgress, RunResult } from '../contract/runOptions.ts';
+import type { RunProgress, RunResult, WorkerSettings } from '../contract/runOptions.ts';
 import { whyNoNamespaces } from '../runtime/netns/machine.ts';
 import { processRuntime } from '../runtime/process/abilities.ts';
 import { createRunFolder, type RunFolder } from '../store/runFolder.ts';
@@ -22,7 +22,6 @@ import { planTest } from './planTest.ts';
 import { resultsOf, writeResults } from './results.ts';
 import { simCommandAfter } from './simCommand.ts';
 import { spellFor } from './spelling.ts';
-import type { WorkerSettings } from './workerProtocol.ts';
 
 export interface RunContext extends Omit<StartContext, 'folder' | 'capture'> {
   readonly onProgress: (progress: RunProgress) => void;

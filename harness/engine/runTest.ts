@@ -5,10 +5,10 @@ import {
   type RunResult,
   type RunSettings,
   type RunTestOptions,
+  type WorkerSettings,
 } from '../contract/runOptions.ts';
 import { settingsOf } from './options.ts';
 import { runInWorker } from './worker.ts';
-import type { WorkerSettings } from './workerProtocol.ts';
 
 /**
  * Starts a cluster, drives it under faults, checks the history and writes a run folder. Resolves to what

@@ -2,7 +2,7 @@
 import { HarnessError, HookOverdue, Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
 import { phraseOf, phraseOfError, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
-import type { RunProgress, RunResult, RunSettings } from '../contract/runOptions.ts';
+import type { RunProgress, RunResult, WorkerSettings } from '../contract/runOptions.ts';
 import type { InitResponse, InitRequest } from '../contract/initTrial.ts';
 import type { SimFlags, SimulateSettings, SimulationResult } from '../contract/simulation.ts';
 import { Refusal, type Refused } from './refusal.ts';
@@ -17,12 +17,6 @@ export type OtherWork =
   | { readonly accepts: SimFlags };
 
 export type WorkerResult = RunResult | InitResponse | SimulationResult | 'accepted';
-
-/** The user's settings, and what a command asks of the run besides. */
-export interface WorkerSettings extends RunSettings {
-  /** The results get `simCommand`, which takes another process to find. */
-  readonly suggestsSim?: true;
-}
 
 export interface RunRequest {
   readonly kind: 'run';
