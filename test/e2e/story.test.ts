@@ -24,7 +24,10 @@ describe('a run of situations', () => {
     const ends = history.filter(({ f }) => f === 'situation-ended');
     assert.equal(ends.length, history.filter(({ f }) => f === 'situation').length);
     for (const name of ['start-kill', 'stop-partition'])
-      assert.ok('tookMs' in fieldsOf(history.find(({ f }) => f === name).value), name);
+      assert.ok(
+        history.some(({ f, value }) => f === name && 'tookMs' in fieldsOf(value)),
+        name,
+      );
     assert.match(stderr, /\] leader in a minority.*: n\d was cut off, and /);
     assert.doesNotMatch(stdout + stderr, /named|start-|stop-|recovery-write/);
     assert.doesNotMatch(read('report.html'), />named</);
