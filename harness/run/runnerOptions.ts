@@ -45,8 +45,10 @@ export interface RunnerOptions {
   /** Whether every node has to catch up at the end, if the claim promises that. */
   readonly awaitsCatchUp?: boolean | undefined;
   /**
-   * Set on real processes. The history then also says how each situation ended and how long some faults took to start or stop, and a
-   * situation waits for its turn until it can arise. A stored scenario must keep its history, so the simulator does without.
+   * Set on real processes. A stored scenario must keep its run, so the simulator does without these:
+   * - the history says how each situation ended, and how long some faults took to start or stop;
+   * - a situation waits for its turn until it can arise;
+   * - a node's status may correct the leader that it named for a term.
    */
   readonly isLive?: boolean;
   /** Set only in virtual time. */
