@@ -34,6 +34,10 @@ export interface Rubric extends ProgramRules {
   readonly runtime?: RuntimeChoice;
   /** The course's versions, such as `3.12`. Grading requires them, and a program that needs others is at fault. */
   readonly toolchain?: Readonly<Partial<Record<ToolName, string>>>;
+  /** A folder beside the rubric. Its files are laid over a copy of each submission before the build. */
+  readonly overlay?: string;
+  /** A folder, relative to the rubric, with a program that must pass every function. Hand-outs and exports drop the field. */
+  readonly solution?: string;
   readonly items: readonly RubricItem[];
 }
 
@@ -63,7 +67,7 @@ export interface RubricItem {
   readonly points: number;
   /** Which of the rubric's `programs` is tested. */
   readonly program?: string;
-  /** Names of directed tests (harness/directed). Each provokes one specific bug. */
+  /** Names of directed tests (harness/directed), or the teacher's functions as `FILE:NAME`. */
   readonly tests?: readonly string[];
   /** Runs under random faults. */
   readonly random?: RandomRuns;

@@ -43,7 +43,7 @@ const seedLimit = 1_000_000_000;
 /** Whether a program starts at all can only be seen on real processes. */
 export const startTests: readonly string[] = ['write-and-read', 'count-and-read'];
 
-/** Rubric fields that control scoring. All other fields override the manifest. */
+/** Rubric fields that control grading. All other fields override the manifest. */
 const scoringFields: readonly string[] = [
   'version',
   'title',
@@ -51,6 +51,8 @@ const scoringFields: readonly string[] = [
   'programs',
   'seeds',
   'runtime',
+  'overlay',
+  'solution',
   'items',
 ] satisfies (keyof Rubric)[];
 
