@@ -34,6 +34,8 @@ export interface Rubric extends ProgramRules {
   readonly runtime?: RuntimeChoice;
   /** The course's versions, such as `3.12`. Grading requires them, and a program that needs others is at fault. */
   readonly toolchain?: Readonly<Partial<Record<ToolName, string>>>;
+  /** What an autograder's image installs beyond its standard packages, by package manager. */
+  readonly packages?: Readonly<Partial<Record<'apt' | 'dnf' | 'pip' | 'npm', readonly string[]>>>;
   /** A folder beside the rubric. Its files are laid over a copy of each submission before the build. */
   readonly overlay?: string;
   /** A folder, relative to the rubric, with a program that must pass every function. Hand-outs and exports drop the field. */

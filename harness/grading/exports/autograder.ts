@@ -38,22 +38,13 @@ export function autograder({
     `--language ${language} --deadline ${deadlineFor(timeout)}s --unsafe-no-sandbox`,
     '--reporter gradescope=results.json',
   ];
-  const { node, installation, path } = imageToolchain(rubric?.toolchain ?? {});
+  const { installation, path } = imageToolchain(rubric ?? {});
   return {
     'setup.sh': `#!/usr/bin/env bash
-# Runs once, when the image is built. Add any packages that the submissions need.
+# Runs once, when the image is built. To install more, name it in the rubric's packages.
 set -e
-packages='nodejs npm python3 python3-flask python3-requests gcc make libfaketime'
-if command -v apt-get >/dev/null; then
-  apt-get update
-  apt-get install -y $packages libc6-dev
-else
-  dnf install -y $packages glibc-devel tar xz util-linux shadow-utils
-fi
-${installation}npm install -g n
-n ${node}
-${path}hash -r
-npm install -g /autograder/source/ordeal.tgz
+${installation}
+${path}npm install -g /autograder/source/ordeal.tgz
 useradd --create-home grader
 chmod -R a+rX /autograder/source
 ${rubric === undefined ? '' : rehearsal}`,

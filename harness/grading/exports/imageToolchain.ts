@@ -1,15 +1,11 @@
-/**
- * The lines of shell that give an autograder's image the versions that a rubric states. They take the distribution's packages, and
- * go on if there are none: the image may have that version already, and setup.sh ends by checking.
- */
+/** The lines of shell that give an autograder's image the versions and the packages that a rubric states. */
 import type { Rubric, ToolName } from '../../contract/grading.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 
 export interface ImageToolchain {
-  /** The version of Node.js, for `n`. Ordeal runs on it too. */
-  readonly node: string;
-  /** Installs the other tools. Like `path`, it is empty or ends with a line feed. */
+  /** Installs everything but Ordeal. */
   readonly installation: string;
-  /** Puts them first on the PATH. */
+  /** Puts the tools first on the PATH. It is empty or ends with a line feed. */
   readonly path: string;
 }
 
@@ -22,7 +18,13 @@ interface Recipe {
   readonly bin?: string;
 }
 
+type Packages = NonNullable<Rubric['packages']>;
+
 const nodeDefault = '20';
+/** Every image has these, whatever its rubric names. */
+const standardPackages = 'nodejs npm python3 python3-flask python3-requests gcc make libfaketime';
+/** A virtual environment, so that the system's tools keep their own python3 and its packages. */
+const pythonHome = '/opt/python';
 
 /** Each takes a version of one to three numbers, which the rubric's schema has checked. */
 const recipes: Readonly<Record<Exclude<ToolName, 'node'>, (version: string) => Recipe>> = {
@@ -35,9 +37,8 @@ const recipes: Readonly<Record<Exclude<ToolName, 'node'>, (version: string) => R
         `apt-get install -y ${python} ${python}-venv`,
       ],
       dnf: [`dnf install -y ${python}`],
-      // The system's tools keep their own python3.
-      afterwards: `${python} -m venv /opt/python && /opt/python/bin/pip install flask requests`,
-      bin: '/opt/python/bin',
+      afterwards: `${python} -m venv ${pythonHome} && ${pythonHome}/bin/pip install flask requests`,
+      bin: `${pythonHome}/bin`,
     };
   },
   go: (version) => ({
@@ -63,24 +64,74 @@ const recipes: Readonly<Record<Exclude<ToolName, 'node'>, (version: string) => R
   },
 };
 
-export function imageToolchain(stated: NonNullable<Rubric['toolchain']>): ImageToolchain {
+export function imageToolchain({
+  toolchain = {},
+  packages = {},
+}: Pick<Rubric, 'toolchain' | 'packages'>): ImageToolchain {
+  const { pip = [], npm = [] } = packages;
   const names = Object.keys(recipes) as readonly (keyof typeof recipes)[];
-  const needed = names.flatMap((name) => (stated[name] === undefined ? [] : [recipes[name](stated[name])]));
-  const bins = needed.flatMap(({ bin }) => bin ?? []);
+  const needed = names.flatMap((name) =>
+    toolchain[name] === undefined ? [] : [recipes[name](toolchain[name])],
+  );
+  const bins = new Set(needed.flatMap(({ bin }) => bin ?? []));
+  if (pip.length > 0) bins.add(`${pythonHome}/bin`);
+  const lines = [
+    ...systemLines(packages),
+    ...toolLines(needed),
+    ...pipLines(pip),
+    // Ordeal runs on this version too.
+    'npm install -g n',
+    `n ${toolchain.node ?? nodeDefault}`,
+    'hash -r',
+    ...npmLines(npm),
+  ];
   return {
-    node: stated.node ?? nodeDefault,
-    installation: needed.length === 0 ? '' : installationOf(needed),
-    path: bins.length === 0 ? '' : `export PATH="${bins.join(':')}:$PATH"\n`,
+    installation: lines.join('\n'),
+    path: bins.size === 0 ? '' : `export PATH="${[...bins].join(':')}:$PATH"\n`,
   };
 }
 
-function installationOf(needed: readonly Recipe[]): string {
+function systemLines({ apt = [], dnf = [], pip = [] }: Packages): readonly string[] {
+  const forApt = ['libc6-dev', ...(pip.length > 0 ? ['python3-venv'] : []), ...apt];
+  const forDnf = ['glibc-devel', 'tar', 'xz', 'util-linux', 'shadow-utils', ...dnf];
+  return [
+    `packages='${standardPackages}'`,
+    'if command -v apt-get >/dev/null; then',
+    '  export DEBIAN_FRONTEND=noninteractive',
+    '  apt-get update',
+    `  apt-get install -y $packages ${shellCommand(forApt)}`,
+    'else',
+    `  dnf install -y $packages ${shellCommand(forDnf)}`,
+    'fi',
+  ];
+}
+
+/** The environment already exists if the rubric states a version of Python. */
+function pipLines(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `[ -x ${pythonHome}/bin/pip ] || python3 -m venv --system-site-packages ${pythonHome}`,
+    `${pythonHome}/bin/pip install ${shellCommand(names)}`,
+  ];
+}
+
+/** Node.js looks for packages in every folder above a file, so both submissions and the teacher's files find /node_modules. */
+function npmLines(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `npm install --prefix /opt/npm ${shellCommand(names)}`,
+    'ln -s /opt/npm/node_modules /node_modules',
+  ];
+}
+
+/** These go on if the distribution lacks a version: the image may have it already, and setup.sh ends by checking. */
+function toolLines(needed: readonly Recipe[]): readonly string[] {
+  if (needed.length === 0) return [];
   const indented = (line: string): string => `  ${line}`;
-  const lines = [
+  return [
     "# The rubric's toolchain, where packages of it exist. Add your own commands here otherwise.",
     'set +e',
     'if command -v apt-get >/dev/null; then',
-    '  export DEBIAN_FRONTEND=noninteractive',
     ...needed.flatMap(({ apt }) => apt).map(indented),
     'else',
     ...needed.flatMap(({ dnf }) => dnf).map(indented),
@@ -88,7 +139,6 @@ function installationOf(needed: readonly Recipe[]): string {
     ...needed.flatMap(({ afterwards }) => afterwards ?? []),
     'set -e',
   ];
-  return lines.map((line) => `${line}\n`).join('');
 }
 
 function firstNumbers(version: string, count: number): string {

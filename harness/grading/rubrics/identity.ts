@@ -7,14 +7,16 @@ export function rubricName(rubric: Rubric): RubricName {
   return { title: rubric.title, hash: rubricHash(rubric), seeds: seedsOf(rubric) };
 }
 
-/** Covers everything except titles, hints and the order of fields. */
+/** Covers everything except titles, hints, an export's packages and the order of fields. */
 export function rubricHash(rubric: Rubric): string {
   const items = rubric.items.map((item) => ({ ...item, title: undefined, hints: undefined }));
   const untitled = Object.entries(rubric.programs ?? {}).map(
     ([name, rules]) => [name, { ...rules, title: undefined }] as const,
   );
   const programs = rubric.programs && Object.fromEntries(untitled);
-  return sha256(JSON.stringify({ ...rubric, title: undefined, programs, items }, sortFields));
+  return sha256(
+    JSON.stringify({ ...rubric, title: undefined, packages: undefined, programs, items }, sortFields),
+  );
 }
 
 /** If the grade has the legacy hash of one of these rubrics, returns it with that rubric's current hash. */

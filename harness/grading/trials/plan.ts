@@ -48,6 +48,7 @@ const scoringFields: readonly string[] = [
   'version',
   'title',
   'toolchain',
+  'packages',
   'programs',
   'seeds',
   'runtime',

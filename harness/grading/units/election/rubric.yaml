@@ -6,6 +6,8 @@ model: leader-follower
 durable: true
 options: { failover: highest-log, reads: any }
 runtime: auto
+# Not from apt: servers hang with the python3-grpcio of Ubuntu 22.04, Gradescope's default (Launchpad bug 1971114).
+packages: { pip: [grpcio, grpcio-tools] }
 items:
   - id: starts
     title:
