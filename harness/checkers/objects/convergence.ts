@@ -267,7 +267,7 @@ function report(
         ? `the response changed ${outcome.changes} times after the replicas should have converged`
         : outcome.rounds === 1
           ? 'both are final reads, which must agree'
-          : `no node changed its value in ${outcome.rounds} rounds of reads`;
+          : `no node changed its value in ${outcome.rounds} repeated reads`;
     return `after the last update, ${one} returned ${a} but ${other} returned ${b}, and ${proof}`;
   });
 }

@@ -83,7 +83,7 @@ export function benchCommand(): Command {
         '--failure-probability <p>',
         `the probability that a node is down (default: ${defaultFailureProbability})`,
       ).argParser(probability),
-      new Option('--full', 'the long benchmark: all mixes, all key distributions and 12 rounds'),
+      new Option('--full', 'the long benchmark: all mixes, all key distributions and 12 repetitions'),
       flag('seed'),
       flag('jobs', { byDefault: 'one per core' }),
     ],

@@ -70,7 +70,7 @@ export function benchCheckersCommand(): Command {
     '--only etcd --histories ~/histories',
   )
     .option('--only <word>', 'run only the cases whose name contains this word')
-    .option('--rounds <n>', 'rounds per case, each in a fresh process', wholeNumber(1, 100), 5)
+    .option('--rounds <n>', 'repetitions per case, each in a fresh process', wholeNumber(1, 100), 5)
     .option(
       '--histories <dir>',
       'folder with etcd_*.log files and, optionally, their verdicts in EXPECTED.txt',
@@ -95,7 +95,7 @@ export function benchCheckersCommand(): Command {
         tableOf(summary.cases),
         ...summary.growth.map(describeGrowth),
         ...summary.outputCosts.map(describeOutputCost),
-        `${plural(flags.rounds, 'round')} per case, each in a fresh process; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
+        `${plural(flags.rounds, 'repetition')} per case, each in a fresh process; Node ${node}, ${cores} × ${processor}, load ${load.toFixed(1)}. '!' marks a time above its target.`,
       ]);
       const wrong = summary.cases.filter(({ isExpected }) => !isExpected).map(({ name }) => name);
       if (wrong.length > 0) throw new HarnessError(`wrong result in ${wrong.join(', ')}`);
@@ -105,7 +105,7 @@ export function benchCheckersCommand(): Command {
 /** A round is a command so that it starts in a new process, as `check` does. */
 export function benchRoundCommand(): Command {
   return new Command('bench-round')
-    .description('Run one round of bench:checkers (internal)')
+    .description('Run one repetition of bench:checkers (internal)')
     .argument('<order>', 'the case, as JSON')
     .action((request: string) => print(true, measure(JSON.parse(request) as RoundRequest), []));
 }
@@ -124,14 +124,14 @@ export function benchHarnessCommand(): Command {
     'compare the throughput of the harness and autocannon on a 3-node Raft cluster',
     '--rounds 3 --connections 32',
   )
-    .option('--rounds <n>', 'rounds; each runs the harness, then autocannon', wholeNumber(1, 100), 5)
+    .option('--rounds <n>', 'repetitions; each runs the harness, then autocannon', wholeNumber(1, 100), 5)
     .option('--seconds <n>', 'length of a run, including one second of warm-up', wholeNumber(2, 600), 5)
     .option('--connections <n>', 'concurrent clients', wholeNumber(1, 1000), 10)
     .action(async ({ json, ...flags }: Flags<HarnessSettings, 'rounds' | 'seconds' | 'connections'>) => {
       const { benchHarness } = await import('../../selfbench/harness.ts');
       const summary = await interruptibly((signal) => benchHarness({ ...flags, signal, onRound }));
       print(json, summary, [
-        `the harness reaches ${summary.ratio.toFixed(2)} times autocannon's throughput (median of ${plural(flags.rounds, 'round')}; target ${summary.ratioAim})`,
+        `the harness reaches ${summary.ratio.toFixed(2)} times autocannon's throughput (median of ${plural(flags.rounds, 'repetition')}; target ${summary.ratioAim})`,
         `${summary.writesPerFsync.toFixed(1)} acknowledged writes per fsync on the leader`,
       ]);
     });
@@ -182,7 +182,7 @@ export function benchPorcupineCommand(): Command {
       'your executable that calls Porcupine: it takes log paths as arguments and prints one line for each, true (linearizable) or false',
     )
     .argument('[logs...]', 'Jepsen logs of a CAS register, or folders of *.log files; empty logs are skipped')
-    .option('--rounds <n>', 'rounds; each runs check, then the peer', wholeNumber(1, 100), 5)
+    .option('--rounds <n>', 'repetitions; each runs check, then the peer', wholeNumber(1, 100), 5)
     .option('--explain', 'time check with its explanations, instead of check --brief')
     .action(
       async (
@@ -199,7 +199,7 @@ export function benchPorcupineCommand(): Command {
         print(json, summary, [
           `check      ${times(summary.ordeal)}`,
           `Porcupine  ${times(summary.porcupine)}`,
-          `Ordeal takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(flags.rounds, 'round')})`,
+          `Ordeal takes ${ratio.wall.toFixed(2)} times Porcupine's wall time and ${ratio.cpu.toFixed(2)} times its CPU time (median of ${plural(flags.rounds, 'repetition')})`,
           `the verdicts ${summary.agree ? 'agree on all' : `DIFFER on ${disputed.length} of`} ${plural(summary.logs, 'log')}`,
           ...skipped.map((log) => `skipped ${log}: it is empty`),
         ]);
@@ -228,10 +228,10 @@ export function benchSimCommand(): Command {
     .argument('[flags...]', 'flags (after --) that select a program to time in simulated and real runs')
     .option(
       '--seeds <n>',
-      `seeds per round (default: ${referenceCase.seeds}, fewer with --native)`,
+      `seeds per repetition (default: ${referenceCase.seeds}, fewer with --native)`,
       wholeNumber(1, 1_000_000),
     )
-    .option('--rounds <n>', 'rounds, each in a fresh process', wholeNumber(1, 100), 3)
+    .option('--rounds <n>', 'repetitions, each in a fresh process', wholeNumber(1, 100), 3)
     .addOption(
       new Option('--library', 'time three replicas of a small Yjs document; needs the package yjs').conflicts(
         'firstFailure',
@@ -268,7 +268,7 @@ export function benchSimCommand(): Command {
       );
       print(json, summary, [
         describe(summary),
-        `median of ${plural(rounds, 'round')} of ${summary.seeds} seeds; ${comparedWithTarget(summary)}`,
+        `median of ${plural(rounds, 'repetition')} of ${summary.seeds} seeds; ${comparedWithTarget(summary)}`,
       ]);
     });
 }

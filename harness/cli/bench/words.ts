@@ -109,7 +109,7 @@ export const benchWords: ByLanguage<typeof english> = {
     notInBaseline: (addedNames) => `? no está en la referencia: ${addedNames}`,
     otherTiming:
       '? no se compararon la latencia ni las lecturas al día simuladas: la referencia usa retardos fijos para clientes y coordinadores. Guarda una nueva',
-    aboutAbd: 'ABD: quórums linealizables, con hasta dos rondas (Attiya, Bar-Noy, Dolev)',
+    aboutAbd: 'ABD: quórums linealizables, con hasta dos idas y vueltas (Attiya, Bar-Noy, Dolev)',
     reference: (protocol) => `Entre paréntesis: el modelo de referencia (${protocol}) con los mismos r y w.`,
     busy: (disturbed, runs) => `la máquina estuvo ocupada en ${disturbed} de ${runs} ejecuciones`,
     unreliable: (what) => `${what}, así que sus latencias no son fiables`,

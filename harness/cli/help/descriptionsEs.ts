@@ -127,8 +127,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Simula muchas ejecuciones en tiempo virtual, todas reproducibles con exactitud',
   'the folder of your program, or a file with your own test':
     'la carpeta de tu programa, o un archivo con tu propia prueba',
-  "run a directed test or sweep, or 'all' that apply":
-    "ejecuta una prueba dirigida o un barrido o, con 'all', todos los aplicables",
+  "run a directed test, or 'all' that apply":
+    "ejecuta una prueba dirigida o, con 'all', todas las aplicables",
   'how many seeds to try': 'cuántas semillas probar',
   'test the current code against a run folder, a scenario file or a folder of runs':
     'prueba el código actual con una ejecución guardada, un archivo de escenario o una carpeta de ejecuciones',
@@ -257,8 +257,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'share of reads: a percentage, {}': 'proporción de lecturas: un porcentaje, {}',
   'key distribution: {}': 'distribución de las claves: {}',
   'the probability that a node is down': 'la probabilidad de que un nodo esté caído',
-  'the long benchmark: all mixes, all key distributions and 12 rounds':
-    'la medición larga: todas las mezclas, todas las distribuciones de claves y 12 rondas',
+  'the long benchmark: all mixes, all key distributions and 12 repetitions':
+    'la medición larga: todas las mezclas, todas las distribuciones de claves y 12 repeticiones',
   "exit 99 on a condition such as '{}'; repeatable":
     "termina con 99 si se cumple una condición como '{}'; repetible",
   'exit 99 on a regression against this bench.json':

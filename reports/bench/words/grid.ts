@@ -5,8 +5,8 @@ const english = {
   whyNotLinearizable: (name: string) => `Why ${name} is not linearizable`,
   checkerFound: (why: string) => `The checker found: ${why}`,
   replay: 'Replay it, with a diagram of its messages:',
-  oneRound: 'One round, as in Dynamo and Cassandra',
-  twoRounds: 'Two rounds (ABD): the price of linearizability',
+  oneRound: 'One round trip, as in Dynamo and Cassandra',
+  twoRounds: 'Two round trips (ABD): the price of linearizability',
   aboutOneRound:
     'A read waits for r replicas and a write for w, so a quorum that is small on one side must be large on the other to keep reads fresh.',
   readOneBuys: (n: number) => `r=1 w=${n} buys`,
@@ -55,8 +55,8 @@ export const gridWords: ByLanguage<typeof english> = {
     whyNotLinearizable: (name) => `Por qué ${name} no es linealizable`,
     checkerFound: (why) => `El verificador encontró: ${why}`,
     replay: 'Reprodúcelo, con un diagrama de sus mensajes:',
-    oneRound: 'Una ronda, como en Dynamo y Cassandra',
-    twoRounds: 'Dos rondas (ABD): el precio de la linealizabilidad',
+    oneRound: 'Un viaje de ida y vuelta, como en Dynamo y Cassandra',
+    twoRounds: 'Dos viajes de ida y vuelta (ABD): el precio de la linealizabilidad',
     aboutOneRound:
       'Una lectura espera a r réplicas y una escritura a w, así que si un quórum es pequeño, el otro debe ser grande para que las lecturas estén al día.',
     readOneBuys: (n) => `r=1 w=${n} consigue`,

@@ -12,7 +12,7 @@ const english = {
     ' These results favour systems with a leader, because their clients run in the leader’s region. Clients in other regions would see an extra round trip; say where yours are with --clients-in.',
   running: 'Real processes are still being measured. Reload this page when the benchmark has finished.',
   interrupted: 'This benchmark was interrupted, so the results are partial.',
-  twoRounds: 'ABD takes up to two rounds. ',
+  twoRounds: 'ABD takes up to two round trips. ',
   equalQuorums: (protocol: string, r: string, w: string) =>
     `${protocol}A read queries ${r} replicas, a write is stored on ${w}.`,
   oneRoundQuorums: (protocol: string, r: string, w: string) =>
@@ -74,7 +74,7 @@ export const pageWords: ByLanguage<typeof english> = {
       ' Estos resultados favorecen a los sistemas con líder, porque sus clientes están en la región del líder. Los de otras regiones tendrían una ida y vuelta más; indica dónde están los tuyos con --clients-in.',
     running: 'Aún se están midiendo los procesos reales. Recarga esta página cuando termine la medición.',
     interrupted: 'Esta medición se interrumpió, así que los resultados son parciales.',
-    twoRounds: 'ABD usa hasta dos rondas. ',
+    twoRounds: 'ABD usa hasta dos viajes de ida y vuelta. ',
     equalQuorums: (protocol, r, w) =>
       `${protocol}Una lectura consulta ${r} réplicas, y una escritura se guarda en ${w}.`,
     oneRoundQuorums: (protocol, r, w) =>

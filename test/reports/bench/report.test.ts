@@ -79,7 +79,7 @@ describe('the report of a benchmark', () => {
     const text = textOf(renderBench(bothGrids(), environment));
     assert.match(
       text,
-      /One round, .* r=1 w=3 buys fresh reads in 200 µs, against 700 µs .* The cost: writes take 6 ms instead of 2 ms, and fail when one node is down\. .* Two rounds \(ABD\)/,
+      /One round trip, .* r=1 w=3 buys fresh reads in 200 µs, against 700 µs .* The cost: writes take 6 ms instead of 2 ms, and fail when one node is down\. .* Two round trips \(ABD\)/,
     );
     assert.match(
       text,

@@ -118,9 +118,9 @@ export const benchRunMessages = {
   }),
   'bench-measuring-latency': entry<Texts<'name' | 'perSecond' | 'round' | 'rounds'>>({
     en: ({ name, perSecond, round, rounds }) =>
-      `${name}: measuring latency at ${perSecond} ops/s, round ${round} of ${rounds}`,
+      `${name}: measuring latency at ${perSecond} ops/s, repetition ${round} of ${rounds}`,
     es: ({ name, perSecond, round, rounds }) =>
-      `${name}: midiendo la latencia a ${perSecond} ops/s, ronda ${round} de ${rounds}`,
+      `${name}: midiendo la latencia a ${perSecond} ops/s, repetición ${round} de ${rounds}`,
   }),
   'bench-measuring-overhead': entry<Texts<'name'>>({
     en: ({ name }) => `${name}: measuring overhead`,

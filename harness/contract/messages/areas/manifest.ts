@@ -180,9 +180,9 @@ export const manifestMessages = {
   }),
   'proto-with-profile': entry<Texts<'example'>>({
     en: ({ example }) =>
-      `api cannot name an HTTP profile when proto is set; map operations to methods instead: ${example}`,
+      `api cannot name a built-in HTTP API when proto is set; map operations to methods instead: ${example}`,
     es: ({ example }) =>
-      `api no puede nombrar un perfil HTTP si hay proto; asigna un método a cada operación: ${example}`,
+      `api no puede nombrar una API HTTP integrada si hay proto; asigna un método a cada operación: ${example}`,
   }),
   'proto-unmapped': entry<Texts<'proto' | 'methods' | 'example'>>({
     en: ({ proto, methods, example }) =>

@@ -59,9 +59,9 @@ export const gaveUpMessages = {
   }),
   'probe-never-accepted': entry({
     en: () =>
-      "progress was not demanded, so a stall could go unnoticed: the system did not accept a first write. Check that it starts in time, and accepts a key that starts with 'probe'",
+      "progress was not checked, so a stall could go unnoticed: the system did not accept a first write. Check that it starts in time, and accepts a key that starts with 'probe'",
     es: () =>
-      "no se exigió progreso, así que un estancamiento podría pasar inadvertido: el sistema no aceptó una primera escritura. Comprueba que arranca a tiempo y que acepta una clave que empieza por 'probe'",
+      "no se comprobó el progreso, así que un estancamiento podría pasar inadvertido: el sistema no aceptó una primera escritura. Comprueba que arranca a tiempo y que acepta una clave que empieza por 'probe'",
   }),
   'backlog-without-snapshot': entry<Texts<'writes'>>({
     en: ({ writes }) =>
@@ -82,8 +82,8 @@ export const progressMessages = {
     es: ({ count, seed, what }) => `${count} semillas, la primera ${seed}: ${what}`,
   }),
   'progress-not-demanded': entry<Texts<'why'>>({
-    en: ({ why }) => `progress was not demanded, so a stall could go unnoticed: ${why}`,
-    es: ({ why }) => `no se exigió progreso, así que un estancamiento podría pasar inadvertido: ${why}`,
+    en: ({ why }) => `progress was not checked, so a stall could go unnoticed: ${why}`,
+    es: ({ why }) => `no se comprobó el progreso, así que un estancamiento podría pasar inadvertido: ${why}`,
   }),
   'progress-undeclared': entry({
     en: () => 'the system does not declare which nodes must serve',

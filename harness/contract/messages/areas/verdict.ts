@@ -187,9 +187,9 @@ export const verdictMessages = {
   }),
   'too-few-rounds': entry<Texts<'what'>>({
     en: ({ what }) =>
-      `${what}, but the replicas may still be converging: there were too few rounds of final reads to tell`,
+      `${what}, but the replicas may still be converging: the final reads were not repeated often enough to tell`,
     es: ({ what }) =>
-      `${what}, pero hubo muy pocas rondas de lecturas finales para descartar que las réplicas sigan convergiendo`,
+      `${what}, pero las lecturas finales no se repitieron lo suficiente para descartar que las réplicas sigan convergiendo`,
   }),
   'list-including': entry<Texts<'count' | 'element'>>({
     en: ({ count, element }) => `${count} element${count === 1 ? '' : 's'} including ${element}`,

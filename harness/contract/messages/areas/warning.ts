@@ -13,9 +13,9 @@ export const warningMessages = {
   }),
   'sweep-stopped': entry<Texts<'swept' | 'total'>>({
     en: ({ swept, total }) =>
-      `the fault sweep stopped early: it tried only ${swept} of ${total} injection points in the operation`,
+      `the test stopped early: it tried only ${swept} of ${total} injection points in the operation`,
     es: ({ swept, total }) =>
-      `el barrido de fallos terminó antes de tiempo: solo probó ${swept} de los ${total} puntos de inyección de la operación`,
+      `la prueba terminó antes de tiempo: solo probó ${swept} de los ${total} puntos de inyección de la operación`,
   }),
   'final-reads-timed-out': entry({
     en: () => 'the final reads timed out',

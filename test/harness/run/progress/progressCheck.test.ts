@@ -73,7 +73,7 @@ describe('a check of progress', () => {
     assert.equal(caveatsOf(finalDemand, finishedRun()), '');
     const run = finishedRun();
     run.progress.hasServed = false;
-    assert.match(caveatsOf(finalDemand, run), /^progress was not demanded, .* did not accept a first write/);
+    assert.match(caveatsOf(finalDemand, run), /^progress was not checked, .* did not accept a first write/);
   });
 
   it('demands nothing of a majority that has too few voters, until its learners vote', () => {

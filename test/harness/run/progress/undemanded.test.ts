@@ -38,7 +38,7 @@ describe('a run in which progress is not demanded', () => {
   ];
   for (const [name, plan, reason] of reasons)
     it(`says so in one line if ${name}`, () => {
-      assert.match(warningsOf(plan), /^progress was not demanded, [^\n]*$/);
+      assert.match(warningsOf(plan), /^progress was not checked, [^\n]*$/);
       assert.match(warningsOf(plan), reason);
     });
 
