@@ -153,7 +153,7 @@ export interface GradedTrial extends Coded {
   readonly seconds: number;
 }
 
-/** A sign that the toolchain or the sandbox may make the program fail. It withholds the points that the program loses. */
+/** A sign that the toolchain, the sandbox or a path in the rubric may make the program fail. It withholds the points that the program loses. */
 export interface Doubt {
   readonly why: Text;
   readonly cause: Cause;
@@ -172,6 +172,8 @@ export interface Doubt {
  * - `machine`: any other error of the machine;
  * - `build`: the build failed, and nothing shows whose fault that is;
  * - `link`: the submission links into another;
+ * - `path`: the rubric names the path `name`, which the nodes cannot reach;
+ * - `function`: the teacher's function `name` threw something other than a failed assertion, or did not end;
  * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
  */
 export interface Cause {
@@ -190,6 +192,8 @@ export interface Cause {
     | 'build'
     | 'adapter'
     | 'link'
+    | 'path'
+    | 'function'
     | 'unserved';
   readonly name?: string;
 }
@@ -305,6 +309,8 @@ export interface RubricName {
   readonly title: Text;
   /** SHA-256 of its content, without titles and hints. */
   readonly hash: string;
+  /** SHA-256 of the teacher's files. Only for a rubric with functions or an overlay. */
+  readonly filesHash?: string;
   readonly seeds: readonly number[];
 }
 

@@ -1,5 +1,6 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
-import { join } from 'node:path';
+import { mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -45,6 +46,20 @@ import { Toolchain, type EquippedSubmission } from './toolchain/toolchain.ts';
 import { Journal } from './trials/journal.ts';
 import type { TrialContext } from './trials/runTrial.ts';
 import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
+import { machineHiding } from '../runtime/sandbox/bubblewrap.ts';
+import { keepingSecret } from '../runtime/sandbox/secretPaths.ts';
+import type { Machine } from '../runtime/sandbox/toolFolders.ts';
+import { functionsOf } from './rubrics/functions.ts';
+import { requireReachableCode } from './rubrics/namedPaths.ts';
+import { warningsAbout } from './rubrics/warnings.ts';
+import {
+  requirePassed,
+  rubricOfFunctions,
+  secretsDuringGrading,
+  solutionOutput,
+  solutionProgram,
+  withoutTeachersFolders,
+} from './solution.ts';
 
 /** The flags of `grade`, in camel case. */
 export interface GradeOptions extends JobOptions, RosterOptions {
@@ -98,6 +113,8 @@ export interface Survey {
   readonly roster: MatchedRoster | undefined;
   readonly teacher: TeacherFiles | undefined;
   readonly toolchain: Toolchain;
+  /** What sandboxes are made from. Undefined without a sandbox. */
+  readonly machine: Machine | undefined;
 }
 
 /** The second step. Reads `out`, and writes only to `scratch`. Throws UsageError. */
@@ -109,8 +126,10 @@ export async function surveyClass(
   const { only, shard, forGradescope = false, onProgress } = options;
   const toolchain = new Toolchain(rubric, options.unsafeNoSandbox !== true);
   toolchain.requireStated();
-  const layout = layoutFor(rubric);
-  const found = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
+  const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
+  const layout = layoutFor(rubric, teacher?.overlay);
+  const all = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
+  const found = rubric && teacher ? withoutTeachersFolders(all, rubric, teacher) : all;
   const { submissions } = found;
   // A lone empty folder is more likely a class that was not downloaded than a student's work.
   const isEmptyClass =
@@ -133,9 +152,11 @@ export async function surveyClass(
   const count = only === undefined ? selected.length : names.length + earlier.length;
   if (forGradescope && count !== 1) throw new UsageError(message('gradescope-needs-one', { count }));
 
-  const teacher = rubric && (await stageTeacherFiles(rubric, rubricFolder(options.rubric), scratch));
+  const privateFolders = [out, ...submissions.map(({ path }) => dirname(path))];
+  const machine = options.unsafeNoSandbox === true ? undefined : machineHiding([...new Set(privateFolders)]);
+  if (rubric && teacher) requireReachableCode(rubric, { source: teacher.source, machine });
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
-  return { found, selected, stored, roster, teacher, toolchain };
+  return { found, selected, stored, roster, teacher, toolchain, machine };
 }
 
 function nothingToGrade({ leftOver }: FoundClass): UsageError {
@@ -149,7 +170,7 @@ function nothingToGrade({ leftOver }: FoundClass): UsageError {
 
 /** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
 export async function prepareClass(
-  { found: { submissions }, selected, teacher, toolchain }: Survey,
+  { found: { submissions }, selected, teacher, toolchain, machine }: Survey,
   scratch: string,
   rubric: Rubric | undefined,
   isolation: TrialOptions,
@@ -158,12 +179,48 @@ export async function prepareClass(
   // Default rubrics and the budget are computed from the whole class, so that all shards agree on them.
   const sources = rubric === undefined || options.budget !== undefined ? submissions : selected;
   const prepared: PreparedSubmission[] = [];
-  // One at a time: a large class would otherwise run out of file descriptors.
-  for (const source of sources)
-    prepared.push(await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions));
+  await keepingSecret(secretsDuringGrading(teacher, scratch), async () => {
+    // One at a time: a large class would otherwise run out of file descriptors.
+    for (const source of sources)
+      prepared.push(
+        await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions, teacher),
+      );
+  });
   const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
-  const pending = all.filter(({ name }) => selected.some((source) => source.name === name));
-  return { all, pending: pending.map((one) => toolchain.equip(one)) };
+  const pending = all
+    .filter(({ name }) => selected.some((source) => source.name === name))
+    .map((one) => toolchain.equip(one, machine));
+  if (rubric && teacher && options.forGradescope !== true)
+    for (const note of warningsAbout(rubric, teacher, submissions, pending))
+      options.onProgress?.({ kind: 'rubric', note });
+  return { all, pending };
+}
+
+/** Runs the rubric's functions on its solution, as on a submission. Throws UsageError unless it passes them all. */
+async function checkSolution(
+  rubric: Rubric,
+  { teacher, toolchain, machine }: Survey,
+  context: Pick<TrialContext, 'out' | 'deadline'>,
+  isolation: TrialOptions,
+  options: GradeOptions,
+): Promise<void> {
+  if (teacher?.solution === undefined || functionsOf(rubric).length === 0) return;
+  options.onProgress?.({ kind: 'rubric', note: message('rubric.checking-solution') });
+  const out = solutionOutput(context.out);
+  mkdirSync(out, { recursive: true });
+  const source = {
+    name: 'solution',
+    path: solutionProgram(teacher.solution, teacher.source, out),
+    isArchive: false,
+  };
+  const prepared = await prepareSubmission(source, rubric, out, networkOf(isolation), [], teacher);
+  const solution = toolchain.equip({ ...prepared, rubric: rubricOfFunctions(rubric), teacher }, machine);
+  // A stored failure on real processes may have been bad luck, which must not stop every later grading.
+  const settings = { ...options, rerunFailed: true, untilLoss: false, onProgress: undefined };
+  const [graded] = await keepingSecret(teacher.secrets, () =>
+    gradeAll([solution], { ...context, out }, isolation, settings),
+  );
+  if (graded !== undefined) requirePassed(graded, out, options.language ?? 'en');
 }
 
 async function gradeInto(
@@ -176,7 +233,8 @@ async function gradeInto(
   const deadline =
     options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
   const survey = await surveyClass({ out, scratch: out }, rubric, options);
-  const { found, selected, stored, roster } = survey;
+  const { found, selected, stored, roster, teacher } = survey;
+  if (rubric !== undefined) await checkSolution(rubric, survey, { out, deadline }, sandbox.options, options);
 
   // If this process is killed, the stored grades must not pass for its result.
   const unfinished = [...new Set([...(stored?.unfinished ?? []), ...selected.map(({ name }) => name)])];
@@ -184,7 +242,9 @@ async function gradeInto(
 
   const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
   if (pending.some(executesOwnFile)) requireWorkingMachine(out, { executes: true });
-  const grades = await gradeAll(pending, { out, deadline }, sandbox.options, options);
+  const grades = await keepingSecret(secretsDuringGrading(teacher, out), () =>
+    gradeAll(pending, { out, deadline }, sandbox.options, options),
+  );
   const rubrics = all.map((submission) => submission.rubric);
   const upgraded = (stored?.submissions ?? []).map((old) => upgradeHash(old, rubrics));
   const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(

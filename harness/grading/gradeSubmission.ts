@@ -80,6 +80,7 @@ export async function gradeSubmission(
         hash,
         submission.teacher?.hash ?? '',
         ...keyWordsOf(equipped?.tools ?? []),
+        ...(equipped?.unreachable ?? []).map(({ path }) => path),
         ...flagsOf(portable),
       ],
       buildCache: join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8)),
@@ -97,7 +98,7 @@ export async function gradeSubmission(
   return {
     name,
     hash,
-    rubric: rubricName(rubric),
+    rubric: rubricName(rubric, submission.teacher?.hash),
     toolchain: versionsOf(submission),
     score: sumOf(items, 'points'),
     max: sumOf(items, 'max'),

@@ -9,6 +9,8 @@ export type GradingProgress =
   | { readonly kind: 'roster'; readonly missing: readonly string[]; readonly unmatched: readonly string[] }
   /** The rubric's adapter, which is used for every submission. */
   | { readonly kind: 'adapter'; readonly file: string }
+  /** A remark or a warning for the teacher about the rubric. */
+  | { readonly kind: 'rubric'; readonly note: Phrase }
   /** The submissions do not all have the same maximum score. */
   | { readonly kind: 'maxima'; readonly maxima: readonly number[] }
   /** `runsMax` is the limit on random runs per item, or null if none were dropped. */

@@ -30,6 +30,7 @@ import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
 import { needsPace, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
 import { combineOptions } from './trials/trialOptions.ts';
+import { isFunction } from './rubrics/functions.ts';
 
 export interface SelfCheck {
   /** Undefined without a rubric. The tests are then those that the program's own claim calls for. */
@@ -77,7 +78,10 @@ async function followRubric(file: string, folder: string, options: SimOptions): 
   const teacher = await stageTeacherFiles(rubric, dirname(file), resolve(options.out ?? 'runs'));
   const root = rubric.programs === undefined ? folder : dirname(file);
   const isThisProgram = (program: string | undefined): boolean =>
-    orElse(() => realpathSync(programFolder(root, rubric, program)) === realpathSync(folder), false);
+    orElse(
+      () => realpathSync(programFolder(root, rubric, program, teacher.overlay)) === realpathSync(folder),
+      false,
+    );
   const plans = rubric.items
     .filter(({ program }) => isThisProgram(program))
     .map((item) => planItem({ folder: root, rubric, teacher }, item, 'netns'));
@@ -98,8 +102,8 @@ async function followRubric(file: string, folder: string, options: SimOptions): 
 function testsIn(rubric: Rubric, plans: readonly ItemPlan[], pace: Pace | undefined): readonly ChosenTest[] {
   const tests = new Map<string, ChosenTest>();
   for (const plan of plans) {
-    const { program } = atPace({ ...plan, identity: [] }, pace);
     for (const trial of trialsOf(rubric, plan.item)) {
+      const { program } = atPace({ ...plan, identity: [] }, isFunction(trial.name) ? undefined : pace);
       const { test, seed, ...options } = combineOptions(program, trial.simulated);
       const key = JSON.stringify([test, options]);
       if (test === undefined || tests.has(key)) continue;

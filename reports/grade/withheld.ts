@@ -121,6 +121,22 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Lee el adaptador. Si confías en él, ponlo como "client" en una copia de la rúbrica y califica con ella esta entrega',
     },
   },
+  path: {
+    because: (name) => ({
+      en: `the rubric names ${name}, which the nodes cannot reach`,
+      es: `la rúbrica nombra ${name}, que los nodos no pueden alcanzar`,
+    }),
+    remedy: {
+      en: `If the course supplies it, put it in the rubric's "overlay" and grade again. Otherwise enter the grade yourself`,
+      es: 'Si lo proporciona el curso, ponlo en el "overlay" de la rúbrica y vuelve a calificar. Si no, pon tú la nota',
+    },
+  },
+  function: {
+    remedy: {
+      en: 'Correct the test, and grade again. If the program is at fault, make the test assert what it relies on',
+      es: 'Corrige la prueba y vuelve a calificar. Si el error es del programa, haz que la prueba compruebe con una aserción lo que da por supuesto',
+    },
+  },
   unserved: {
     because: (name) => ({
       en: `the program did not serve a request that the test ${name} needs`,

@@ -52,6 +52,8 @@ export function noticeOf(event: GradingProgress, language: Language): readonly s
       return [...list(words.missing, event.missing), ...list(words.unmatched, event.unmatched)];
     case 'adapter':
       return [words.adapter(event.file)];
+    case 'rubric':
+      return [phraseIn(event.note, language)];
     case 'maxima':
       return [words.maxima(event.maxima.join(', '))];
     case 'budget':

@@ -1,12 +1,12 @@
 /**
- * Looks at a trial that has just ended for signs that the toolchain or the sandbox made the program fail. They are stored
+ * Looks at a trial that has just ended for signs that the toolchain, the sandbox or the rubric made the program fail. They are stored
  * with the trial, so a mark does not depend on its run folder. The marker decides what they withhold.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { Doubt, GradedTrial } from '../../contract/grading.ts';
-import { phraseOf, quotationsIn } from '../../contract/messages/index.ts';
+import { inEveryLanguage, phraseOf, quotationsIn } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { textBefore } from '../../runtime/process/tailOf.ts';
 import { runPaths } from '../../store/runFolder.ts';
@@ -28,11 +28,16 @@ const crossDevice = /\bEXDEV\b|(?:invalid )?cross-device link(?: not permitted)?
 
 export function doubtsAbout(
   trial: GradedTrial,
-  { program, tools }: EquippedProgram,
+  { program, tools, unreachable = [] }: EquippedProgram,
   { out, isSandboxed }: Place,
 ): readonly Doubt[] {
   const output = printedIn(trial, out).join('\n');
+  const needed = unreachable.filter(({ path }) => trial.outcome === 'broken' || output.includes(path));
   return [
+    ...needed.map(({ path, why }): Doubt => ({
+      why: inEveryLanguage(why),
+      cause: { kind: 'path', name: path },
+    })),
     ...(isSandboxed && failedToRename(output, program) ? [renameAcrossMounts] : []),
     ...tools.flatMap((tool) => versionDoubt(output, tool, program) ?? []),
   ];

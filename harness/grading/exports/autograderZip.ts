@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { loadRubric, rubricFolder } from '../rubrics/select.ts';
-import { supportFiles } from '../rubrics/teacherFiles.ts';
+import { filesOfRubric, withoutSolution } from '../rubrics/teacherFiles.ts';
 import { estimatedSeconds } from '../trials/estimate.ts';
 import { autograder, deadlineFor, defaultTimeoutSeconds } from './autograder.ts';
 import { studentPackage } from './studentPackage.ts';
@@ -29,10 +29,11 @@ export interface ExportedAutograder {
 export async function exportAutograder(options: AutograderOptions): Promise<ExportedAutograder> {
   const { language, out, timeout = defaultTimeoutSeconds } = options;
   const rubric = options.rubric === undefined ? undefined : loadRubric(options.rubric);
-  const scripts = autograder({ rubric, language, timeout });
-  const files = { ...(rubric && supportFiles(rubric, rubricFolder(options.rubric))), ...scripts };
+  const scripts = autograder({ rubric: rubric && withoutSolution(rubric), language, timeout });
   const zip = new ZipFile();
-  for (const [name, text] of Object.entries(files))
+  const files = rubric === undefined ? [] : filesOfRubric(rubric, rubricFolder(options.rubric));
+  for (const [name, { content, mode }] of files) zip.addBuffer(content, name, { mode });
+  for (const [name, text] of Object.entries(scripts))
     zip.addBuffer(Buffer.from(text), name, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
   // A submission can read whatever is installed beside it.
   zip.addBuffer(await studentPackage(), 'ordeal.tgz');

@@ -7,12 +7,18 @@ import { readme } from './readme.ts';
 
 export interface HandoutSpec {
   readonly rubric: Rubric;
-  readonly model: string;
+  /** Undefined for a rubric of functions that names none. */
+  readonly model: string | undefined;
   readonly template: Template;
   readonly language: string;
   /** The versions that the rubric states, or else those of the teacher's machine. */
   readonly tools?: readonly ToolVersion[];
+  /** What the adapter and the public functions import, as `name@version`. */
+  readonly packages?: readonly string[];
 }
+
+/** Where a hand-out keeps the overlay for `grade`. It is hidden, so that build tools do not find each file twice. */
+export const overlayInHandout = '.overlay';
 
 /** The interpreter and file extension of each starter node. */
 const templates = {
@@ -30,17 +36,18 @@ export interface Starter {
   readonly program: string;
 }
 
-/** Returns undefined if the rubric defines its own protocol or runs a different file. */
+/** Returns undefined if the rubric has no model, defines its own protocol or runs a different file. */
 export function starterOf({ rubric, model, template }: HandoutSpec): Starter | undefined {
   const { program, ending } = templates[template];
   const name = `node.${ending}`;
   const { client, proto, run = [name] } = rubric;
+  if (model === undefined) return undefined;
   if (client !== undefined || proto !== undefined || !run.includes(name)) return undefined;
   return { source: `${model === 'crdt' ? 'counter' : 'store'}.${ending}`, name, program };
 }
 
 export function handoutFiles(spec: HandoutSpec): Files {
-  const { rubric, model, template, language, tools = [] } = spec;
+  const { rubric, model, template, language, tools = [], packages = [] } = spec;
   const { program, ending } = templates[template];
   const published = publicPart(rubric);
   const { options = {}, ...rules }: ProgramRules = rulesFor(rubric, {});
@@ -57,7 +64,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
     'submission.json': `${JSON.stringify(manifest, null, 2)}\n`,
     ...manifestFiles(rubric),
     'rubric.yaml': rubricYaml(published),
-    'README.md': readme({ rubric: published, model, starter: starterOf(spec), language, tools }),
+    'README.md': readme({ rubric: published, model, starter: starterOf(spec), language, tools, packages }),
   };
 }
 
@@ -65,12 +72,13 @@ export function rubricYaml(rubric: Rubric): string {
   return stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
 }
 
-/** Drops hidden seeds and items. */
-export function publicPart({ seeds, items, ...rubric }: Rubric): Rubric {
+/** Drops hidden seeds and items, and the solution. */
+export function publicPart({ seeds, items, solution: _, ...rubric }: Rubric): Rubric {
   const visible = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   const isVisible = (id: string): boolean => visible.some((item) => item.id === id);
   return {
     ...rubric,
+    ...(rubric.overlay !== undefined && { overlay: overlayInHandout }),
     ...(seeds?.public && { seeds: { public: seeds.public } }),
     items: visible.map((item) => ({
       ...item,

@@ -3,15 +3,19 @@ import { studentPackageName } from '../../build/teacherOnly.ts';
 import { textIn, toolLabel, type Rubric, type ToolVersion } from '../../contract/grading.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { programsOf } from '../trials/plan.ts';
+import { fileOf, functionsOf } from '../rubrics/functions.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 
 export interface Assignment {
   readonly rubric: Rubric;
   readonly language: string;
   readonly tools: readonly ToolVersion[];
+  /** What the adapter and the functions import. */
+  readonly packages?: readonly string[];
 }
 
 interface ReadmeSpec extends Assignment {
-  readonly model: string;
+  readonly model: string | undefined;
   readonly starter: { readonly name: string; readonly program: string } | undefined;
 }
 
@@ -27,6 +31,10 @@ together as one system.`,
     '`submission.json` shows how your program is started. Hand in only your code: grading ignores your changes to this file.',
   adapter: (file: string) =>
     `\`${file}\` shows the requests that your program must serve. Grading ignores your changes to this file.`,
+  functions: (files: string) =>
+    `The tests in ${files} show what your program must do, and how soon. Grading ignores your changes to them.`,
+  overlay: (folder: string) =>
+    `The course supplies the files in \`${folder}\`, and they are already in place. Grading replaces your copies of them.`,
   routes: ['Request', 'Response'],
   failures:
     'A node that cannot complete a request responds with 503, which means that a write may or may not take effect.',
@@ -80,6 +88,10 @@ como un solo sistema.`,
     '`submission.json` muestra cómo se inicia tu programa. Entrega solo tu código: la evaluación ignora tus cambios en este archivo.',
   adapter: (file) =>
     `\`${file}\` muestra las solicitudes que debe atender tu programa. La evaluación ignora tus cambios en este archivo.`,
+  functions: (files) =>
+    `Las pruebas de ${files} muestran qué debe hacer tu programa, y en cuánto tiempo. La evaluación ignora tus cambios en ellas.`,
+  overlay: (folder) =>
+    `El curso proporciona los archivos de \`${folder}\`, que ya están en su sitio. La evaluación reemplaza tus copias de ellos.`,
   routes: ['Solicitud', 'Respuesta'],
   failures:
     'Un nodo que no puede completar una solicitud responde con 503, que significa que una escritura puede tener efecto o no.',
@@ -126,7 +138,8 @@ const wordsIn = (language: string): typeof english => (language === 'es' ? spani
 export function readme(spec: ReadmeSpec): string {
   const { rubric, model, starter, language } = spec;
   const words = wordsIn(language);
-  const hasLeader = ['raft', 'leader-follower'].includes(model);
+  const hasLeader = model === 'raft' || model === 'leader-follower';
+  const hasFunctions = functionsOf(rubric).length > 0;
   const runNode = starter && `${starter.program} ${starter.name} --id 1 --port 5001 --peers 5002,5003`;
   const paragraphs = [
     `# ${textIn(rubric.title, language)}`,
@@ -137,9 +150,14 @@ export function readme(spec: ReadmeSpec): string {
       : []),
     starter && [words.state, ...(model === 'raft' ? [words.raftState] : [])].join('\n'),
     starter && rubric.state && words.stateRequired,
-    words.faults,
-    speedRules(rubric, words),
-    ...aboutGrading(spec, 'npx ordeal jepsen .', runNode),
+    model !== undefined && words.faults,
+    // Functions have their own deadlines.
+    model !== undefined && (!hasFunctions || rubric.withinSeconds !== undefined) && speedRules(rubric, words),
+    ...aboutGrading(
+      spec,
+      hasFunctions || model === undefined ? selfCheckCommand(rubric) : 'npx ordeal jepsen .',
+      runNode,
+    ),
   ];
   return page(paragraphs);
 }
@@ -147,13 +165,17 @@ export function readme(spec: ReadmeSpec): string {
 /** A unit's statement, followed by what its rubric determines. */
 export function unitReadme(statement: string, assignment: Assignment): string {
   const { rubric, language } = assignment;
-  const [folder = '.'] = Object.keys(rubric.programs ?? {}).map((program) => `./${program}`);
   return page([
     statement.trim(),
-    ...aboutGrading(assignment, `npx ordeal sim ${folder} --test all`),
+    ...aboutGrading(assignment, selfCheckCommand(rubric)),
     ...aboutProgram(assignment),
     rubric.withinSeconds !== undefined && wordsIn(language).speedLimit(rubric.withinSeconds),
   ]);
+}
+
+function selfCheckCommand(rubric: Rubric): string {
+  const [folder = '.'] = Object.keys(rubric.programs ?? {}).map((program) => `./${program}`);
+  return `npx ordeal sim ${folder} --test all`;
 }
 
 export function courseIntroduction({ rubric, language }: Assignment): string {
@@ -173,20 +195,27 @@ function page(paragraphs: Paragraphs): string {
 function aboutProgram({ rubric, language, tools }: Assignment): Paragraphs {
   const words = wordsIn(language);
   const aboutTools = rubric.toolchain === undefined ? words.foundTools : words.statedTools;
+  const testFiles = [...new Set(functionsOf(rubric).map(fileOf))];
   return [
     rubric.run === undefined ? words.ownManifest : words.fixedManifest,
     tools.length > 0 && aboutTools(tools.map(toolLabel).join(', ')),
     rubric.client && words.adapter(rubric.client),
+    testFiles.length > 0 && words.functions(testFiles.map((file) => `\`${file}\``).join(', ')),
+    rubric.overlay && words.overlay(rubric.overlay),
   ];
 }
 
-function aboutGrading({ rubric, language }: Assignment, runTests: string, runNode?: string): Paragraphs {
+function aboutGrading(
+  { rubric, language, packages = [] }: Assignment,
+  runTests: string,
+  runNode?: string,
+): Paragraphs {
   const words = wordsIn(language);
   const packageFile = studentPackageName();
   const commands = [
     runNode,
     // `npm init` rejects a folder such as `práctica`, and a saved dependency on this file would be handed in.
-    `npm install --prefix . --no-save ../${packageFile}`,
+    `npm install --prefix . --no-save ${shellCommand([`../${packageFile}`, ...packages])}`,
     commandIn(runTests, language),
     commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(63)} # ${words.steps[at]}`]));
@@ -213,7 +242,7 @@ function speedRules(rubric: Rubric, words: typeof english): string {
   return programs.map(([name = '.'], at) => `- \`${name}\`: ${sentence(limits[at])}`).join('\n');
 }
 
-function routesOf(model: string, hasLeader: boolean): readonly (readonly string[])[] {
+function routesOf(model: string | undefined, hasLeader: boolean): readonly (readonly string[])[] {
   if (model === 'crdt')
     return [
       ['`GET /value`', '200 {"value": 5}'],

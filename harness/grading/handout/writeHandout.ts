@@ -1,22 +1,28 @@
-/** Writes a hand-out: a runnable starter node, its README and the public part of the rubric. */
+/** Writes a hand-out: a runnable starter node, its README and the public part of the rubric and its files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { projectFile } from '../../build/projectFile.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import { loadRubric, locateRubric, type RubricSource } from '../rubrics/select.ts';
-import { supportFiles, writeFiles } from '../rubrics/teacherFiles.ts';
+import { manifestFiles, writeFiles } from '../rubrics/teacherFiles.ts';
 import { Toolchain } from '../toolchain/toolchain.ts';
 import { withCommentsIn } from './comments.ts';
-import { handoutFiles, starterOf, type HandoutSpec, type Template } from './handout.ts';
+import { handoutFiles, overlayInHandout, starterOf, type HandoutSpec, type Template } from './handout.ts';
 import { courseHandout, unitHandout, type Contents } from './unitHandout.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
+import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
+import { hasOnlyFunctions } from '../rubrics/functions.ts';
+import { readRubricFiles, requireNoSecrets, type RubricFiles } from '../rubrics/rubricFiles.ts';
+import { overlayFor } from '../submissions/overlaid.ts';
+import { programsOf } from '../trials/plan.ts';
+import { unitFiles } from '../units/index.ts';
 
 export interface HandoutOptions {
-  /** Defaults to the rubric's model, or else quorum. */
+  /** Defaults to the rubric's model, or else quorum. A rubric of functions needs none. */
   readonly model?: string;
   readonly template: Template;
   /** Defaults to the model's built-in rubric. */
@@ -36,18 +42,42 @@ export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) =
   if (existsSync(out) && readdirSync(out).length > 0)
     throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
   const tools = new Toolchain(given, false).announced();
-  const spec = { rubric: given ?? assignmentFor(model), model, template, language, tools };
+  const rubric = given ?? assignmentFor(model);
   const source = options.rubric === undefined ? undefined : locateRubric(options.rubric);
+  const own = readRubricFiles(rubric, source?.folder ?? '.');
+  if (source?.kind === 'unit') requireNoSecrets(starterPaths(source.folder), own.secrets);
+  const hasModel = (options.model ?? rubric.model) !== undefined || !rubric.items.every(hasOnlyFunctions);
+  const { packages } = own.published;
+  const spec = { rubric, model: hasModel ? model : undefined, template, language, tools, packages };
   const choosesStarter = options.model !== undefined || template !== 'python';
   if (choosesStarter && source?.kind === 'unit') warn?.(message('unit.own-starter'));
   if (choosesStarter && source?.kind === 'course') warn?.(message('unit.one-of-course', { model }));
-  const files = {
-    ...supportFiles(spec.rubric, source?.folder ?? '.'),
-    ...filesFor(spec, source, choosesStarter),
-  };
+  const generated = filesFor(spec, source, choosesStarter);
+  const copied = copiedFiles(rubric, own);
   const folder = makeGradeFolder(out);
-  writeFiles(folder, files);
+  writeFiles(folder, generated);
+  layOver(folder, copied);
   return folder;
+}
+
+function starterPaths(unit: string): readonly string[] {
+  return [...unitFiles(unit, 'starter').keys()].map((path) => join(unit, 'starter', path));
+}
+
+/**
+ * The teacher's files that students get. The overlay is there twice: in place for `jepsen` and `sim`, and apart for
+ * `grade`, which undoes a student's changes to it as the teacher's grading will. Throws UsageError.
+ */
+function copiedFiles(rubric: Rubric, { published, overlay }: RubricFiles): FileCopies {
+  const generated = ['README.md', 'rubric.yaml', ...Object.keys(manifestFiles(rubric))];
+  const inPlace = [...programsOf(rubric).keys()].flatMap((program) => [
+    ...under(program ?? '', overlayFor(overlay, rubric, program)),
+  ]);
+  for (const [path, { content }] of inPlace)
+    if (published.files.get(path)?.content.equals(content) === false)
+      throw new UsageError(message('rubric.overlay-clashes', { path }));
+  const files = [...published.files, ...inPlace, ...under(overlayInHandout, overlay)];
+  return new Map(files.filter(([path]) => !generated.includes(path)));
 }
 
 function filesFor(

@@ -2,12 +2,16 @@
 import { createHash } from 'node:crypto';
 import type { Rubric, RubricName, SubmissionGrade } from '../../contract/grading.ts';
 import { seedsOf } from '../trials/plan.ts';
+import { functionsOf } from './functions.ts';
 
-export function rubricName(rubric: Rubric): RubricName {
-  return { title: rubric.title, hash: rubricHash(rubric), seeds: seedsOf(rubric) };
+/** `filesHash` is that of the teacher's files. */
+export function rubricName(rubric: Rubric, filesHash?: string): RubricName {
+  const name = { title: rubric.title, hash: rubricHash(rubric), seeds: seedsOf(rubric) };
+  const hasFiles = rubric.overlay !== undefined || functionsOf(rubric).length > 0;
+  return hasFiles && filesHash !== undefined ? { ...name, filesHash } : name;
 }
 
-/** Covers everything except titles, hints, an export's packages and the order of fields. */
+/** Covers everything except titles, hints, the solution, an export's packages and the order of fields. */
 export function rubricHash(rubric: Rubric): string {
   const items = rubric.items.map((item) => ({ ...item, title: undefined, hints: undefined }));
   const untitled = Object.entries(rubric.programs ?? {}).map(
@@ -15,7 +19,10 @@ export function rubricHash(rubric: Rubric): string {
   );
   const programs = rubric.programs && Object.fromEntries(untitled);
   return sha256(
-    JSON.stringify({ ...rubric, title: undefined, packages: undefined, programs, items }, sortFields),
+    JSON.stringify(
+      { ...rubric, title: undefined, packages: undefined, solution: undefined, programs, items },
+      sortFields,
+    ),
   );
 }
 

@@ -9,6 +9,7 @@ import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/
 import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
+import { hasOnlyFunctions, isFunction } from './functions.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -95,15 +96,16 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
       unknownNames(`programs.${name}.model`, message('rubric.a-model'), [model], known.models),
     ),
     ...[...programsOf(rubric)].flatMap(([program, rules]) =>
-      ruleProblems(rules).map((problem) =>
-        program === undefined ? problem : phrase`programs.${program}.${problem}`,
-      ),
+      ruleProblems(
+        rules,
+        items.filter((item) => item.program === program),
+      ).map((problem) => (program === undefined ? problem : phrase`programs.${program}.${problem}`)),
     ),
     ...items.flatMap((item, at) => {
       const path = `items.${at}`;
       return [
         ...(ids.indexOf(item.id) < at ? [message('rubric.duplicate', { path, id: item.id })] : []),
-        ...unknownNames(`${path}.tests`, message('rubric.a-test'), item.tests, known.tests),
+        ...(item.tests ?? []).flatMap((test) => testProblems(`${path}.tests`, test, known)),
         ...unknownNames(
           `${path}.random.workload`,
           message('rubric.a-workload'),
@@ -142,12 +144,20 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 }
 
 /** Rules without `run` only override a submission.json, so they cannot be fully validated on their own. */
-function ruleProblems(rules: ProgramRules): readonly Problem[] {
+function ruleProblems(rules: ProgramRules, items: readonly RubricItem[]): readonly Problem[] {
   const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
   const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
   if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
-  if (rules.model === undefined) return [message('rubric.run-without-model')];
+  if (rules.model === undefined)
+    return items.every(hasOnlyFunctions) ? [] : [message('rubric.run-without-model')];
   return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
+}
+
+/** A function is looked for later, with the rubric's other files. No built-in test has a colon or a dot in its name. */
+function testProblems(path: string, name: string, known: KnownNames): readonly Problem[] {
+  if (isFunction(name)) return [];
+  if (/[:.]/.test(name)) return [message('rubric.function-form', { path, name })];
+  return unknownNames(path, message('rubric.a-test'), [name], known.tests);
 }
 
 function unknownNames(

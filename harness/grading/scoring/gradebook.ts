@@ -2,7 +2,7 @@
 import { UsageError } from '../../contract/exit.ts';
 import type { Gradebook, Rubric, SubmissionGrade } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
-import { rubricHash } from '../rubrics/identity.ts';
+import { rubricName } from '../rubrics/identity.ts';
 
 export function sortedByName<T extends { readonly name: string }>(submissions: readonly T[]): readonly T[] {
   return [...submissions].sort((one, other) => (one.name < other.name ? -1 : Number(one.name > other.name)));
@@ -24,6 +24,7 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
       throw new UsageError(message('graded-twice', { name: grade.name }));
     submissions.set(grade.name, known ?? grade);
   }
+  requireSameFiles(books.flatMap((book) => book.submissions));
   const sandboxes = [...new Set(books.map(({ sandbox }) => sandbox))];
   return {
     version: 1,
@@ -33,6 +34,22 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
   };
 }
 
+/** Grades by one rubric are comparable only if it had the same functions and overlay. */
+function requireSameFiles(grades: readonly SubmissionGrade[]): void {
+  for (const { name, rubric } of grades) {
+    const first = grades.find((other) => other.rubric.hash === rubric.hash)!;
+    if (first.rubric.filesHash !== rubric.filesHash)
+      throw new UsageError(message('rubric.files-differ', { name: first.name, other: name }));
+  }
+}
+
+interface Pending {
+  readonly name: string;
+  readonly hash: string;
+  readonly rubric: Rubric;
+  readonly teacher?: { readonly hash: string } | undefined;
+}
+
 /**
  * The stored grades that are still valid. A pending submission keeps its grade if its files and rubric are unchanged,
  * which matters when grading is interrupted before reaching it. Other submissions keep their grades only with
@@ -40,12 +57,13 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
  */
 export function retainedGrades(
   stored: readonly SubmissionGrade[],
-  pending: readonly { readonly name: string; readonly hash: string; readonly rubric: Rubric }[],
+  pending: readonly Pending[],
   { keepOthers }: { readonly keepOthers: boolean },
 ): readonly SubmissionGrade[] {
   return stored.filter((grade) => {
     const current = pending.find(({ name }) => name === grade.name);
     if (current === undefined) return keepOthers;
-    return current.hash === grade.hash && rubricHash(current.rubric) === grade.rubric.hash;
+    const { hash, filesHash } = rubricName(current.rubric, current.teacher?.hash);
+    return current.hash === grade.hash && hash === grade.rubric.hash && filesHash === grade.rubric.filesHash;
   });
 }

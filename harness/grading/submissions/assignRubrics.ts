@@ -44,19 +44,21 @@ function mostCommon(all: readonly Rubric[]): Rubric | undefined {
 
 /** For time estimates: a submission that cannot be run takes no time. */
 export function workOf(submissions: readonly GradableSubmission[], workers: number): readonly Work[] {
-  return submissions.flatMap(({ folder, rubric, teacher, problem, withheld }) => {
+  return submissions.flatMap((submission) => {
+    const { rubric, problem, withheld } = submission;
     const [item] = rubric.items;
     if ((problem ?? withheld) !== undefined || item === undefined) return [];
-    const run = orElse(() => programOf(folder, rubric, item, teacher?.folder).manifest.run, []);
+    const run = orElse(() => programOf(submission, item).manifest.run, []);
     return [{ rubric, workers, language: simulatedLanguage(run) }];
   });
 }
 
 /** Whether one of its programs starts from a file of its own, such as `./run.sh`, and not from an installed command. */
-export function executesOwnFile({ folder, rubric, teacher, problem, withheld }: GradableSubmission): boolean {
+export function executesOwnFile(submission: GradableSubmission): boolean {
+  const { rubric, problem, withheld } = submission;
   if ((problem ?? withheld) !== undefined) return false;
   return [...new Map(rubric.items.map((item) => [item.program, item])).values()].some((item) => {
-    const [command = ''] = orElse(() => programOf(folder, rubric, item, teacher?.folder).manifest.run, []);
+    const [command = ''] = orElse(() => programOf(submission, item).manifest.run, []);
     return command.includes('/') && !command.startsWith('/');
   });
 }

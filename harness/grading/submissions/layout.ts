@@ -1,6 +1,6 @@
 /** Recognises programs and class downloads by the names of their files. */
 import { basename, join } from 'node:path';
-import { ignoredName, searchFolder } from '../../targets/submission/programSearch.ts';
+import { ignoredName, matchesMarker, searchFolder } from '../../targets/submission/programSearch.ts';
 import { allNamesIn, archiveExtension, isFolder, namesIn } from './folders.ts';
 import { isExport } from './gradescopeExport.ts';
 import { platformName, withoutVersion } from './platformNames.ts';
@@ -9,7 +9,7 @@ import { platformName, withoutVersion } from './platformNames.ts';
 export interface Layout {
   /** The subfolders that together form one submission. */
   readonly programs: readonly string[];
-  /** Lower-case file names. A folder that contains any of them is a program. */
+  /** Lower-case file names, or endings such as `*.py`. A folder that contains any of them is a program. */
   readonly markers: readonly string[];
 }
 
@@ -24,7 +24,7 @@ export function markersOf(paths: readonly string[]): readonly string[] {
 }
 
 export function isMarker(name: string, { markers }: Layout): boolean {
-  return markers.includes(name.toLowerCase());
+  return matchesMarker(name, markers);
 }
 
 export function isProgram(folder: string, layout: Layout): boolean {

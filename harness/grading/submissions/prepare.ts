@@ -1,4 +1,4 @@
-/** Prepares a submission for grading: unpacks it, hashes its files and chooses its rubric. */
+/** Prepares a submission for grading: unpacks it, hashes its files, chooses its rubric and adds the overlay. */
 import { cpSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { models } from '../../../nodes/index.ts';
@@ -22,11 +22,14 @@ import { linkMisspelledFiles } from './misspelledFiles.ts';
 import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
 import { BadArchive, Limits, unpack } from './unpack.ts';
 import { packedCode } from './uploads.ts';
+import { overlaid, type LocatedSubmission } from './overlaid.ts';
+import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 
 export interface PreparedSubmission {
   readonly name: string;
   readonly folder: string;
-  /** SHA-256 of its files; empty if they cannot be read. */
+  readonly programFolders?: LocatedSubmission['programFolders'];
+  /** SHA-256 of its own files; empty if they cannot be read. */
   readonly hash: string;
   /** Undefined if no rubric was given and its submission.json is unusable. */
   readonly rubric: Rubric | undefined;
@@ -47,6 +50,7 @@ export async function prepareSubmission(
   out: string,
   network: NetworkKind = 'links',
   classmates: readonly SubmissionSource[] = [],
+  teacher?: TeacherFiles,
 ): Promise<PreparedSubmission> {
   const { name } = source;
   let folder = source.path;
@@ -62,15 +66,16 @@ export async function prepareSubmission(
   const link = linkToClassmate(source, classmates);
   if (link !== undefined) return withheldFor(link);
   try {
-    folder = await folderOf(source, out, given);
+    folder = await folderOf(source, out, given, layoutFor(given, teacher?.overlay));
     const packedLink = source.isArchive
       ? linkToClassmate({ ...source, path: folder }, classmates)
       : undefined;
     if (packedLink !== undefined) return withheldFor(packedLink);
     hash = hashFolder(folder);
     if (given === undefined) return { name, folder, hash, ...defaultRubric(programFolder(folder), network) };
-    requireNoRivals(folder, given);
-    return { name, folder, hash, rubric: given };
+    const own = locatePrograms(folder, given, teacher);
+    const graded = teacher === undefined ? own : overlaid(own, given, teacher, { out, name });
+    return { name, ...graded, hash, rubric: given };
   } catch (error) {
     if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);
@@ -82,14 +87,20 @@ export async function prepareSubmission(
 }
 
 /** Throws SeveralPrograms. A program that is missing costs only its own items, so it is reported with them. */
-function requireNoRivals(folder: string, rubric: Rubric): void {
+function locatePrograms(
+  folder: string,
+  rubric: Rubric,
+  teacher: TeacherFiles | undefined,
+): LocatedSubmission {
+  const programFolders = new Map<string | undefined, string>();
   for (const program of programsOf(rubric).keys()) {
     try {
-      programFolder(folder, rubric, program);
+      programFolders.set(program, programFolder(folder, rubric, program, teacher?.overlay));
     } catch (error) {
       if (error instanceof SeveralPrograms || !(error instanceof UsageError)) throw error;
     }
   }
+  return { folder, programFolders };
 }
 
 /** The error's message without the grader's paths, which mean nothing to a student. */
@@ -107,8 +118,8 @@ async function folderOf(
   { name, path, isArchive, parts }: SubmissionSource,
   out: string,
   rubric: Rubric | undefined,
+  layout: Layout,
 ): Promise<string> {
-  const layout = layoutFor(rubric);
   const isPlainFolder = !isArchive && parts === undefined;
   if (isPlainFolder && !(await needsUnpacking(path, layout))) return path;
   const parent = join(out, 'submissions', name, 'files');

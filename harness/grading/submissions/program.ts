@@ -1,6 +1,6 @@
 /** Finds the program within a submission that a rubric item tests. */
 import { existsSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -16,13 +16,18 @@ import type { Submission } from '../../contract/submission.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { manifestName } from '../../targets/submission/manifestFile.ts';
 import { searchFolder } from '../../targets/submission/programSearch.ts';
-import { manifestFileName } from '../rubrics/teacherFiles.ts';
+import { manifestFileName, type TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { programsOf, rulesFor } from '../trials/plan.ts';
 import { hashFolder } from './contentHash.ts';
 import { foldersIn, withoutWrappers } from './folders.ts';
 import { layoutOf, markersOf, type Layout } from './layout.ts';
+import type { FileCopies } from '../../targets/submission/overlay.ts';
+import { overlayFor, type LocatedSubmission } from './overlaid.ts';
+import { buildFiles, isSource, projectMarkers } from './sourceFiles.ts';
+import { contains } from '../../runtime/sandbox/toolFolders.ts';
 
 const listedMax = 5;
+const noFiles: FileCopies = new Map();
 
 /** A submission has several different programs in the place of one. Only a person can say which of them counts. */
 export class SeveralPrograms extends UsageError {
@@ -40,27 +45,39 @@ export class SeveralPrograms extends UsageError {
   }
 }
 
-/**
- * `manifests` is the folder of manifests supplied by the rubric. Throws UsageError if the program is missing or
- * invalid.
- */
-export function programOf(root: string, rubric: Rubric, item: RubricItem, manifests = ''): Submission {
-  const folder = programFolder(root, rubric, item.program);
+export interface GradedProgram {
+  readonly folder: string;
+  readonly rubric: Rubric;
+  /** Absent for a default rubric, which is already adapted to the program's claims and requires nothing more. */
+  readonly teacher?: TeacherFiles | undefined;
+  /** As they were found before the overlay was laid, which would change what a search finds. */
+  readonly programFolders?: LocatedSubmission['programFolders'];
+}
+
+/** Throws UsageError if the program is missing or invalid. */
+export function programOf(
+  { folder: root, rubric, teacher, programFolders }: GradedProgram,
+  item: RubricItem,
+): Submission {
+  const folder =
+    programFolders?.get(item.program) ?? programFolder(root, rubric, item.program, teacher?.overlay);
   return rulesFor(rubric, item).run === undefined
     ? readSubmission(folder, models)
-    : readSubmission(folder, models, join(manifests, manifestFileName(item.program)));
+    : readSubmission(folder, models, join(teacher?.folder ?? '', manifestFileName(item.program)));
 }
 
 /**
  * The folder of the submission's only program, or of one of the rubric's `programs`. If that has no code, the folder in
  * which it was expected. Throws SeveralPrograms, or UsageError if there is no such folder.
  */
-export function programFolder(root: string, rubric?: Rubric, program?: string): string {
+export function programFolder(root: string, rubric?: Rubric, program?: string, overlay = noFiles): string {
   const rules = rubric === undefined ? {} : rulesFor(rubric, program === undefined ? {} : { program });
-  if (program === undefined) return onlyOne(candidatesIn(root, rules), root) ?? withoutWrappers(root);
+  const supplied = rubric === undefined ? noFiles : overlayFor(overlay, rubric, program);
+  if (program === undefined)
+    return onlyOne(candidatesIn(root, rules, supplied), root) ?? withoutWrappers(root);
   const named = foldersNamed(root, program);
   const inNamed = onlyOne(
-    named.flatMap((folder) => candidatesIn(folder, rules)),
+    named.flatMap((folder) => candidatesIn(folder, rules, supplied)),
     root,
   );
   if (inNamed !== undefined) return inNamed;
@@ -81,13 +98,37 @@ export function programFolder(root: string, rubric?: Rubric, program?: string): 
 }
 
 /** The folders with a submission.json or, if the rubric supplies that, with most of the files that it names. */
-function candidatesIn(root: string, rules: ProgramRules): readonly string[] {
+function candidatesIn(root: string, rules: ProgramRules, supplied = noFiles): readonly string[] {
+  if (startsFromOverlay(rules, supplied)) return projectIn(root, projectFiles(rules, supplied));
   if (rules.run === undefined) return searchFolder(root, [manifestName]).programs;
-  const files = filesOf(rules);
+  const files = filesOf(rules).filter((file) => !supplied.has(file));
   const { programs } = searchFolder(root, markersOf(files));
   const counts = programs.map((folder) => files.filter((file) => existsSync(join(folder, file))).length);
   const most = Math.max(...counts);
   return programs.filter((_, at) => counts[at] === most);
+}
+
+/** Whether the overlay has what starts the program, so that the rubric names no source file by which to find it. */
+function startsFromOverlay(rules: ProgramRules, supplied: FileCopies): boolean {
+  if (rules.run === undefined) return supplied.has(manifestName);
+  const files = filesOf(rules);
+  return supplied.size > 0 && files.filter(isSource).every((file) => supplied.has(file));
+}
+
+/** The innermost folder that holds all the code. Empty if there is no code. */
+function projectIn(root: string, files: readonly string[]): readonly string[] {
+  const { programs } = searchFolder(root, markersOf(files));
+  if (programs.length === 0) return [];
+  let folder = programs[0]!;
+  for (const other of programs) while (!contains(folder, other)) folder = dirname(folder);
+  return [folder];
+}
+
+/** The paths that identify such a program's folder. One of the overlay's subfolders shows where the overlay belongs. */
+function projectFiles(rules: ProgramRules, supplied: FileCopies): readonly string[] {
+  const subfolders = new Set([...supplied.keys()].map((path) => dirname(path)));
+  subfolders.delete('.');
+  return [...filesOf(rules), ...projectMarkers, ...subfolders];
 }
 
 /** One of several programs may be at the top of a submission, with the others in its subfolders. */
@@ -122,9 +163,6 @@ export function pathsIn({ run, build, leader, proxy }: ProgramRules): readonly s
     .filter((word) => /^[^-./{]/.test(word));
 }
 
-/** Files that build tools read implicitly. */
-const buildFiles: readonly string[] = ['Makefile', 'go.mod', 'Cargo.toml', 'pom.xml', 'build.gradle'];
-
 function filesOf(rules: ProgramRules): readonly string[] {
   return rules.run === undefined ? [] : [...pathsIn(rules), ...(rules.build === undefined ? [] : buildFiles)];
 }
@@ -134,6 +172,11 @@ export function programFiles(rubric: Rubric): readonly string[] {
   return [...programsOf(rubric).values()].flatMap(filesOf);
 }
 
-export function layoutFor(rubric: Rubric | undefined): Layout {
-  return layoutOf(Object.keys(rubric?.programs ?? {}), rubric && programFiles(rubric));
+export function layoutFor(rubric: Rubric | undefined, overlay = noFiles): Layout {
+  if (rubric === undefined) return layoutOf();
+  const files = [...programsOf(rubric)].flatMap(([program, rules]) => {
+    const supplied = overlayFor(overlay, rubric, program);
+    return startsFromOverlay(rules, supplied) ? projectFiles(rules, supplied) : filesOf(rules);
+  });
+  return layoutOf(Object.keys(rubric.programs ?? {}), files);
 }

@@ -23,6 +23,8 @@ import {
   type Identity,
   type Tool,
 } from './tools.ts';
+import { unreachablePaths } from '../rubrics/namedPaths.ts';
+import type { Machine } from '../../runtime/sandbox/toolFolders.ts';
 
 export interface EquippedSubmission extends GradableSubmission {
   /** By their names in the rubric. A program that cannot be read is absent. */
@@ -65,17 +67,19 @@ export class Toolchain {
     });
   }
 
-  /** Runs none of the student's code. Throws UsageError. */
-  equip(submission: GradableSubmission): EquippedSubmission {
-    const { folder, rubric, teacher, problem, withheld } = submission;
+  /** `machine` is what sandboxes are made from. Runs none of the student's code. Throws UsageError. */
+  equip(submission: GradableSubmission, machine?: Machine): EquippedSubmission {
+    const { rubric, teacher, problem, withheld } = submission;
     const programs = new Map<string | undefined, EquippedProgram>();
     if ((problem ?? withheld) !== undefined) return { ...submission, programs };
     for (const [name, rules] of programsOf(rubric)) {
       const item = rubric.items.find(({ program }) => program === name)!;
-      const found = orElse(() => programOf(folder, rubric, item, teacher?.folder), undefined);
+      const found = orElse(() => programOf(submission, item), undefined);
       if (found === undefined) continue;
       const program = new FailedProgram(found.folder, { ...found.manifest, ...rules });
-      programs.set(name, { program, tools: this.toolsFor(program) });
+      const unreachable =
+        teacher && unreachablePaths(rules, found.folder, { source: teacher.source, machine });
+      programs.set(name, { program, tools: this.toolsFor(program), unreachable });
     }
     return { ...submission, programs };
   }

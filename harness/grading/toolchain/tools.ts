@@ -1,6 +1,7 @@
 /** The languages whose versions grading knows, and how versions compare. Pure. */
 import type { ToolName, ToolVersion } from '../../contract/grading.ts';
 import type { FailedProgram } from '../blame/failedProgram.ts';
+import type { UnreachablePath } from '../rubrics/namedPaths.ts';
 
 export interface Identity {
   readonly version: string;
@@ -16,6 +17,8 @@ export interface Tool extends ToolVersion, Identity {
 export interface EquippedProgram {
   readonly program: FailedProgram;
   readonly tools: readonly Tool[];
+  /** What the rubric names, and the program cannot reach. */
+  readonly unreachable?: readonly UnreachablePath[] | undefined;
 }
 
 interface ToolKind {

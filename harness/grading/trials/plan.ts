@@ -6,6 +6,7 @@ import { situationSecondsMin } from '../../faults/situationEntries.ts';
 import { runDefaults } from '../../results/repro.ts';
 import type { TrialOptions } from './trialOptions.ts';
 import type { SeedRange } from '../../campaign/result.ts';
+import { isFunction } from '../rubrics/functions.ts';
 
 export interface PlannedTrial {
   /** Unique within its item. */
@@ -76,9 +77,12 @@ export function programsOf(rubric: Rubric): ReadonlyMap<string | undefined, Prog
   return new Map(rubric.items.map((item) => [item.program, rulesFor(rubric, item)]));
 }
 
-/** False for an item that only starts the program. It comes first, since a program that does not start has no pace. */
+/**
+ * False for an item that only starts the program. It comes first, since a program that does not start has no pace.
+ * A function has its own deadlines, so it needs none either.
+ */
 export function needsPace({ tests = [], random }: RubricItem): boolean {
-  return random !== undefined || tests.some((test) => !startTests.includes(test));
+  return random !== undefined || tests.some((test) => !startTests.includes(test) && !isFunction(test));
 }
 
 export function runtimeOf(rubric: Rubric, item: RubricItem): RuntimeChoice {

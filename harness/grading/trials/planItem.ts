@@ -2,25 +2,17 @@
 import { basename, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
-import {
-  textIn,
-  type Cause,
-  type Omission,
-  type Rubric,
-  type RubricItem,
-  type Text,
-} from '../../contract/grading.ts';
+import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
-import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
 import { withoutWrappers } from '../submissions/folders.ts';
 import { missingTools } from '../submissions/missingPackages.ts';
-import { programOf } from '../submissions/program.ts';
+import { programOf, type GradedProgram } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
@@ -39,26 +31,20 @@ export interface ItemPlan {
   readonly language: SimulatedLanguage | undefined;
 }
 
-export interface GradedProgram {
-  readonly folder: string;
-  readonly rubric: Rubric;
-  /** Absent for a default rubric, which is already adapted to the program's claims and requires nothing more. */
-  readonly teacher?: TeacherFiles | undefined;
-}
-
 /**
  * `crashes`: whether the item's random runs may crash nodes. Throws UsageError if the program is missing or its submission.json
  * is invalid.
  */
 export function planItem(
-  { folder, rubric, teacher }: GradedProgram,
+  graded: GradedProgram,
   given: RubricItem,
   network: NetworkKind,
   crashes = true,
 ): ItemPlan {
+  const { folder, rubric, teacher } = graded;
   const item = crashes ? given : withoutCrashes(given);
   const durability = crashes ? {} : { durable: false };
-  const submission = programOf(folder, rubric, item, teacher?.folder);
+  const submission = programOf(graded, item);
   const path = studentPath(folder, submission.folder, item.program);
   if (teacher === undefined) return basePlan(item, submission, durability, network, { path });
   const { client, ...itemRules } = rulesFor(rubric, item);

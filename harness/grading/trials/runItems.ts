@@ -14,6 +14,7 @@ import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
 import { needsPace, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
+import { isFunction } from '../rubrics/functions.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
@@ -186,7 +187,7 @@ class ItemsRun {
     const trial = isMeasurement ? this.paceTrials.get(id)! : plan.trials.find((one) => one.name === name)!;
     const context = {
       ...this.context,
-      ...atPace(plan, this.paces.get(item.program)),
+      ...atPace(plan, isFunction(name) ? undefined : this.paces.get(item.program)),
       item: id,
       simulator: this.simulatorOf(item.program),
       realRuns: this.realRuns,

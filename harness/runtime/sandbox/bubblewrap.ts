@@ -10,6 +10,7 @@ import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
 import { diskMounts, temporaryOn } from './nodeDisk.ts';
 import { inMemory, keptIn } from './temporaryFolders.ts';
 import { contains, installationsFor, packagesAbove, type Machine } from './toolFolders.ts';
+import { secretMasks } from './secretPaths.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
 export const nodeLimits: Limits = {
@@ -103,6 +104,7 @@ export function bubblewrapPrefix(
     ...files,
     ...[...reads].flatMap(readOnly),
     ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
+    ...secretMasks([...mountedSystemFolders(), ...reads]),
     ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),
     ...Object.entries(env).flatMap(([name, value]) => ['--setenv', name, value]),
@@ -137,20 +139,33 @@ export function isSystemPath(path: string): boolean {
   return ['usr', ...systemFolders].some((name) => contains(`/${name}`, path));
 }
 
+/** Whether the sandbox of a command that starts with `program` shows this path of the machine. */
+export function isShown(path: string, program: string, machine: Machine): boolean {
+  const folders = [...settingPaths(), ...installationsFor(program, machine)];
+  return isAlwaysExposed(path, maskedFolders(machine)) || folders.some((folder) => contains(folder, path));
+}
+
 function systemMounts(): readonly string[] {
-  const links = systemFolders.flatMap((name) => {
-    const found = lstatSync(`/${name}`, { throwIfNoEntry: false });
-    if (found === undefined) return [];
-    return found.isSymbolicLink()
-      ? ['--symlink', readlinkSync(`/${name}`), `/${name}`]
-      : readOnly(`/${name}`);
-  });
-  const etcPaths = readdirSync('/etc').flatMap((name) => (etcAllowlist.test(name) ? [`/etc/${name}`] : []));
+  const links = systemFolders.map((name) => `/${name}`).filter(isLink);
   return [
-    ...readOnly('/usr'),
-    ...links,
-    ...[...etcPaths, ...otherPaths].filter((path) => existsSync(path)).flatMap(readOnly),
+    ...mountedSystemFolders().flatMap(readOnly),
+    ...links.flatMap((link) => ['--symlink', readlinkSync(link), link]),
+    ...settingPaths().flatMap(readOnly),
   ];
+}
+
+function mountedSystemFolders(): readonly string[] {
+  const others = systemFolders.map((name) => `/${name}`);
+  return ['/usr', ...others.filter((path) => existsSync(path) && !isLink(path))];
+}
+
+function settingPaths(): readonly string[] {
+  const etcPaths = readdirSync('/etc').flatMap((name) => (etcAllowlist.test(name) ? [`/etc/${name}`] : []));
+  return [...etcPaths, ...otherPaths].filter((path) => existsSync(path));
+}
+
+function isLink(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 }
 
 function secretsIn(folder: string): readonly string[] {

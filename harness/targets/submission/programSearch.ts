@@ -3,7 +3,7 @@
  * submission.json. Everything inside it belongs to it, including other markers and archives.
  */
 import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 
 /** What tools and operating systems add. macOS puts `__MACOSX` in its archives. */
@@ -30,11 +30,18 @@ interface Entry {
   readonly kind: 'file' | 'folder' | 'other';
 }
 
-/** `markers` are lower-case names. A link to a program counts as one, but the search goes no further through a link. */
+/** A marker is a lower-case name, or an ending such as `*.py`. */
+export function matchesMarker(name: string, markers: readonly string[]): boolean {
+  const lowerCase = name.toLowerCase();
+  const ending = extname(lowerCase);
+  return markers.includes(lowerCase) || (ending !== '' && markers.includes(`*${ending}`));
+}
+
+/** A link to a program counts as one, but the search goes no further through a link. */
 export function searchFolder(root: string, markers: readonly string[]): SearchResult {
   const isLinkedProgram = (path: string): boolean =>
     orElse(() => statSync(path).isDirectory(), false) &&
-    listed(() => readdirSync(path)).some((name) => markers.includes(name.toLowerCase()));
+    listed(() => readdirSync(path)).some((name) => matchesMarker(name, markers));
   const entriesOf = (folder: string): readonly Entry[] =>
     listed(() => readdirSync(folder, { withFileTypes: true })).map((entry) => {
       const { name } = entry;
@@ -74,7 +81,7 @@ function search(
     if (seen > entriesMax) break;
     const entries = entriesOf(folder).filter(({ name }) => !ignoredName.test(name));
     seen += entries.length;
-    if (entries.some(({ name }) => markers.includes(name.toLowerCase()))) {
+    if (entries.some(({ name }) => matchesMarker(name, markers))) {
       programs.push(folder);
       continue;
     }

@@ -52,9 +52,10 @@ export const rubricMessages = {
     es: () => 'un criterio anterior',
   }),
   'rubric.run-without-model': entry({
-    en: () => 'a rubric that sets "run" must also set "model", because submission.json is then ignored',
+    en: () =>
+      'a rubric that sets "run" must also set "model", because submission.json is then ignored. Only functions need no model',
     es: () =>
-      'una rúbrica que define "run" también debe definir "model", porque entonces se ignora submission.json',
+      'una rúbrica que define "run" también debe definir "model", porque entonces se ignora submission.json. Solo las funciones no necesitan modelo',
   }),
   'rubric.none-defined': entry({
     en: () => 'none is defined',
@@ -123,5 +124,115 @@ export const rubricMessages = {
   'rubric.other-model': entry<Texts<'expected' | 'model'>>({
     en: ({ expected, model }) => `the rubric is for ${expected}, not ${model}. Omit --model`,
     es: ({ expected, model }) => `la rúbrica es para ${expected}, no para ${model}. Omite --model`,
+  }),
+  'overlay.too-large': entry<{ files: number; mebibytes: number }>({
+    en: ({ files, mebibytes }) => `it has more than ${files} files or ${mebibytes} MiB`,
+    es: ({ files, mebibytes }) => `tiene más de ${files} archivos o ${mebibytes} MiB`,
+  }),
+  'overlay.unreadable': entry<Texts<'folder' | 'error'>>({
+    en: ({ folder, error }) => `cannot use the files in ${folder}: ${error}`,
+    es: ({ folder, error }) => `no se pueden usar los archivos de ${folder}: ${error}`,
+  }),
+  'rubric.no-function-file': entry<Texts<'test' | 'file'>>({
+    en: ({ test, file }) =>
+      `the rubric names the test ${test}, but ${file} does not exist. Give its path relative to the rubric`,
+    es: ({ test, file }) =>
+      `la rúbrica nombra la prueba ${test}, pero no existe ${file}. Indica su ruta relativa a la rúbrica`,
+  }),
+  'rubric.no-folder': entry<Texts<'field' | 'folder'>>({
+    en: ({ field, folder }) =>
+      `"${field}" must name a folder, relative to the rubric, but ${folder} is not one`,
+    es: ({ field, folder }) =>
+      `"${field}" debe nombrar una carpeta, relativa a la rúbrica, pero ${folder} no lo es`,
+  }),
+  'rubric.mixed-file': entry<Texts<'test' | 'file'>>({
+    en: ({ test, file }) =>
+      `${test} is hidden, but students get ${file}, because a visible item or the adapter needs it. Move the hidden functions to a file of their own`,
+    es: ({ test, file }) =>
+      `${test} está oculta, pero los estudiantes reciben ${file}, porque lo necesita un criterio visible o el adaptador. Mueve las funciones ocultas a un archivo aparte`,
+  }),
+  'rubric.secret-handed-out': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `students would get ${file}, which belongs to the solution or to the hidden functions. Keep those outside the overlay and the starter`,
+    es: ({ file }) =>
+      `los estudiantes recibirían ${file}, que pertenece a la solución o a las funciones ocultas. Mantenlas fuera de "overlay" y del código inicial`,
+  }),
+  'rubric.file-in-solution': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `the tests need ${file}, but hand-outs and exports hold nothing from the solution's folder. Move the file out of that folder`,
+    es: ({ file }) =>
+      `las pruebas necesitan ${file}, pero el material y las exportaciones no incluyen nada de la carpeta de la solución. Saca el archivo de esa carpeta`,
+  }),
+  'rubric.overlay-has-rubric': entry({
+    en: () =>
+      'the overlay contains the rubric, which every submission could then read. Put the files for the nodes in a subfolder',
+    es: () =>
+      '"overlay" contiene la rúbrica, así que todas las entregas podrían leerla. Pon los archivos para los nodos en una subcarpeta',
+  }),
+  'rubric.overlay-clashes': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `${path} is both in the overlay and among the files of the tests, and a hand-out can hold only one of them. Rename one`,
+    es: ({ path }) =>
+      `${path} está en "overlay" y entre los archivos de las pruebas, y el material solo puede incluir uno de los dos. Cambia el nombre de uno`,
+  }),
+  'rubric.path-missing': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `the rubric names ${path}, which does not exist on the grading machine. Put it in a folder beside the rubric, name that folder as "overlay", and use its path within that folder`,
+    es: ({ path }) =>
+      `la rúbrica nombra ${path}, que no existe en la máquina de evaluación. Ponlo en una carpeta junto a la rúbrica, indica esa carpeta en "overlay" y usa su ruta dentro de ella`,
+  }),
+  'rubric.path-outside': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `the rubric names ${path}, which the nodes cannot reach from their copy of a submission. Put it in a folder beside the rubric, name that folder as "overlay", and use its path within that folder`,
+    es: ({ path }) =>
+      `la rúbrica nombra ${path}, que los nodos no pueden alcanzar desde su copia de la entrega. Ponlo en una carpeta junto a la rúbrica, indica esa carpeta en "overlay" y usa su ruta dentro de ella`,
+  }),
+  'rubric.path-not-in-overlay': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `the rubric names ${path}, which is beside the rubric but not in the submission. If the course supplies it, move it to the folder that "overlay" names. Otherwise move it away from the rubric`,
+    es: ({ path }) =>
+      `la rúbrica nombra ${path}, que está junto a la rúbrica pero no en la entrega. Si lo proporciona el curso, muévelo a la carpeta indicada en "overlay". Si no, apártalo de la rúbrica`,
+  }),
+  'rubric.path-withholds': entry<Texts<'why'> & { count: number; total: number }>({
+    en: ({ why, count, total }) =>
+      `${why}. Until then, a program that does not start is withheld (this concerns ${count} of ${total})`,
+    es: ({ why, count, total }) =>
+      `${why}. Hasta entonces, un programa que no arranque queda sin calificar (afecta a ${count} de ${total})`,
+  }),
+  'rubric.no-solution': entry({
+    en: () =>
+      'the rubric names no "solution", so a wrong assertion in one of its functions would cost students points. Name a folder with a correct program',
+    es: () =>
+      'la rúbrica no indica "solution", así que una aserción errónea en una de sus funciones costaría puntos a los estudiantes. Indica una carpeta con un programa correcto',
+  }),
+  'rubric.checking-solution': entry({
+    en: () => "Checking the rubric's functions against its solution",
+    es: () => 'Comprobando las funciones de la rúbrica con su solución',
+  }),
+  'rubric.solution-fails': entry({
+    en: () =>
+      "nobody was graded, because the rubric's solution does not pass every function. Correct the test or the solution:",
+    es: () =>
+      'no se calificó a nadie, porque la solución de la rúbrica no supera todas las funciones. Corrige la prueba o la solución:',
+  }),
+  'rubric.solution-run': entry<Texts<'folder'>>({
+    en: ({ folder }) => `its run: ${folder}`,
+    es: ({ folder }) => `su ejecución: ${folder}`,
+  }),
+  'rubric.files-differ': entry<Texts<'name' | 'other'>>({
+    en: ({ name, other }) =>
+      `${name} and ${other} were graded with different functions or overlays. Grade all shards with the same files`,
+    es: ({ name, other }) =>
+      `${name} y ${other} se calificaron con distintas funciones o distinto "overlay". Califica todas las partes con los mismos archivos`,
+  }),
+  'rubric.function-form': entry<Texts<'path' | 'name'>>({
+    en: ({ path, name }) =>
+      `${path} has '${name}', but a function is named as FILE:NAME, where FILE is JavaScript or TypeScript, such as tests.mjs:restarts`,
+    es: ({ path, name }) =>
+      `${path} tiene '${name}', pero una función se nombra como ARCHIVO:NOMBRE, con un archivo de JavaScript o TypeScript, como tests.mjs:restarts`,
+  }),
+  'rubric.overlay-empty': entry<Texts<'folder'>>({
+    en: ({ folder }) => `the overlay ${folder} has no files. Add them, or remove "overlay" from the rubric`,
+    es: ({ folder }) => `la carpeta ${folder} no tiene archivos. Añádelos, o quita "overlay" de la rúbrica`,
   }),
 };
