@@ -26,6 +26,16 @@ export type {
   Status,
 } from './contract/clientDefinition.ts';
 export type { Adapter, AdapterNode } from './contract/adapter.ts';
+export type {
+  ClusterNode,
+  EventuallyOptions,
+  NodeResponse,
+  PartitionOptions,
+  RequestOptions,
+  StartOptions,
+  TestContext,
+  TestFunction,
+} from './contract/testFunction.ts';
 export { NotApplied, Rejected } from './contract/definiteErrors.ts';
 export type { RunProgress, RunResult, RunTestOptions } from './contract/runOptions.ts';
 export { renderReport, type ReportOptions } from './engine/renderReport.ts';

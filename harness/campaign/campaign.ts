@@ -49,6 +49,8 @@ export interface CampaignOptions {
   readonly guarantee?: string;
   /** A directed test to run instead of random operations and faults. */
   readonly test?: string;
+  /** Not a flag: the folder that the file of a test function is relative to. */
+  readonly testFolder?: string;
   /** Not a flag: the program is so slow to simulate that its seeds are short and dense by default. */
   readonly isSlow?: true;
   /** Not a flag: the user did not give `timeLimit`. */
@@ -98,6 +100,7 @@ const optionNames = [
     'latency',
     'guarantee',
     'test',
+    'testFolder',
     'isSlow',
     'hasDefaultTimeLimit',
   ] as const),

@@ -1,6 +1,7 @@
 /** Stores a simulated run as an ordinary run folder, plus the scenario.json that `sim --replay` reads back. */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { functionNamed } from '../contract/functionName.ts';
 import type { Language } from '../contract/language.ts';
 import { message, withCoded } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
@@ -127,6 +128,7 @@ function portableOptions(
     ...(config.system && { system: config.system.given }),
     ...(submission !== undefined && { submission: resolve(submission) }),
     ...(manifest !== undefined && { manifest: resolve(manifest), submission: resolve(submission ?? '.') }),
+    ...(functionNamed(options.test) && { testFolder: resolve(options.testFolder ?? '.') }),
     ...(options.rules !== undefined && { rules: JSON.stringify(config.submission?.rules ?? {}) }),
     ...(maelstrom !== undefined &&
       config.maelstrom && { maelstrom: config.maelstrom.program, args: config.maelstrom.args }),

@@ -71,6 +71,8 @@ export function rethrowUnsupported(error: unknown, options: CampaignOptions): ne
 function realRunCommand(options: CampaignOptions): string {
   const { args = [] } = options;
   const flags = flagArgs(options, [
+    'model',
+    'bug',
     'system',
     'submission',
     'manifest',

@@ -1,8 +1,12 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
+import type { NodeModel } from '../../nodes/kernel/model.ts';
+import { functionNamed } from '../contract/functionName.ts';
 import { distinct, joined, phraseOf, withCoded } from '../contract/messages/index.ts';
+import type { InternalFailure } from '../contract/results.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
-import type { Runner } from '../run/runner.ts';
+import { simulateOnModel } from '../guests/functions/onModel.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { Unsupported } from '../guests/machine.ts';
 import { ProgramSimulator } from '../guests/simulateProgram.ts';
@@ -10,18 +14,22 @@ import type { VirtualProgram } from '../guests/transport.ts';
 import { Watchdog } from '../guests/watchdog.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
+import { simulatedFunction } from './simulatedFunction.ts';
 import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
 import { timedProfiles } from './trials/profiles.ts';
-import { runSetupOf } from './trials/trial.ts';
+import { modelSetupOf, runSetupOf } from './trials/trial.ts';
 import { runnerOf } from '../engine/planned.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { openProgram, rethrowUnsupported } from './programCampaign.ts';
-import type { SimSubject } from './serve.ts';
+import { referenceSubject, type SimSubject } from './serve.ts';
 import { noteTaker } from './slowSeeds.ts';
 
 export interface ProgramSubject extends SimSubject {
   /** Simulates any kind of run, such as a benchmark's load. */
-  readonly simulateRun: (plan: Pick<TrialPlan, 'model' | 'config'>, setup: RunSetup) => Promise<Simulated>;
+  readonly simulateRun: (
+    plan: Pick<TrialPlan, 'model' | 'config' | 'testFunction'>,
+    setup: RunSetup,
+  ) => Promise<Simulated>;
 }
 
 /** Enough for every kind of operation to succeed once, even after a slow first election. */
@@ -45,20 +53,26 @@ export async function programSubject(
   callLimit?: CallLimit,
 ): Promise<ProgramSubject> {
   const { campaign, program } = await openProgram(options);
-  if (program.isolation !== 'sandbox' || program.loadClient !== undefined) isUntouched = false;
+  const isFunction = functionNamed(options.test) !== undefined;
+  if (program.isolation !== 'sandbox' || program.loadClient !== undefined || isFunction) isUntouched = false;
   watchdog ??= new Watchdog();
   const simulator =
     simulators.get(program.isNative) ?? new ProgramSimulator(withBuild(program, folder), watchdog);
   simulators.set(program.isNative, simulator);
 
-  const simulate: ProgramSubject['simulateRun'] = ({ model, config }, setup) =>
-    simulator
-      .simulate(config, rosterOf(model, config.options, config.nodes).all, setup)
-      .catch((error: unknown) => rethrowUnsupported(error, options));
+  const simulate: ProgramSubject['simulateRun'] = async ({ model, config, testFunction }, setup) => {
+    try {
+      const test = testFunction && (await simulatedFunction(testFunction));
+      return await simulator.simulate(config, rosterOf(model, config.options, config.nodes).all, setup, test);
+    } catch (error) {
+      return rethrowUnsupported(error, options);
+    }
+  };
 
-  if (!working.has(simulator))
+  if (!isFunction && !working.has(simulator)) {
     await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
-  working.add(simulator);
+    working.add(simulator);
+  }
   return {
     campaign,
     options,
@@ -67,12 +81,28 @@ export async function programSubject(
     async simulate(each, trace, onNote) {
       const run = runnerOf(each, { sampling: 'reported' });
       const onStep = onNote && noteTaker(each.config.seed, run, onNote);
-      return withEveryFailure(await simulate(each, { ...runSetupOf(each, run), trace, onStep }), run);
+      const simulated = await simulate(each, { ...runSetupOf(each, run), trace, onStep });
+      // No earlier run has shown that the program starts. The run's clock stands still until it has.
+      if (isFunction && simulated.failure?.timeNs === 0) throw startError(simulated.failure, simulated);
+      return withEveryFailure(simulated, run);
     },
   };
 }
 
-function withEveryFailure(simulated: Simulated, { stall, states }: Runner): Simulated {
+/** A reference model whose test is a user's function. Throws UsageError. */
+export async function functionSubject(options: CampaignOptions): Promise<SimSubject<NodeModel>> {
+  const watching = (watchdog ??= new Watchdog());
+  isUntouched = false;
+  return {
+    ...(await referenceSubject(options)),
+    simulate: (plan, trace) =>
+      simulatedFunction(plan.testFunction!)
+        .then((test) => simulateOnModel(modelSetupOf(plan, trace), test, watching))
+        .catch((error: unknown) => rethrowUnsupported(error, options)),
+  };
+}
+
+function withEveryFailure(simulated: Simulated, { stall, states }: PlannedRun): Simulated {
   const isChecked = simulated.failure !== null && simulated.sampled !== undefined;
   const brokenInvariants = isChecked ? states?.brokenInvariants() : undefined;
   return { ...simulated, ...(stall && { stall }), ...(brokenInvariants && { brokenInvariants }) };
@@ -107,25 +137,21 @@ async function requireWorking(
   };
   const setup = runSetupOf(plan);
   const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
-  const {
-    history,
-    failure,
-    warnings = [],
-    isOverCallLimit,
-    caveats = [],
-  } = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  const simulated = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  const { history, failure, isOverCallLimit } = simulated;
   if (isOverCallLimit) return;
-  if (failure !== null && history.length === 0)
-    throw new ProgramError(
-      withCoded({
-        kind: 'start',
-        explanation: joined(
-          [phraseOf(failure, failure.explanation), ...distinct([...warnings, ...caveats])],
-          '\n  ',
-        ),
-        failure: { ending: { kind: 'unknown' }, output: failure.explanation },
-      }),
-    );
+  if (failure !== null && history.length === 0) throw startError(failure, simulated);
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
+}
+
+function startError(failure: InternalFailure, { warnings = [], caveats = [] }: Simulated): ProgramError {
+  const lines = [phraseOf(failure, failure.explanation), ...distinct([...warnings, ...caveats])];
+  return new ProgramError(
+    withCoded({
+      kind: 'start',
+      explanation: joined(lines, '\n  '),
+      failure: { ending: { kind: 'unknown' }, output: failure.explanation },
+    }),
+  );
 }

@@ -1,4 +1,5 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
+import { functionNamed } from '../contract/functionName.ts';
 import { message } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { rosterOf } from '../contract/roster.ts';
@@ -92,7 +93,9 @@ export function serveSubjects<T extends { readonly options: Partial<CampaignOpti
 ): void {
   const opened = new Map<string, SimSubject>();
   const handle = async (task: T): Promise<Result> => {
-    const { test, ...others } = task.options;
+    const { test, ...shared } = task.options;
+    // A function needs less of its subject, which may have no workload at all.
+    const others = functionNamed(test) === undefined ? shared : task.options;
     const key = JSON.stringify(others);
     const subject = opened.get(key) ?? (await open({ ...task, options: others }));
     opened.set(key, subject);

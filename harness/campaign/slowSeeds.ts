@@ -2,7 +2,7 @@
 import { listOf, message, type Phrase } from '../contract/messages/index.ts';
 import type { Wait } from '../contract/watcher.ts';
 import type { Phase } from '../contract/runView.ts';
-import type { Runner } from '../run/runner.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
 
 export interface SeedNote {
   readonly seed: number;
@@ -16,7 +16,7 @@ const intervalMs = 1000;
 /** Returns the function to call at each step of the run. */
 export function noteTaker(
   seed: number,
-  run: Pick<Runner, 'view' | 'watcher'>,
+  run: Pick<PlannedRun, 'view' | 'watcher'>,
   send: (note: SeedNote) => void,
   clock = (): number => performance.now(),
 ): (nowNs: number) => void {

@@ -3,11 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { message, phraseOf, type Phrase } from '../contract/messages/index.ts';
+import { functionNamed } from '../contract/functionName.ts';
+import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { simJobProgram } from '../build/processes.ts';
 import { describeTarget } from '../contract/target.ts';
 import { HarnessError } from '../contract/exit.ts';
+import { requireFunction } from '../engine/functionPlan.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
 import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
 import type { StallShape, Trial } from './trials/trial.ts';
@@ -74,7 +76,7 @@ export class RunawayProgram extends HarnessError {
   readonly trial: Trial;
 
   constructor(trial: Trial) {
-    super(phraseOf(trial, trial.explanation));
+    super(phraseOf(trial, trial.unknown ?? trial.explanation));
     this.trial = trial;
   }
 }
@@ -97,6 +99,7 @@ export class Workers {
     signal: AbortSignal = new AbortController().signal,
     run: (workers: Workers) => Promise<T>,
   ): Promise<T> {
+    await requireFunction(given);
     let scratch: string | undefined;
     let folder: string | undefined;
     const runWith = async (flags: Partial<CampaignOptions>, fallback?: Phrase): Promise<T> => {
@@ -184,7 +187,8 @@ export class Workers {
     const { campaign, options, folder, pool } = this.subject;
     const signal = enough === undefined ? this.signal : AbortSignal.any([this.signal, enough]);
     // A program can crash its worker, which must lose only the seed that it was running.
-    const size = campaign.target.isSimulatable ? seedsPerBatch : 1;
+    const size =
+      campaign.target.isSimulatable && functionNamed(campaign.test) === undefined ? seedsPerBatch : 1;
     const work: PoolWork<SeedsTask, readonly Trial[]> = {
       ...this.poolFor(range.count, jobs),
       tasks: batchesOf({ options, folder }, range, size, provenStalls),
@@ -236,6 +240,18 @@ export class Workers {
     const report = watchdogReportIn(stderr);
     const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
     const profile = profileOf(this.campaign, seed).name;
+    if (report?.isOfTest) {
+      const unknown = phraseOf(report, report.explanation);
+      return withCoded({
+        ...emptyTrial,
+        seed,
+        profile,
+        hash: report.kind,
+        kind: null,
+        explanation: '',
+        unknown,
+      });
+    }
     return report && { ...report, ...emptyTrial, seed, profile, hash: report.kind };
   }
 }
@@ -249,7 +265,8 @@ function selectedTests({ target }: Campaign<System>, { test }: CampaignOptions):
 }
 
 function workerProgram({ target }: Campaign<System>): () => Promise<string> {
-  return () => simJobProgram(target.isSimulatable ? 'simMain' : 'programMain');
+  const hasGuests = !target.isSimulatable || functionNamed(target.settings.test) !== undefined;
+  return () => simJobProgram(hasGuests ? 'programMain' : 'simMain');
 }
 
 /** Fills in the defaults, some of which depend on the program's language. Throws UsageError. */

@@ -1,13 +1,15 @@
 /** The workload and claim of the run that recorded a history. */
-import { modelNamed } from '../../nodes/index.ts';
 import type { Claim } from '../contract/claim.ts';
+import { functionNamed } from '../contract/functionName.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { functionClaim, functionWorkload } from '../directed/functions/workload.ts';
 import { directedTestNamed, withExpectations } from '../directed/index.ts';
 import type { System } from '../contract/system.ts';
 import type { Workload } from '../generator/workload.ts';
 import { modelOf } from '../targets/submission/asModel.ts';
+import { baseModelNamed } from '../targets/submission/noModel.ts';
 
 export interface StoredRun {
   readonly model: string;
@@ -20,6 +22,8 @@ export interface StoredRun {
 /** Undefined if the model or workload is not registered. */
 export function runOf(config: RunConfig): StoredRun | undefined {
   const { model: name, system, maelstrom, options, workload, guarantee, test } = config;
+  if (functionNamed(test) !== undefined)
+    return { model: name, workload: functionWorkload, claim: functionClaim, guarantee };
   const registered = workloadNamed(workload);
   if (registered === undefined) return undefined;
   const described = system ?? maelstrom;
@@ -34,6 +38,6 @@ export function runOf(config: RunConfig): StoredRun | undefined {
 
 /** Undefined for a database, a user's test or a Maelstrom program, whose definitions a folder does not hold. */
 export function storedModelOf({ model, submission, system, maelstrom }: RunConfig): System | undefined {
-  const base = (system ?? maelstrom) === undefined ? modelNamed(model) : undefined;
+  const base = (system ?? maelstrom) === undefined ? baseModelNamed(model) : undefined;
   return base && submission ? modelOf(submission.manifest, base) : base;
 }

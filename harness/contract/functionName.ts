@@ -14,3 +14,8 @@ export function functionNamed(test: string | undefined): FunctionName | undefine
   const { file, name } = form.exec(test ?? '')?.groups ?? {};
   return file === undefined || name === undefined ? undefined : { file, name };
 }
+
+export interface LocatedFunction extends FunctionName {
+  /** The absolute path of `file`. Messages use `file`, because a student does not have the teacher's folders. */
+  readonly path: string;
+}

@@ -1,6 +1,7 @@
 /** The verdict of a run: results.json. */
 import type { Need } from './evidence.ts';
 import type { FailoverReport } from './failover.ts';
+import type { TestEnding } from './functionEvents.ts';
 import type { SituationReports } from './situation.ts';
 import type { Guarantee } from './guarantee.ts';
 import type { JsonObject } from '../base/json.ts';
@@ -222,6 +223,8 @@ export interface Results extends Coded {
   readonly checkers: Readonly<Record<string, Verdict>>;
   /** The names of the checkers that decide `valid`. Absent in older results. */
   readonly deciding?: readonly string[];
+  /** How a test function ended, unless the run ended first. */
+  readonly testEnding?: TestEnding;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   /** How many of the `fail` operations are a cas that found another value. Absent if none is, and in older results. */
   readonly mismatches?: number;

@@ -44,8 +44,10 @@ export interface RunSettings extends ModelSettings {
   readonly latencyDist?: string;
 
   readonly workload?: string;
-  /** A directed test to run instead of random operations and faults. */
+  /** A directed test, or a function as `FILE:NAME`, to run instead of random operations and faults. */
   readonly test?: string;
+  /** The folder that `FILE` is relative to. Default: the working directory. */
+  readonly testFolder?: string;
   readonly nodes?: number;
   readonly concurrency?: Concurrency;
   /** Operations per second, or 0 for no limit. */

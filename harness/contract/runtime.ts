@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { RunObservations } from './evidence.ts';
+import type { FromFunction, ToFunction } from './functionCalls.ts';
 import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
@@ -77,6 +78,8 @@ export interface DiskWrites {
   readonly readBack: readonly string[];
 }
 
+export type Variables = Readonly<Record<string, string>>;
+
 /** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
 export type ClusterAction =
   /**
@@ -86,8 +89,8 @@ export type ClusterAction =
   | { readonly kind: 'kill'; readonly node: NodeId; readonly damage?: Damage; readonly erases?: true }
   /** Sends SIGTERM, then SIGKILL to any remaining processes. */
   | { readonly kind: 'stop'; readonly node: NodeId }
-  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. */
-  | { readonly kind: 'start'; readonly node: NodeId }
+  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. `env` adds to its variables until it ends. */
+  | { readonly kind: 'start'; readonly node: NodeId; readonly env?: Variables }
   /** Starts a new node with an empty disk and links to and from all others. It is not yet a cluster member. */
   | { readonly kind: 'create'; readonly node: NodeId }
   /** Permanently removes the node and its disk. */
@@ -164,6 +167,7 @@ export type Command =
   | { readonly kind: 'traps'; readonly traps: readonly Trap[] }
   /** Stops or continues the clock against which restarted nodes must become ready. */
   | { readonly kind: 'ready-clock'; readonly isStopped: boolean }
+  | { readonly kind: 'to-function'; readonly message: ToFunction }
   /** Schedules a `wake` report, replacing any earlier one. */
   | { readonly kind: 'wake'; readonly atNs: number }
   /** The run is over: all events are recorded and all faults are healed. */
@@ -217,6 +221,7 @@ export type Report =
   | { readonly kind: 'lease-lost'; readonly node: NodeId; readonly why: string }
   /** From a runtime that samples the nodes' state by itself. */
   | { readonly kind: 'state'; readonly sample: StateSample }
+  | { readonly kind: 'from-function'; readonly message: FromFunction }
   | BreakpointReport
   | TrapReport
   /** Stop early: heal all faults and skip the rest of the schedule. */

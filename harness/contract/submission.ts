@@ -84,3 +84,6 @@ export function passesQuorumSizes(manifest: Manifest): boolean {
   const text = JSON.stringify(manifest);
   return text.includes('{option.r}') && text.includes('{option.w}');
 }
+
+/** The `model` of a program that has none. Only test functions can test it. */
+export const noModelName = 'none';

@@ -1,4 +1,5 @@
 /** `--test NAME`: plans a run that a directed test drives, instead of random operations and faults. */
+import { functionNamed } from '../contract/functionName.ts';
 import { message } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { choose } from '../text/choice.ts';
@@ -15,6 +16,7 @@ import {
 import { neededOptions } from '../directed/applicable.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
+import { flagArgs } from '../text/flags.ts';
 import { planRun, type Plan, type PlanSettings } from './plan.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 
@@ -32,6 +34,11 @@ export function planDirected<Model extends System>(
   const { settings, baseModel } = target;
   if (name === 'all')
     throw new UsageError('a run takes a single directed test: name one, or use `ordeal jepsen --test all`');
+  if (functionNamed(name) !== undefined) {
+    const [flag] = flagArgs(settings, ['workload', 'faults', 'schedule', 'guarantee']);
+    if (flag !== undefined) throw new UsageError(message('function.needs-no-flag', { flag }));
+    return planRun(target, { ...settings, test: name }, runtime);
+  }
   const test = choose('directed test', namedTests, name);
   requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;
@@ -40,6 +47,7 @@ export function planDirected<Model extends System>(
     nodes: Math.max(nodesMin, target.model.nodesDefault),
     seed: defaultSeed,
     ...settings,
+    test: name,
     workload: test.workload,
     set: withRequiredOptions(test, settings, baseModel),
     // Each node has two clients of its own.

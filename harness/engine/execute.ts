@@ -7,10 +7,11 @@ import type { RunView } from '../contract/runView.ts';
 import { onlySampledVariable } from '../contract/state.ts';
 import { claimsToSurviveAll } from '../faults/survival.ts';
 import { overtimeMaxMs } from '../run/overtime.ts';
-import type { Runner } from '../run/runner.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
+import { functionOnProcesses } from '../runtime/functions/onProcesses.ts';
 import type { RunFolder } from '../store/runFolder.ts';
 import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts';
-import { driveRun } from '../runtime/process/processDriver.ts';
+import { driveRun, type DriverOptions } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
 import { EarlyEnd } from './earlyEnd.ts';
 import { NodeOutput } from './nodeOutput.ts';
@@ -70,7 +71,7 @@ export async function execute(
     const { cluster, invariantCheck } = system;
     const client = await system.connect();
     const run = runnerOf(withCatchUp(plan, isGraded), onRealProcesses);
-    const preflight = target.preflight?.(run, plan, folder.paths);
+    const preflight = plan.testFunction ? undefined : target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
     let nextViewNs = 0;
     const driven = await driveRun({
@@ -78,6 +79,7 @@ export async function execute(
       cluster,
       client,
       capture,
+      hostFunction: functionHostOf(plan, system),
       signal: AbortSignal.any([context.signal, stopped.signal]),
       deadlineMs: deadlineMsOf(plan) + overtimeMaxMs,
       record: (op) => {
@@ -114,6 +116,16 @@ export async function execute(
   }
 }
 
+function functionHostOf(
+  { testFunction }: Plan,
+  { cluster, knownAs, grpc }: RunningSystem,
+): DriverOptions['hostFunction'] {
+  if (testFunction === undefined) return undefined;
+  const endpoint = cluster.endpoint.bind(cluster);
+  return (report) =>
+    functionOnProcesses(testFunction, { endpoint, knownAs: knownAs ?? endpoint, grpc }, report);
+}
+
 /** Keeps the first error of the writes to a run folder, so that the run can end in order. */
 class FolderWrites {
   error: Error | undefined;
@@ -139,6 +151,6 @@ function withCatchUp(plan: Plan, isGraded: boolean): Plan {
 }
 
 /** What a run that is still going on has recorded. */
-function soFar(run: Runner, history: readonly Op[]): Recorded {
+function soFar(run: PlannedRun, history: readonly Op[]): Recorded {
   return { history, failure: run.states?.findings().failure ?? null };
 }

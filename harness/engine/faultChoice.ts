@@ -42,7 +42,11 @@ export function isInjectable(fault: string, target: Placement, runtime: RuntimeA
 }
 
 /** A user's own faults bring their code, so every runtime that runs the test can inject them. */
-function whyNotInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): Phrase | undefined {
+export function whyNotInjectable(
+  fault: string,
+  target: Placement,
+  runtime: RuntimeAbilities,
+): Phrase | undefined {
   const kind = faultNamed(fault)?.kind;
   return kind && (runtime.whyNotInjectable(kind, target) ?? runtime.whyNotHere(kind, target));
 }

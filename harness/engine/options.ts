@@ -63,6 +63,7 @@ const rules: Readonly<Record<keyof RunTestOptions, Rule>> = {
   ...{ bin: text, topology: text, challenge: text, failIf: strings, latencyDist: text },
   latency: { ...text, parse: (value) => (isString(value) ? text.parse(withoutFile(value)) : undefined) },
   ...{ workload: text, test: text, schedule: text, network: text, guarantee: text, out: text },
+  testFolder: text,
   set: {
     expected: `an object such as { reads: 'leader' }, or an array such as ['reads=leader']`,
     parse: (value) =>

@@ -4,6 +4,7 @@ import { paceOf, stretchOf } from '../contract/pace.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { holdMaxMs } from '../run/leader/failoverHold.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
 import { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { settlingFor } from '../run/sessions.ts';
@@ -31,7 +32,7 @@ function rejoinMsOf({ target, config }: Pick<Plan, 'target' | 'config'>): number
 export function runnerOf(
   plan: Plan,
   clients: Pick<RunnerOptions, 'profile' | 'timings' | 'sampling' | 'overtimeMs' | 'lead' | 'isLive'> = {},
-): Runner {
+): PlannedRun {
   const { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp } = plan;
   const { state } = target;
   const options = {

@@ -6,6 +6,7 @@ import { assert } from '../base/assert.ts';
 import { createPrng, type Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
+import type { LocatedFunction } from '../contract/functionName.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
 import { message } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
@@ -23,8 +24,8 @@ import { situationDefaultsOf, suitsSituations } from '../faults/situationEntries
 import { isCoveredBy, messageFault } from '../faults/triggered.ts';
 import { networkNamed } from '../latency/networks.ts';
 import { runDefaults } from '../results/repro.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
 import type { StallSearch } from '../run/progress/progressCheck.ts';
-import type { Runner } from '../run/runner.ts';
 import type { RunnerOptions } from '../run/runnerOptions.ts';
 import { drawSituations } from '../run/situations/draw.ts';
 import { optionName, optionsForWorkload, sizedFor, withRegions } from '../targets/modelOptions.ts';
@@ -50,7 +51,9 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   /** Set if rounds drive the run, instead of the schedule. */
   readonly script?: RoundsScript;
   /** Builds a run that some other script drives. */
-  readonly scripted?: (options: RunnerOptions) => Runner;
+  readonly scripted?: (options: RunnerOptions) => PlannedRun;
+  /** The function that the runtime has to host for that run. */
+  readonly testFunction?: LocatedFunction;
 }
 
 /** The user's settings, and those that only Ordeal supplies. */

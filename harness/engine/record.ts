@@ -9,7 +9,7 @@ import { cutOffWarnings } from '../faults/scheduleLength.ts';
 import { failureWarnings } from '../results/failureWarnings.ts';
 import { unreadWarnings } from '../run/preflight/unreadValues.ts';
 import { undemandedProgress } from '../run/progress/undemanded.ts';
-import type { Runner } from '../run/runner.ts';
+import type { PlannedRun } from '../run/plannedRun.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import type { RunningSystem } from '../targets/systemUnderTest.ts';
 import type { NodeOutput } from './nodeOutput.ts';
@@ -17,7 +17,7 @@ import type { Plan } from './plan.ts';
 
 /** A run on real processes that has just ended. Its system is still up. */
 interface EndedRun {
-  readonly run: Runner;
+  readonly run: PlannedRun;
   readonly system: RunningSystem;
   readonly history: readonly Op[];
   readonly interrupted: boolean;
@@ -41,6 +41,8 @@ export async function recordedOf(
   const systemWarnings = (await system.warnings?.()) ?? [];
   const linkCounts = linkProbes(await system.cluster.traffic());
   const sampled = run.states?.findings(ofNodes);
+  // Whether a request of a test function has failed is for its assertions to say.
+  const operations = workload.isTestFunction ? [] : history;
   const service = serviceOf(profile);
   const { applied, hasListedLinks } = system.cluster;
   const linkMessages = Object.values(linkCounts).reduce((sum, count) => sum + count, 0);
@@ -65,9 +67,14 @@ export async function recordedOf(
       ...phrasesOf(view, view.warnings),
       ...undemandedProgress(plan),
       ...systemWarnings,
-      ...failureWarnings(history, profile, (invocation) => workload.action(invocation, service), output?.by),
+      ...failureWarnings(
+        operations,
+        profile,
+        (invocation) => workload.action(invocation, service),
+        output?.by,
+      ),
       ...(output?.exceptionWarnings() ?? []),
-      ...unreadWarnings(history, profile),
+      ...unreadWarnings(operations, profile),
     ],
   };
 }

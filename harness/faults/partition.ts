@@ -3,6 +3,7 @@
  * messages never arrive, and a reset fails the connection immediately. A one-way cut `from` → `to` affects every
  * message in that direction, including responses to requests from `to`.
  */
+import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import { message } from '../contract/messages/index.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
@@ -59,6 +60,15 @@ export const partition: Fault = {
     return effectOf(cut, mode, { target: shape === 'isolate-leader' ? 'leader' : shape, shape });
   },
 };
+
+/** Cuts the group off from the other nodes. */
+export function isolating(
+  group: readonly NodeId[],
+  nodes: readonly NodeId[],
+  mode: (typeof modes)[number],
+): FaultEffect {
+  return effectOf(cutOff(nodes, group), mode, { target: 'named', shape: 'named' });
+}
 
 function effectOf(
   { links, resolved }: Cut,

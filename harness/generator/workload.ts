@@ -106,6 +106,8 @@ export interface Workload {
   readonly entails?: Readonly<Partial<Record<Guarantee | 'own' | 'siblings', readonly Checker[]>>>;
   /** The name of the sequential spec for its operations. */
   readonly spec: string;
+  /** Set if a user's function takes the place of the operations. Only `always` is then checked. */
+  readonly isTestFunction?: true;
   /** Set if `always` has checkers from a user's test. */
   readonly hasUserCheckers?: true;
   /** Set for the workload of a user's test, whose spec, if any, is not in the registry. */

@@ -5,10 +5,12 @@ import { stateCall } from '../contract/state.ts';
 import type { VirtualCluster } from '../simulator/virtualCluster.ts';
 import { FolderDraft, type FolderChanges } from './folderDraft.ts';
 import type { Machine } from './machine.ts';
-import type { ClientGuest } from './transport.ts';
+import type { ClientGuest, GuestTransport } from './transport.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 
-type Shared = Pick<ProcessSetup, 'simulation' | 'transport' | 'turns' | 'prng' | 'workingDirectory'>;
+type Shared = Pick<ProcessSetup, 'simulation' | 'turns' | 'prng' | 'workingDirectory'> & {
+  readonly transport: GuestTransport;
+};
 
 /** Resolves to the problem, or to null. */
 type Hook = (guest: ClientGuest) => Promise<string | null> | undefined;

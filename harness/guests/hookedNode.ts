@@ -1,5 +1,5 @@
 /** A node whose every start is preceded and followed by a hook, which runs in the client's process. */
-import type { Damage } from '../contract/runtime.ts';
+import type { Damage, Variables } from '../contract/runtime.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import { message } from '../contract/messages/index.ts';
 import type { ClientProcess } from './clientProcess.ts';
@@ -28,7 +28,7 @@ export class HookedNode implements VirtualNode {
     this.process.clockOffsetMs = offsetMs;
   }
 
-  start(ready: (problem: string | null) => void): void {
+  start(ready: (problem: string | null) => void, env?: Variables): void {
     const { process, client, ends } = this;
     const { node } = process;
     if (process.isUp) return ready(null);
@@ -38,6 +38,7 @@ export class HookedNode implements VirtualNode {
       if (this.ends !== ends) return ready(message('killed-before-ready', { node }).text);
       process.start(
         (problem) => (problem === null ? client.afterStart(node, ready) : ready(problem)),
+        env,
         prepared,
       );
     });

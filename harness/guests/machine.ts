@@ -85,6 +85,8 @@ export interface Guest {
   readonly isMidUpdate?: boolean;
   /** While it is observed, a guest pre-empts no thread. */
   observe?(isObserved: boolean): void;
+  /** For a test function: `FILE:LINE` of the code that is running, even in the middle of a step. */
+  readonly place?: () => string;
   /** An error escaped from the program's code, or one of its promises was rejected without a handler. */
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }

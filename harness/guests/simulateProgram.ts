@@ -9,6 +9,7 @@ import { Simulation, type RunSetup, type Simulated } from '../simulator/simulati
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
 import { firstDataOf } from './firstData.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
+import { FunctionProcess, type LoadedFunction } from './functions/functionProcess.ts';
 import { Hosts } from './isolated/hosts.ts';
 import { HookedNode } from './hookedNode.ts';
 import { rethrowForFallback } from './languages.ts';
@@ -18,7 +19,7 @@ import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
-import { nodeLaunchOf } from './nodeLaunch.ts';
+import { changedLaunch, nodeLaunchOf } from './nodeLaunch.ts';
 import { MessageLoop } from './messageLoop.ts';
 import { SlowDisk } from './slowDisk.ts';
 import { StateSampler } from './stateSampler.ts';
@@ -36,7 +37,10 @@ import { timePowerLoss } from './fileCallTrap.ts';
  */
 const eventsPerSecondMax = 50_000;
 
-type LoadedNode = Pick<ProcessSetup, keyof Launch | 'node' | 'env' | 'stdin' | 'create' | 'hasFallback'> & {
+type LoadedNode = Pick<
+  ProcessSetup,
+  keyof Launch | 'node' | 'env' | 'stdin' | 'create' | 'hasFallback' | 'launchWith'
+> & {
   readonly language: Language;
 };
 
@@ -76,7 +80,12 @@ export class ProgramSimulator {
   }
 
   /** Throws Unsupported. Only one run may be in progress in a process. */
-  async simulate(config: RunConfig, nodes: readonly NodeId[], setup: RunSetup): Promise<Simulated> {
+  async simulate(
+    config: RunConfig,
+    nodes: readonly NodeId[],
+    setup: RunSetup,
+    test?: LoadedFunction,
+  ): Promise<Simulated> {
     const losesPower = config.schedule.some(isPowerLoss);
     const sharedFolder = this.program.sharesFolder === true ? {} : undefined;
     if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
@@ -91,12 +100,13 @@ export class ProgramSimulator {
     let transport: GuestTransport | undefined;
     let processes: readonly VirtualProcess[] = [];
     let client: ClientProcess | undefined;
+    let tester: FunctionProcess | undefined;
     let sampler: StateSampler | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
     const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
-    const simulation = new Simulation({ ...setup, limitMs }, (sim) => {
+    const simulation = new Simulation({ ...setup, limitMs, hostFunction: () => tester?.port }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const onSync = (node: NodeId): void => sampler?.soon(node);
@@ -114,6 +124,7 @@ export class ProgramSimulator {
           },
           processes,
         );
+      tester = test && new FunctionProcess(test, program.reach!(config), { ...shared, prng });
       sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
       const hooks = usesHooks ? client : undefined;
       const plan = { program, config, waves, wait, client, hooks, sampler };
@@ -128,16 +139,8 @@ export class ProgramSimulator {
       };
     const ended = await turns
       .run(stepperOf(simulation, loop, config, setup))
-      .then(() => ({
-        ...simulation.result(),
-        warnings: transport?.problems?.() ?? [],
-        caveats: [
-          ...(setup.run.caveats ?? []),
-          ...(transport?.caveats?.() ?? []),
-          ...wait.caveats(simulation.failure),
-        ],
-      }))
-      .finally(() => [...processes, client?.process].forEach((one) => one?.discard()));
+      .then(() => resultOf(simulation, transport, wait))
+      .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
     const { calls } = simulation;
     const result = { ...withNotes(ended, executed), calls, ...(isNative && { isNative }) };
@@ -158,6 +161,7 @@ export class ProgramSimulator {
     return launches.map((launch, at) => ({
       ...launch,
       ...servers[at],
+      launchWith: (added) => changedLaunch(launch, nodeLaunchOf(this.program, launch.node, config, added)),
       create: creators[at] as LoadedNode['create'],
     }));
   }
@@ -211,6 +215,23 @@ function samplerOf(
   const ask = isAtomic ? transport.inspect : client?.ask;
   const processes = all.filter(({ node }) => states.nodes().includes(node));
   return ask && new StateSampler({ simulation, processes, request, ask, isAtomic });
+}
+
+function resultOf(
+  simulation: Simulation,
+  transport: GuestTransport | undefined,
+  wait: FirstWriteWait,
+): Simulated {
+  const result = simulation.result();
+  return {
+    ...result,
+    warnings: transport?.problems?.() ?? [],
+    caveats: [
+      ...(result.caveats ?? []),
+      ...(transport?.caveats?.() ?? []),
+      ...wait.caveats(simulation.failure),
+    ],
+  };
 }
 
 /** A run's report shows its warnings, and a campaign's summary its caveats. */

@@ -5,9 +5,11 @@
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import type { World } from '../runtime/functions/world.ts';
 import type { NodeProgram } from '../runtime/process/program.ts';
 import type { RunSetup, Simulation } from '../simulator/simulation.ts';
 import type { VirtualCluster } from '../simulator/virtualCluster.ts';
+import type { Environment } from './javascript/environment.ts';
 import type { Sockets } from './sockets/sockets.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { WireRequest } from '../contract/wire.ts';
@@ -73,8 +75,13 @@ export interface VirtualProgram {
     peekOf: (node: NodeId) => Peek,
     config: RunConfig,
   ): VirtualCluster['ask'];
+  /** Absent if its nodes have no addresses. */
+  reach?(config: RunConfig): Reach;
   connect(parts: TransportParts): GuestTransport;
 }
+
+/** How a test function that runs in this environment reaches the nodes. */
+export type Reach = (environment: Environment) => Pick<World, 'addressOf' | 'send'>;
 
 /** A user's client. Its methods are called in steps of its process, and their promises never reject. */
 export interface ClientGuest extends Guest {

@@ -25,7 +25,7 @@ export class Turns {
 
   enter(node: NodeId, guest: Guest, run: () => void): void {
     this.guest = guest;
-    this.watchdog?.enter(node, guest.isRemote);
+    this.watchdog?.enter(node, guest.isRemote, guest.place);
     try {
       guest.entering?.();
       run();

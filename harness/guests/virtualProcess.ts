@@ -3,7 +3,7 @@ import type { NodeId } from '../base/ids.ts';
 import { seedOf, type Prng } from '../base/prng.ts';
 import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
-import type { Damage } from '../contract/runtime.ts';
+import type { Damage, Variables } from '../contract/runtime.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
@@ -28,6 +28,8 @@ export interface ProcessSetup
   readonly create: (machine: Machine) => Guest;
   /** Whether the native guest could take over if its own refuses it. */
   readonly hasFallback?: boolean;
+  /** How it starts if these variables are added. Throws Unsupported. */
+  readonly launchWith?: (added: Variables) => Pick<Machine, 'args' | 'env'>;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
   /** As in `Personality`. */
@@ -37,7 +39,7 @@ export interface ProcessSetup
   readonly onSync?: (node: NodeId) => void;
   readonly prng: Prng;
   readonly simulation: Simulation;
-  readonly transport: GuestTransport;
+  readonly transport: Pick<GuestTransport, 'started' | 'ended' | 'stdout' | 'sockets'>;
   readonly turns: Turns;
   readonly trace: Trace | undefined;
   /** Absent for a client. */
@@ -132,7 +134,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.instance?.guest?.observe?.(path !== null);
   }
 
-  start(ready: (problem: string | null) => void, prepared?: FolderChanges): void {
+  start(ready: (problem: string | null) => void, env?: Variables, prepared?: FolderChanges): void {
     if (this.isUp) return ready(null);
     this.end();
     for (const [path, entry] of prepared ?? []) {
@@ -142,7 +144,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const { create, transport, stdin } = this.setup;
     const instance: Instance = { backlog: null, unread: '', isReady: false, isTerminating: false };
     this.instance = instance;
-    instance.guest = this.lastGuest = create({ ...this.machineOf(instance), prepared });
+    const changed = env && this.setup.launchWith?.(env);
+    instance.guest = this.lastGuest = create({ ...this.machineOf(instance), ...changed, prepared });
     this.hasNewDisk = false;
     this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);

@@ -2,6 +2,7 @@
  * Kills this process if a guest never returns or uses too much memory. A second thread watches, since the main thread
  * is blocked.
  */
+import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import type { NodeId } from '../base/ids.ts';
 import { projectFile } from '../build/projectFile.ts';
@@ -26,18 +27,34 @@ export const guestLimits = {
 export interface WatchdogReport extends Coded {
   readonly kind: 'endless-loop' | 'out-of-memory';
   readonly explanation: string;
+  /** A test function is at fault, and not the program. */
+  readonly isOfTest?: true;
 }
+
+/** The process of a test function. Nodes are numbered from 1, and an adapter has 0. */
+export const testProcess = 'n-1' as NodeId;
 
 export class Watchdog {
   /**
-   * The number of the current step, 0 outside guests; the number of the node that ran last; the KiB in use before the run; and 1
-   * if the step runs in another process.
+   * The number of the current step, 0 outside guests; the number of the node that ran last; the KiB in use before the run; 1 if
+   * the step runs in another process; and 1 once the line of a test function has been written.
    */
-  private readonly shared = new Int32Array(new SharedArrayBuffer(16));
+  private readonly shared = new Int32Array(new SharedArrayBuffer(20));
   private steps = 0;
+  private place: (() => string) | undefined;
 
   /** The report is written to `descriptor`. */
   constructor(descriptor = 2) {
+    // The thread calls this through the inspector, on top of the stack of a test function.
+    const writePlace = (): void => {
+      writeSync(descriptor, `\nwatchdog: at ${this.place?.()}\n`);
+      Atomics.store(this.shared, 4, 1);
+      Atomics.notify(this.shared, 4);
+    };
+    Object.defineProperty(globalThis, Symbol.for('ordeal.writePlace'), {
+      value: writePlace,
+      configurable: true,
+    });
     const workerData = { shared: this.shared, limits: guestLimits, descriptor };
     new Worker(projectFile('harness/guests/watchdogThread.js'), { workerData, execArgv: [] }).unref();
   }
@@ -47,7 +64,8 @@ export class Watchdog {
   }
 
   /** While a remote guest is awaited, the CPU time of this process is that of the thread that watches the guest. */
-  enter(node: NodeId, isRemote = false): void {
+  enter(node: NodeId, isRemote = false, place?: () => string): void {
+    this.place = place;
     this.shared[3] = Number(isRemote);
     this.steps = (this.steps % 2 ** 30) + 1;
     this.shared[0] = this.steps;
@@ -64,6 +82,10 @@ export function watchdogReportIn(stderr: string): WatchdogReport | undefined {
   const overrun = overrunIn(stderr);
   if (overrun === undefined) return undefined;
   const { kind, node, why } = overrun;
+  if (node === testProcess) {
+    const [, place = '?'] = /^watchdog: at (.*)$/m.exec(stderr) ?? [];
+    return withCoded({ kind, isOfTest: true, explanation: message(`function.${kind}`, { place }) });
+  }
   if (kind === 'endless-loop') return withCoded({ kind, explanation: phrase`${node} ${why}` });
   return withCoded({
     kind,
@@ -84,7 +106,7 @@ const memoryHint = message('find-growth');
 
 /** Finds the watchdog's line in what a process wrote last. */
 export function overrunIn(text: string): Overrun | undefined {
-  const [, kind, node = ''] = /^watchdog: (endless-loop|out-of-memory) (n\d+)$/m.exec(text) ?? [];
+  const [, kind, node = ''] = /^watchdog: (endless-loop|out-of-memory) (n-?\d+)$/m.exec(text) ?? [];
   if (kind === 'out-of-memory')
     return { kind, node, why: message('memory-unbounded', { limit: memoryLimit, hint: memoryHint }) };
   if (kind !== 'endless-loop') return undefined;

@@ -6,16 +6,28 @@ import { workerData } from 'node:worker_threads';
 // oxlint-disable-next-line typescript/no-unsafe-assignment -- The comment above gives its type.
 const { shared, limits, descriptor } = workerData;
 const intervalMs = 50;
+const placeMs = 5000;
 
 const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
 /** @param {import('./watchdog.ts').WatchdogReport['kind']} kind */
 function killProcess(kind) {
+  const node = Atomics.load(shared, 1);
   try {
-    writeSync(descriptor, `\nwatchdog: ${kind} n${Atomics.load(shared, 1)}\n`);
+    if (node < 0) askForPlace();
+    writeSync(descriptor, `\nwatchdog: ${kind} n${node}\n`);
   } finally {
     process.kill(process.pid, 'SIGKILL');
   }
+}
+
+/** Lets the main thread name the line of a test function. The inspector interrupts running JavaScript, and opens no port for that. */
+function askForPlace() {
+  if (!process.features.inspector) return;
+  const session = new (process.getBuiltinModule('node:inspector').Session)();
+  session.connectToMainThread();
+  session.post('Runtime.evaluate', { expression: "globalThis[Symbol.for('ordeal.writePlace')]()" });
+  Atomics.wait(shared, 4, 0, placeMs);
 }
 
 let seen = { step: 0, cpuMs: 0, ticks: 0, grownBytes: 0 };

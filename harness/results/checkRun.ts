@@ -1,4 +1,5 @@
 /** The part of the judge (judge.ts) that reads the history: the verdict on the claim, plus metrics and warnings. */
+import { endingIn } from '../contract/functionEvents.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Budget } from '../checkers/checker.ts';
@@ -105,6 +106,9 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const failover = failoverReport(input, events);
   const mismatches = input.history.filter(foundAnotherValue).length;
   const situations = situationReports(config, events, plan.ledger);
+  // A function may mean to ask a dead node, or to send nothing during a fault.
+  const isDeliberate = workload.isTestFunction === true;
+  const testEnding = endingIn(input.history.at(-1));
   const results: Results = withCoded({
     valid,
     reasons:
@@ -131,6 +135,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     },
     checkers: Object.fromEntries(checkers),
     deciding,
+    ...(testEnding && { testEnding }),
     operations: outcomesOf(history),
     ...(mismatches > 0 && { mismatches }),
     figures: metricsOf({ history, spec, held, checkers }),
@@ -145,9 +150,9 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
       ...rejectionWarnings(checkers.get('stats')),
       ...discardWarnings(input.history, plan.observers),
-      ...silenceWarnings(history, input.observed?.lastResponses),
+      ...(isDeliberate ? [] : silenceWarnings(history, input.observed?.lastResponses)),
       ...unclaimedFaultWarnings(input),
-      ...faultWarnings(input.history, faults, leaderAimOf(config, input.model)),
+      ...faultWarnings(input.history, isDeliberate ? {} : faults, leaderAimOf(config, input.model)),
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
     ]),

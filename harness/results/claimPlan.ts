@@ -15,7 +15,7 @@ import { stats } from './evidence/successes.ts';
 
 export type CheckedWorkload = Pick<
   Workload,
-  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf' | 'spec' | 'custom'
+  'name' | 'checker' | 'always' | 'entails' | 'standIns' | 'isTestOf' | 'spec' | 'custom' | 'isTestFunction'
 >;
 
 /** `requested` is the level to check instead of the claim. */
@@ -37,12 +37,13 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
       return checker && isLossExtra ? forSingleCopy(checker) : checker;
     },
     whyNot: (level) => whyNot(workload, level),
-    always: [stats, ...workload.always, ...entailed],
+    always: workload.isTestFunction ? workload.always : [stats, ...workload.always, ...entailed],
     measures: spec ? measuresOf({ spec }) : [],
     observers: spec?.observers ?? [],
     ...(claim.guarantees.length === 0 &&
       requested === null &&
       workload.custom === undefined &&
+      !workload.isTestFunction &&
       !workload.always.includes(expectations) && { nothing: message('nothing-claimed') }),
   };
 }

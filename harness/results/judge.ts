@@ -9,6 +9,7 @@
  */
 import { outcomesOf } from '../checkers/stats.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { faultEventsIn } from '../contract/faultEvent.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { stallKind, type Problem, type Results } from '../contract/results.ts';
@@ -16,6 +17,7 @@ import type { System } from '../contract/system.ts';
 import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
+import { injectedFaults } from './evidence/faults.ts';
 import { withFailure } from './internalFailure.ts';
 
 /** The parts of a plan that say what a run has to show. */
@@ -78,6 +80,7 @@ function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recor
 function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   const { config, model, workload, inCampaign, claim, question } = plan;
   const { history, abandoned, interrupted, probes, linkCounts, warnings = [] } = recorded;
+  const faults = workload.isTestFunction ? [...injectedFaults(faultEventsIn(history))] : config.faults;
   return judgeHistory({
     ...effort,
     history,
@@ -92,7 +95,7 @@ function checkHistory(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort
     linkCounts,
     observed: recorded.observed,
     defaultFaults: recorded.defaultFaults ?? plan.defaultFaults,
-    faults: faultReports(history, config),
+    faults: faultReports(history, { faults }),
     probes: { ...probes, ...linkCounts },
     warnings: [
       ...(interrupted ? [message('run-interrupted')] : []),

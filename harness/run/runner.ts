@@ -324,6 +324,8 @@ export class Runner implements Run {
       case 'breakpoint-set':
       case 'message':
         return this.director?.onBreakpoint?.(report);
+      case 'from-function':
+        return;
       case 'interrupt':
         this.interrupted = true;
         this.faults.onInterrupt();

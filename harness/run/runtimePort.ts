@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import { EffectCounter } from '../contract/effects.ts';
+import type { ToFunction } from '../contract/functionCalls.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
@@ -98,6 +99,10 @@ export class RuntimePort<Name = TimerName> {
 
   setTraps(traps: readonly Trap[]): void {
     this.commands.push({ kind: 'traps', traps });
+  }
+
+  tellFunction(message: ToFunction): void {
+    this.commands.push({ kind: 'to-function', message });
   }
 
   clearBreakpoint(): void {

@@ -25,6 +25,8 @@ let blockingMsMin: number = deadlinesMs.blocking;
 /** Keyed by message, so that a repeated error is reported once. */
 const errors = new Map<string, string>();
 const errorsMax = 5;
+/** Keyed by origin. */
+const uncaughtListeners = new Map<string, (error: unknown) => void>();
 
 /** Raises the time for which any hook may block the event loop. */
 export function allowBlockingFor(ms: number): void {
@@ -136,11 +138,19 @@ export async function callHook<T>(
 export function noteUncaught(error: unknown): boolean {
   const origin = context.getStore()?.origin;
   if (origin === undefined) return false;
-  noteUserError(
-    `your ${origin} caused an uncaught error in the background (is an 'error' listener missing?)`,
-    error,
-  );
+  const listener = uncaughtListeners.get(origin);
+  if (listener !== undefined) listener(error);
+  else
+    noteUserError(
+      `your ${origin} caused an uncaught error in the background (is an 'error' listener missing?)`,
+      error,
+    );
   return true;
+}
+
+/** The listener gets the uncaught errors of this origin, which would otherwise be warnings. */
+export function onUncaughtOf(origin: string, listener: (error: unknown) => void): void {
+  uncaughtListeners.set(origin, listener);
 }
 
 /** Whether the caller is a user's code, or a callback that it scheduled. */

@@ -16,6 +16,17 @@ type Importer = (file: string, library: string) => Promise<() => Promise<unknown
  * privileges. Throws UsageError if the file is missing, does not compile, throws, or misses its deadline.
  */
 export async function importUserModule(file: string): Promise<unknown> {
+  // Unwrap twice, because a module compiled to CommonJS has its default export inside `module.exports`.
+  return defaultOf(defaultOf(await importUserExports(file)));
+}
+
+/** The name under which a file's top-level code runs (userCode.ts). */
+export function originOfFile(file: string): string {
+  return `file ${file}`;
+}
+
+/** Like `importUserModule`, but returns all exports. */
+export async function importUserExports(file: string): Promise<unknown> {
   if (!existsSync(file)) throw new UsageError(message('cli.no-module', { file }));
   const loader = projectFile('harness/build/importFile.cjs');
   const { prepareImport } = createRequire(loader)(loader) as { readonly prepareImport: Importer };
@@ -24,9 +35,7 @@ export async function importUserModule(file: string): Promise<unknown> {
   try {
     // Starting the loader is slow on a busy machine, and must not count against the file.
     const importFile = await prepareImport(resolve(file), library);
-    const exports = await callHook(`file ${file}`, importFile, limits);
-    // Unwrap twice, because a module compiled to CommonJS has its default export inside `module.exports`.
-    return defaultOf(defaultOf(exports));
+    return await callHook(originOfFile(file), importFile, limits);
   } catch (error) {
     if (error instanceof HookOverdue)
       throw new HookOverdue(

@@ -1,6 +1,7 @@
 /** Executes the commands of a run on a simulated cluster, and reports their outcomes. The counterpart of processDriver.ts. */
 import type { Breakpoint } from '../contract/breakpoint.ts';
 import type { Op } from '../contract/event.ts';
+import type { FunctionPort } from '../contract/functionCalls.ts';
 import type { Command, Report, Run } from '../contract/runtime.ts';
 import { assertNever } from '../base/assert.ts';
 import { MessageGate } from './messageGate.ts';
@@ -16,6 +17,7 @@ export class SimDriver {
   /** The time of the run's requested wake-up; null if there is none. */
   private wakeUs: number | null = null;
   private scheduledWakeUs: number | null = null;
+  private testFunction: FunctionPort | undefined;
   private finished = false;
   /** When all nodes were ready. The run's clock starts there. */
   private startedUs = Infinity;
@@ -32,7 +34,8 @@ export class SimDriver {
     return this.finished;
   }
 
-  start(): void {
+  start(testFunction?: FunctionPort): void {
+    this.testFunction = testFunction;
     this.cluster.startAll(() => {
       this.startedUs = this.scheduler.nowUs;
       this.report({ kind: 'start' });
@@ -90,6 +93,8 @@ export class SimDriver {
       case 'ready-clock':
         // Here only the run limits the time of a restart.
         return;
+      case 'to-function':
+        return this.testFunction?.(command.message);
       case 'wake':
         this.wakeUs = Math.max(this.scheduler.nowUs, this.startedUs + Math.ceil(command.atNs / 1000));
         this.scheduleWake();

@@ -1,6 +1,7 @@
 /** One simulated run: a cluster, the run that drives it, and the hash of its trace. A pure function of its setup. */
 import type { NodeId } from '../base/ids.ts';
 import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { FunctionPort } from '../contract/functionCalls.ts';
 import { inEnglish, message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import type { OptionValues } from '../contract/system.ts';
 import type { Prng } from '../base/prng.ts';
@@ -35,6 +36,8 @@ export interface RunSetup {
   /** Skips invariants and the hash, which latency measurements do not need. */
   readonly isUnmonitored?: true;
   readonly callLimit?: CallLimit | undefined;
+  /** For the run of a test function. It is called once the cluster exists. */
+  readonly hostFunction?: ((simulation: Simulation) => FunctionPort | undefined) | undefined;
   /** Gets the time on the run's clock before each event. It must not change the run. */
   readonly onStep?: ((nowNs: number) => void) | undefined;
 }
@@ -120,7 +123,7 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
       if (isUnmonitored !== true) this.hash.value(op, 4);
     });
     trace?.attach(this.scheduler, this.driver);
-    this.driver.start();
+    this.driver.start(setup.hostFunction?.(this));
   }
 
   /** The history so far. */

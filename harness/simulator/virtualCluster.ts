@@ -5,7 +5,7 @@ import type { Prng } from '../base/prng.ts';
 import { EffectCounter } from '../contract/effects.ts';
 import { message } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
-import type { ClusterAction, Damage, PowerLoss, WireOutcome } from '../contract/runtime.ts';
+import type { ClusterAction, Damage, PowerLoss, Variables, WireOutcome } from '../contract/runtime.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import type { SimNetwork } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -39,7 +39,7 @@ export interface VirtualNode {
   /** False while it is down or paused. */
   readonly isRunning: boolean;
   /** Does nothing but call `ready` if the node is up. `ready` receives the problem if it does not come up. */
-  start(ready: (problem: string | null) => void): void;
+  start(ready: (problem: string | null) => void, env?: Variables): void;
   /** With `damage`, the node also loses power. */
   kill(damage?: Damage): DiskLoss;
   stop(): void;
@@ -82,7 +82,7 @@ export class ClusterActions {
       if (action.kind === 'create') this.parts.create?.(action.node);
       if (action.kind === 'start' || action.kind === 'create') {
         open++;
-        this.start(action.node, finish);
+        this.start(action, finish);
       } else {
         this.apply(action, damaged);
         if (this.isInForce(action)) this.applied.add(action);
@@ -134,14 +134,17 @@ export class ClusterActions {
     }
   }
 
-  private start(node: NodeId, finish: (problem: string | null) => void): void {
+  private start(
+    { node, env }: { readonly node: NodeId; readonly env?: Variables },
+    finish: (problem: string | null) => void,
+  ): void {
     const { scheduler, start, prng, nodeOf } = this.parts;
     const token = ++this.startCount;
     this.starts.set(node, token);
     scheduler.after(sampleUs(start, prng), () => {
       if (this.starts.get(node) !== token) return finish(message('killed-before-ready', { node }).text);
       this.starts.delete(node);
-      nodeOf(node).start(finish);
+      nodeOf(node).start(finish, env);
     });
   }
 }

@@ -1,6 +1,8 @@
 /** The registry of targets. Each is loaded only when selected, because some import database drivers or parsers. */
 import { existsSync } from 'node:fs';
 import { models } from '../../nodes/index.ts';
+import { functionNamed } from '../contract/functionName.ts';
+import { noModelName } from '../contract/submission.ts';
 import { choose, namesOf } from '../text/choice.ts';
 import type { NetworkKind } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
@@ -126,7 +128,8 @@ async function openSubmission(folder: string, settings: RunSettings): Promise<Sy
   if (forMaelstrom !== undefined)
     return (await import('./maelstrom/target.ts')).maelstromSubmissionTarget(forMaelstrom, settings);
   const { readSubmission, withRules } = await import('./submission/manifest.ts');
-  const declared = readSubmission(folder, models, settings.manifest);
+  const defaults = functionNamed(settings.test) && { model: noModelName };
+  const declared = readSubmission(folder, models, settings.manifest, defaults);
   const submission = settings.rules === undefined ? declared : withRules(declared, settings.rules, models);
   return (await import('./submission/target.ts')).openSubmissionTarget(submission, settings);
 }

@@ -2,6 +2,7 @@
  * The interface between the engine and the system under test: a reference model, a submission, a Maelstrom program or
  * a database. Code outside a target uses these capabilities and never branches on the kind of target.
  */
+import type { NodeId } from '../base/ids.ts';
 import type { Claim } from '../contract/claim.ts';
 import type { Observed } from '../contract/evidence.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
@@ -24,7 +25,7 @@ import type { Protocol } from '../wire/decoding.ts';
 import type { BypassListener, BypassWatch } from '../runtime/process/bypass/bypassWatch.ts';
 import type { CaptureFile } from '../runtime/process/capture/captureFile.ts';
 import type { RunJob } from '../runtime/process/job.ts';
-import type { NodeClient } from '../runtime/process/nodeClient.ts';
+import type { Endpoint, GrpcService, NodeClient } from '../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../runtime/process/processCluster.ts';
 import type { DrivenCluster } from '../runtime/process/processDriver.ts';
 import type { NodeAccess } from '../contract/injection.ts';
@@ -136,6 +137,10 @@ export interface RunningSystem {
    * time.
    */
   connect(): Promise<NodeClient>;
+  /** A node's address as the nodes know it, if that may differ from its endpoint. */
+  readonly knownAs?: (node: NodeId) => Endpoint;
+  /** Set if the program has a `proto`, and a test function may call it. */
+  readonly grpc?: GrpcService | undefined;
   /** Set if its nodes could get around the run's network faults. Stop the watch before `warnings`. */
   watchLinks?(onBypass: BypassListener): BypassWatch;
   /** Problems noticed during the run. Call it before `close`. */

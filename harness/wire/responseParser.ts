@@ -28,10 +28,16 @@ const needMore = null;
 const carriageReturn = 0x0d;
 
 export class ResponseParser {
-  /** The status line and headers of the last response; empty for a 200 with a body, whose headers are never needed. */
+  /** The status line and headers of the last response; without a `method`, empty for a 200 with a body. */
   head = '';
   private bytes: Buffer | null = null;
   private open: ResponseHead | null = null;
+  private readonly method: string;
+
+  /** Give the request's `method` if it may be HEAD, or if the headers of every response are needed. */
+  constructor(method = '') {
+    this.method = method;
+  }
 
   /** Consumes bytes, copying `chunk` if it must be kept. After a response the parser is ready for the next. */
   push(chunk: Buffer): Parsed {
@@ -39,13 +45,13 @@ export class ResponseParser {
     if (bytes.length > responseBytesMax + headBytesMax)
       return { malformed: `more than ${responseBytesMax} bytes` };
     while (this.open === null) {
-      const head = readHead(bytes);
+      const head = readHead(bytes, this.method);
       if (head === null) return this.keep(bytes, chunk);
       if ('malformed' in head) return head;
       if (isInterim(head.status)) bytes = bytes.subarray(head.headBytes);
       else {
         this.open = head;
-        const isOrdinary = head.status === 200 && head.body !== 0;
+        const isOrdinary = head.status === 200 && head.body !== 0 && this.method === '';
         this.head = isOrdinary ? '' : bytes.toString('latin1', 0, head.headBytes);
       }
     }
@@ -104,7 +110,7 @@ function isInterim(status: number): boolean {
   return status < 200 && status !== 101;
 }
 
-function readHead(bytes: Buffer): ResponseHead | { malformed: string } | null {
+function readHead(bytes: Buffer, method: string): ResponseHead | { malformed: string } | null {
   // Hand-written servers may end lines with a bare LF, which clients may accept (RFC 9112 §2.2).
   const isBare = bytes[bytes.indexOf('\n', 0, 'latin1') - 1] !== carriageReturn;
   const mark = isBare ? '\n\n' : headEnd;
@@ -117,7 +123,7 @@ function readHead(bytes: Buffer): ResponseHead | { malformed: string } | null {
   if (head.body === 'opaque') return { malformed: 'invalid or conflicting length headers' };
   if (typeof head.body === 'number' && head.body > responseBytesMax)
     return { malformed: `more than ${responseBytesMax} bytes` };
-  const body = isBodyless(status, '') ? 0 : (head.body ?? 'until-close');
+  const body = isBodyless(status, method) ? 0 : (head.body ?? 'until-close');
   const next = body === 'until-close' ? 'close' : head.next;
   return { status, next, headBytes: end + mark.length, body };
 }

@@ -16,7 +16,7 @@ import {
 } from '../../simulator/simulation.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import { simulatedReference } from '../../targets/reference/simulated.ts';
-import type { Runner } from '../../run/runner.ts';
+import type { PlannedRun } from '../../run/plannedRun.ts';
 import { runnerOf } from '../../engine/planned.ts';
 import type { TrialPlan } from '../trials/trialPlan.ts';
 import { Cuts } from './cuts.ts';
@@ -44,7 +44,7 @@ export class SessionRun {
   readonly flights: Flights;
   readonly cuts: Cuts;
   readonly director: SessionDirector;
-  readonly runner: Runner;
+  readonly runner: PlannedRun;
   private readonly killed = new Set<NodeId>();
   private readonly paused = new Set<NodeId>();
 

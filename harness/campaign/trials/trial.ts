@@ -23,9 +23,9 @@ import { checkedIn, type Checked } from '../../results/checked.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import { rejectionWarnings } from '../../results/evidence/rejections.ts';
 import { undemandedProgress } from '../../run/progress/undemanded.ts';
-import type { Runner } from '../../run/runner.ts';
+import type { PlannedRun } from '../../run/plannedRun.ts';
 import type { RunTimings } from '../../run/runnerOptions.ts';
-import { simulate, type RunSetup, type Simulated } from '../../simulator/simulation.ts';
+import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '../../simulator/simulation.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
@@ -114,20 +114,25 @@ export function runTrial(campaign: Campaign, seed: number): Trial {
 }
 
 export function simulatePlan(plan: SimPlan<NodeModel>, trace?: Trace): Simulated {
-  const { model, flaw, config, session } = plan;
-  if (session !== undefined) return replaySession(session, trace);
+  return plan.session === undefined
+    ? simulate(modelSetupOf(plan, trace))
+    : replaySession(plan.session, trace);
+}
+
+export function modelSetupOf(plan: SimPlan<NodeModel>, trace?: Trace): SimulationSetup {
+  const { model, flaw, config } = plan;
   const { options, bug, nodes, latency } = config;
   // The simulator passes requests directly, whatever the transport.
   const clients = { profile: apiProfileOf(model, options), ...(latency === undefined && { timings }) };
-  return simulate({
+  return {
     ...runSetupOf(plan, runnerOf(plan, clients)),
     ...{ model, options, bug, trace },
     ...(flaw !== undefined && { flaw }),
     nodes: rosterOf(model, options, nodes).nodes,
-  });
+  };
 }
 
-export function runSetupOf(plan: SimPlan, run: Runner = runnerOf(plan)): RunSetup {
+export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): RunSetup {
   return {
     run,
     personality: plan.personality,

@@ -68,12 +68,13 @@ function testLines(result: TestResult, language: Language): readonly string[] {
   const [first] = failures;
   if (first === undefined)
     return [...whyUnknown(result, language), ...caveats.map((caveat) => warningLine(caveat, language))];
+  const mistake = directedTestNamed(test)?.mistake;
   const { diagnosis, lines = [] } = first.shrunk ?? first.unshrunk ?? {};
   return [
     ...(diagnosis === undefined
       ? [
           `${first.kind}: ${first.explanation}`,
-          words.catches(phraseIn(directedTestNamed(test)!.mistake, language)),
+          ...(mistake === undefined ? [] : [words.catches(phraseIn(mistake, language))]),
         ]
       : diagnosisLines(diagnosis)),
     ...sourceLines(lines, language),

@@ -37,6 +37,7 @@ import { simulatorMessages } from './areas/simulator.ts';
 import { startupMessages } from './areas/startup.ts';
 import { stateMessages } from './areas/state.ts';
 import { systemMessages } from './areas/system.ts';
+import { testFunctionMessages } from './areas/testFunction.ts';
 import { unitMistakeMessages } from './areas/unitMistake.ts';
 import { verdictMessages } from './areas/verdict.ts';
 import { warningMessages } from './areas/warning.ts';
@@ -81,6 +82,7 @@ export const catalogue = {
   ...startupMessages,
   ...stateMessages,
   ...systemMessages,
+  ...testFunctionMessages,
   ...verdictMessages,
   ...warningMessages,
 };

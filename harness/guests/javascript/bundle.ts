@@ -30,8 +30,12 @@ export interface Bundle {
   readonly framesIn: (stack: string) => readonly string[];
 }
 
+/** Which exports of a library the harness gets. */
+export type Exports = 'default' | 'all';
+
 interface BundleOptions {
   readonly isLibrary?: boolean;
+  readonly exports?: Exports;
   /** Whether its own files record the statements that run. Default: those of a program do. */
   readonly isProbed?: boolean;
 }
@@ -47,7 +51,7 @@ export const exportsModule = 'ordeal:exports';
  */
 export async function bundle(
   entry: string,
-  { isLibrary = false, isProbed = !isLibrary }: BundleOptions = {},
+  { isLibrary = false, isProbed = !isLibrary, exports = 'default' }: BundleOptions = {},
 ): Promise<Bundle> {
   await loadRealHandle();
   // An installation may lack this optional package, which programs in other languages do not need.
@@ -57,9 +61,7 @@ export async function bundle(
   const built = esbuild.build({
     // Imported from a stub, because the bundle becomes a function body and must not export anything.
     stdin: {
-      contents: isLibrary
-        ? `import exported from ${JSON.stringify(entry)}; __builtIn('${exportsModule}')(exported.default ?? exported);`
-        : `import ${JSON.stringify(entry)};`,
+      contents: isLibrary ? libraryStub(entry, exports) : `import ${JSON.stringify(entry)};`,
       resolveDir: folder,
     },
     ...{
@@ -98,6 +100,12 @@ export async function bundle(
     isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
     framesIn: (stack) => framesIn(stack, probed),
   };
+}
+
+function libraryStub(entry: string, exports: Exports): string {
+  const path = JSON.stringify(entry);
+  if (exports === 'all') return `import * as exported from ${path}; __builtIn('${exportsModule}')(exported);`;
+  return `import exported from ${path}; __builtIn('${exportsModule}')(exported.default ?? exported);`;
 }
 
 function scriptOf(built: string, entry: string, { inputs }: Metafile): Script {

@@ -1,23 +1,25 @@
 /** A JavaScript module that the harness calls into, such as a client adapter. Like a program, it sees only the virtual machine. */
 import { NotApplied, Rejected } from '../../contract/definiteErrors.ts';
 import type { Guest, Machine } from '../machine.ts';
-import { bundle, exportsModule, type Bundle, type Main } from './bundle.ts';
+import { bundle, exportsModule, type Bundle, type Exports, type Main } from './bundle.ts';
 import { Environment } from './environment.ts';
 import { guestOf } from './language.ts';
 import { withPackages } from './packageFiles.ts';
 
 export interface LibraryGuest extends Guest {
-  /** The module's default export, once `run` has evaluated it. */
+  /** The module's default export or all of them, once `run` has evaluated it. */
   readonly exported: Promise<unknown>;
   readonly environment: Environment;
+  readonly framesIn: Bundle['framesIn'];
 }
 
 /** `ordeal` is what the module imports by that name. Throws Unsupported, or ProgramError if the module does not compile. */
 export async function loadLibrary(
   file: string,
   ordeal: object = { NotApplied, Rejected },
+  exports: Exports = 'default',
 ): Promise<(machine: Machine) => LibraryGuest> {
-  const { script, probed, packages } = await bundle(file, { isLibrary: true });
+  const { script, probed, packages, framesIn } = await bundle(file, { isLibrary: true, exports });
   return (machine) => {
     const environment = new Environment(withPackages(machine, packages), probed);
     let run = (): void => undefined;
@@ -27,6 +29,7 @@ export async function loadLibrary(
     return {
       exported,
       environment,
+      framesIn,
       run,
       input: () => undefined,
       terminate: () => false,

@@ -9,6 +9,7 @@ import { witnessesOf, type Witness } from '../../contract/evidence.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import { message, phraseOf } from '../../contract/messages/index.ts';
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
+import { unknownVerdict } from '../../contract/verdict.ts';
 import type { History } from '../../history/columns/history.ts';
 import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
@@ -43,6 +44,8 @@ export function requiringEvidence(
   const ledger = ledgerOf(scene, needed);
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
   const gaps = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
+  if (run?.workload?.isTestFunction)
+    return { ...plan, always: doubtedAfterBypass(plan.always, scene), gaps, ledger };
   // If nothing at all succeeded, every checker says so itself.
   if (!history.operations.outcome.includes(okOutcome)) return { ...plan, gaps, ledger };
   const unfinished = run?.interrupted === true ? message('run-interrupted') : run?.abandoned;
@@ -57,6 +60,14 @@ function withExcuses(checker: Checker, { rejected, run }: Scene): Checker {
   const bypass = run?.observed?.bypass;
   if (checker !== expectations || bypass === undefined) return checker;
   return doubtingRefusals(message('links-avoided', { faults: 'partition', ...bypass }));
+}
+
+/** Any assertion of a test function may rest on a partition. */
+function doubtedAfterBypass(checkers: readonly Checker[], { run, events }: Scene): readonly Checker[] {
+  const bypass = run?.observed?.bypass;
+  if (bypass === undefined || !injectedFaults(events).has('partition')) return checkers;
+  const doubt = unknownVerdict(message('links-avoided', { faults: 'partition', ...bypass }));
+  return checkers.map((checker) => ({ ...checker, check: () => doubt }));
 }
 
 function sceneOf(plan: CheckPlan, history: History, spec: Scene['spec'], run: Scene['run']): Scene {

@@ -2,6 +2,7 @@
 import { downNodes } from '../../checkers/objects/silence.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
+import { endingIn } from '../../contract/functionEvents.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
@@ -15,7 +16,7 @@ const startupMs = 5000;
 
 /** Healing retries a failed start, so a node that came back at last leaves no gap. */
 export function restartGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
-  const failures = downNodes(history).flatMap((node) => {
+  const failures = suspectsIn(history).flatMap((node) => {
     const failed = failedRestart(events, node);
     return failed === undefined ? [] : [{ node, error: oneLine(failed.error), failure: failed.failure }];
   });
@@ -30,6 +31,14 @@ export function restartGap(history: History, events: readonly FaultEvent[]): Gap
     error,
     ...(failure && { failure }),
   });
+}
+
+/** A test function ends at a start that fails. What an exit means is for its assertions to say. */
+function suspectsIn(history: History): readonly string[] {
+  const last = history.lastNemesisEvent;
+  const ending = last < 0 ? undefined : endingIn(history.op(last));
+  if (ending === undefined) return downNodes(history);
+  return ending.outcome === 'not-restarted' ? [ending.node] : [];
 }
 
 /** Why the last restart of a node failed, if it did. */

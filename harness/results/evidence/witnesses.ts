@@ -63,6 +63,7 @@ export function needOf(witness: Witness): Need {
 /** What a run needs, whatever its faults and checkers are. */
 export function witnessesOfRun({ run, events }: Scene): readonly Witness[] {
   if (run === undefined) return [];
+  if (run.workload?.isTestFunction) return ['end', 'restart'];
   const needed: Witness[] = ['end', 'response', 'situation', 'failover'];
   // A campaign counts each fault by itself (campaign.ts).
   if (!run.inCampaign) needed.push('fault');

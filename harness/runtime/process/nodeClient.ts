@@ -19,3 +19,9 @@ export interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
+
+/** The client for a manifest's `proto`, and the methods that it declares. */
+export interface GrpcService {
+  readonly client: Pick<NodeClient, 'send'>;
+  readonly methods: readonly string[];
+}

@@ -10,7 +10,7 @@ import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { joined, message } from '../../contract/messages/index.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
-import type { Damage, PowerLoss } from '../../contract/runtime.ts';
+import type { Damage, PowerLoss, Variables } from '../../contract/runtime.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { Disks } from '../power/disks.ts';
@@ -82,6 +82,8 @@ export class NodeSlot {
   private readonly clock: NodeClock;
   private readonly disk: NodeDisk;
   private currentPlace: NodePlace;
+  /** The variables that the last start added to the program's own. */
+  private addedEnv: Variables = {};
   private wasReady = false;
   private isUp = false;
   private isPaused = false;
@@ -119,9 +121,10 @@ export class NodeSlot {
    * Resolves when the node is ready. Rejects with a HarnessError that quotes its output. Aborting `signal`
    * acts like a timeout.
    */
-  start(signal?: AbortSignal): Promise<void> {
+  start(signal?: AbortSignal, env: Variables = {}): Promise<void> {
     return this.enqueue(async () => {
       if (this.isUp) return;
+      this.addedEnv = env;
       if (this.options.handshake === undefined) return this.startOnFreePort(signal);
       const failure = await this.launchOnce(signal);
       if (failure !== null) throw failure;
@@ -403,7 +406,8 @@ export class NodeSlot {
   private launchOf(program: NodeProgram, networkPrefix: readonly string[]): Launch {
     const { node, number, port, dataDirectory } = this.place;
     const { sandbox, folder, disks } = this.options;
-    const { command, workingDirectory = dataDirectory, reads = [], env = {} } = program;
+    const { command, workingDirectory = dataDirectory, reads = [] } = program;
+    const env = { ...program.env, ...this.addedEnv };
     const { temporary, disk } = this;
     const writable = sandbox === undefined ? [] : disk.gather([dataDirectory, workingDirectory]);
     const clockEnv = this.clock.environment(program);

@@ -12,7 +12,7 @@ import { EffectCounter } from '../../contract/effects.ts';
 import { HarnessError, Interrupted } from '../../contract/exit.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import { inEnglish, message } from '../../contract/messages/index.ts';
-import type { ClusterAction, Damage } from '../../contract/runtime.ts';
+import type { ClusterAction, Damage, Variables } from '../../contract/runtime.ts';
 import { processProgram } from '../../build/processes.ts';
 import { Disks } from '../power/disks.ts';
 import type { PortPair } from './bypass/ownConnections.ts';
@@ -320,7 +320,7 @@ export class ProcessCluster implements DrivenCluster {
       case 'stop':
         return this.slot(action.node).stop();
       case 'start':
-        return this.restart(action.node);
+        return this.restart(action.node, action.env);
       case 'pause':
         return this.slot(action.node).pause();
       case 'resume':
@@ -341,8 +341,8 @@ export class ProcessCluster implements DrivenCluster {
     await this.reportWrites(node);
   }
 
-  private async restart(node: NodeId): Promise<void> {
-    await this.slot(node).start();
+  private async restart(node: NodeId, env?: Variables): Promise<void> {
+    await this.slot(node).start(undefined, env);
     await this.disks?.onReady(nodeNumber(node));
     // By now, most programs have read their data.
     await this.reportWrites(node);

@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { assertNever } from '../../base/assert.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import type { Op } from '../../contract/event.ts';
+import type { FromFunction, FunctionPort } from '../../contract/functionCalls.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
 import type {
   ClusterAction,
@@ -56,6 +57,8 @@ export interface DriverOptions {
   readonly client?: NodeClient;
   /** Receives the requests of the history's clients, and their outcomes. */
   readonly capture?: ClientCapture | undefined;
+  /** For the run of a test function: loads it, and gives it the way to report. */
+  readonly hostFunction?: ((report: (message: FromFunction) => void) => FunctionPort) | undefined;
   /** Receives every history event. An invocation is recorded before its request is sent. */
   readonly record: (op: Op) => void;
   /** The run is interrupted at this deadline, extended by its `followUpsMs`, and abandoned `interruptGraceMs` later. */
@@ -108,6 +111,7 @@ class ProcessDriver {
   private readonly client: NodeClient;
   private readonly startedNs = process.hrtime.bigint();
   private readonly preciseTimer: PreciseTimer | null;
+  private readonly testFunction: FunctionPort | undefined;
   private readonly deadline: NodeJS.Timeout;
   private readonly onAbort = (): void => this.interrupt('interrupted');
   private resolve: (result: DriverResult) => void = () => undefined;
@@ -146,6 +150,7 @@ class ProcessDriver {
     options.signal?.addEventListener('abort', this.onAbort);
     this.client.start?.(this.startedNs);
     if (options.capture) options.capture.startedNs = Number(this.startedNs);
+    this.testFunction = options.hostFunction?.((message) => this.report({ kind: 'from-function', message }));
     this.report({ kind: 'start' });
     for (const report of missed) this.report(report);
     if (options.signal?.aborted === true) this.onAbort();
@@ -218,6 +223,8 @@ class ProcessDriver {
         throw new HarnessError('faults that a message triggers exist only in the simulator');
       case 'ready-clock':
         return this.options.cluster.readyClock?.setStopped(command.isStopped);
+      case 'to-function':
+        return this.testFunction?.(command.message);
       case 'wake':
         return this.setWake(command.atNs);
       case 'finish':

@@ -1,6 +1,7 @@
 /** `--system redis`: a real database. Users' definitions and tests build on this, in ../custom. */
 import { apiProfileOf } from '../../client/profiles/index.ts';
 import { UsageError } from '../../contract/exit.ts';
+import { functionNamed } from '../../contract/functionName.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
@@ -17,7 +18,7 @@ import { databaseDeployment } from './deployment.ts';
 const excluded = {
   model: 'test one system at a time',
   submission: 'test one system at a time',
-  test: 'directed tests do not support databases',
+  test: 'the built-in directed tests do not support databases, but a function of your own does (FILE:NAME)',
   bug: 'only reference models have planted bugs',
   sandbox: 'databases cannot run in the sandbox',
 } as const;
@@ -25,6 +26,7 @@ const excluded = {
 export function rejectConflicts(settings: RunSettings): void {
   const conflicts = Object.entries(excluded)
     .filter(([flag]) => (settings[flag as keyof typeof excluded] ?? false) !== false)
+    .filter(([flag]) => flag !== 'test' || functionNamed(settings.test) === undefined)
     .map(([flag, why]) => `--${flag}: ${why}`);
   if (conflicts.length > 0) throw new UsageError(`--system cannot be used with ${conflicts.join('; ')}`);
 }

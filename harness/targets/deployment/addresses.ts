@@ -3,12 +3,12 @@ import { isIPv4 } from 'node:net';
 import { join } from 'node:path';
 import { nodeNumber } from '../../base/ids.ts';
 import type { RunConfig } from '../../contract/config.ts';
-import { faultsOf } from '../../faults/index.ts';
 import { uniqueAddress, type FixedAddresses } from '../../runtime/netns/fixedAddresses.ts';
 import { NamespaceNetwork } from '../../runtime/netns/namespaceNetwork.ts';
 import type { ClusterOptions } from '../../runtime/process/processCluster.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { membersOf, type Deployment, type Member } from './deployment.ts';
+import { mayHaveLinkFaults } from './linkFaults.ts';
 import { LoopbackNetwork } from './loopbackNetwork.ts';
 
 export interface Addressing {
@@ -21,9 +21,10 @@ const loopback = '127.0.0.1';
 
 export function addressingOf(
   deployment: Deployment,
-  { network, faults, latency }: Pick<RunConfig, 'network' | 'faults' | 'latency'>,
+  config: Pick<RunConfig, 'network' | 'faults' | 'latency' | 'test'>,
   nodesFolder: string,
 ): Addressing {
+  const { network, latency } = config;
   const members = membersOf(deployment);
   const ports = members.flatMap(({ port }) => port ?? []);
   if (typeof deployment.peering === 'object') {
@@ -33,8 +34,7 @@ export function addressingOf(
   if (deployment.peering === 'direct') {
     if (network !== 'netns')
       return { cluster: { wiring: () => new LoopbackNetwork(), ports }, fixed: new Map() };
-    const hasLinkFaults = faultsOf('partitions', 'poor-links').some((fault) => faults.includes(fault));
-    const layout = { kind: 'direct', usesLinks: hasLinkFaults || latency !== undefined } as const;
+    const layout = { kind: 'direct', usesLinks: mayHaveLinkFaults(config) || latency !== undefined } as const;
     return { cluster: { network: new NamespaceNetwork(layout), ports }, fixed: new Map() };
   }
   // If several nodes share a port, the harness reaches each node through a free port instead.

@@ -24,7 +24,7 @@ import { RoleMembers } from './roleMembers.ts';
 import type { PlacedNode } from './roleNodes.ts';
 import { dropRoot } from '../database/dropRoot.ts';
 
-export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency'>;
+export type StartConfig = Pick<RunConfig, 'concurrency' | 'network' | 'seed' | 'faults' | 'latency' | 'test'>;
 
 /** For a program that must be built or copied before it can run. */
 export interface Installation {
@@ -92,6 +92,7 @@ export async function startDeployment(
     nodes: lifecycle.nodes.all.map(({ node }) => node),
     cluster: withPerform(processes, (actions) => lifecycle.perform(actions)),
     connect: () => Promise.resolve(lifecycle.client),
+    knownAs: (node) => seenFrom(processes.place(node), fixed),
     warnings: () => Promise.resolve(lifecycle.warnings()),
     close: () => lifecycle.close(),
     removeData: () => lifecycle.removeData(),

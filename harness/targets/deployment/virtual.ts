@@ -4,11 +4,14 @@ import type { Timers } from '../../client/timers.ts';
 import type { RunConfig } from '../../contract/config.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { losesPower } from '../../faults/disk.ts';
+import type { Environment } from '../../guests/javascript/environment.ts';
 import type { Machine } from '../../guests/machine.ts';
 import type { NodeAddress } from '../../guests/sockets/addresses.ts';
 import { SocketTransport, type Dialect } from '../../guests/sockets/socketTransport.ts';
+import { send, type Means } from '../../runtime/functions/send.ts';
+import type { GrpcService } from '../../runtime/process/nodeClient.ts';
 import { fixedAddressesOf } from './addresses.ts';
-import type { VirtualProgram } from '../../guests/transport.ts';
+import type { Reach, VirtualProgram } from '../../guests/transport.ts';
 import { dataDirectory } from '../../guests/virtualProcess.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { membersOf, type Deployment, type Role } from './deployment.ts';
@@ -20,11 +23,32 @@ const firstPort = 8001;
 export function virtualDeployment(
   deploymentOf: (config: RunConfig) => Deployment,
   dialect?: Dialect,
-): Pick<VirtualProgram, 'startWaves' | 'programOf' | 'connect'> {
+  grpcOn?: (machine: Machine) => GrpcService | undefined,
+): Pick<VirtualProgram, 'startWaves' | 'programOf' | 'connect' | 'reach'> {
   return {
     startWaves: (config) => deploymentOf(config).startOrder,
     programOf: (node, config) => programIn(deploymentOf(config), node, config),
+    reach: (config) => (environment) =>
+      reachOf(placesOf(deploymentOf(config)), environment, grpcOn?.(environment.machine)),
     connect: (parts) => new SocketTransport(parts, placesOf(deploymentOf(parts.config)), dialect),
+  };
+}
+
+function reachOf(
+  places: ReadonlyMap<NodeId, NodeAddress>,
+  { require, realm }: Environment,
+  grpc: GrpcService | undefined,
+): ReturnType<Reach> {
+  const means = { net: require('net') as Means['net'], timers: realm.global, grpc };
+  return {
+    addressOf(node) {
+      const { host, address, port } = places.get(node)!;
+      return { address, port, peerAddress: `${host}:${port}` };
+    },
+    send(node, request) {
+      const { address: host, port } = places.get(node)!;
+      return send({ host, port }, request, means);
+    },
   };
 }
 

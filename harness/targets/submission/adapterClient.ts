@@ -3,7 +3,7 @@ import { fieldsOf, type Json } from '../../base/json.ts';
 import { UserClient } from '../../client/userClient.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
 import { NotApplied } from '../../contract/definiteErrors.ts';
-import type { NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { GrpcService } from '../../runtime/process/nodeClient.ts';
 import type { NodePlace } from '../../runtime/process/program.ts';
 import { accepts } from '../../runtime/process/readiness.ts';
 import { guardedClient } from '../custom/guard.ts';
@@ -12,12 +12,6 @@ export type AdapterClient = UserClient<unknown, AdapterNode>;
 
 /** Longer than any operation, whose own timeout applies first. */
 const callTimeoutMs = 35_000;
-
-/** The client for the manifest's `proto`, and the methods that it declares. */
-export interface GrpcService {
-  readonly client: Pick<NodeClient, 'send'>;
-  readonly methods: readonly string[];
-}
 
 /** A process, and its working directory. */
 type Placed = readonly [place: NodePlace, folder: string];

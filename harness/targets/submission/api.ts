@@ -3,7 +3,7 @@
  * named profile, field by field; `null` removes an operation or a field. With `proto` there is no base
  * profile, and protoProblems.ts checks the mapping against the file. Pure.
  */
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import type { System } from '../../contract/system.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import { closest } from '../../base/closest.ts';
@@ -94,7 +94,7 @@ function baseOperation(profile: ApiProfile, kind: string): Partial<ApiOperation>
 }
 
 /** One message for each problem in `api`. */
-export function apiProblems(model: NodeModel, manifest: ApiFields): readonly Phrase[] {
+export function apiProblems(model: System, manifest: ApiFields): readonly Phrase[] {
   const overrides = overridesOf(manifest);
   const { proto, transport } = manifest;
   if (proto === undefined && transport === 'grpc') return grpcProblems(overrides);
@@ -143,7 +143,7 @@ export function apiProblems(model: NodeModel, manifest: ApiFields): readonly Phr
 }
 
 /** The options determine which operations a model has. Invalid options are reported elsewhere and ignored here. */
-function optionsOf(model: NodeModel, { options = {} }: ApiFields): OptionValues {
+function optionsOf(model: System, { options = {} }: ApiFields): OptionValues {
   const valid = Object.entries(options).filter(([name, value]) => {
     const spec = model.options.find((option) => option.name === name);
     return spec !== undefined && (spec.type !== 'choice' || spec.choices.includes(String(value)));

@@ -8,7 +8,7 @@ import type { Submission } from '../../contract/submission.ts';
 import { stateCall } from '../../contract/state.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
-import type { Endpoint, NodeClient } from '../../runtime/process/nodeClient.ts';
+import type { Endpoint, GrpcService, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../wire/protoFile.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
@@ -119,13 +119,7 @@ async function connectAdapter(
 ): Promise<{ client: AdapterClient; nodes: readonly AdapterNode[] }> {
   const { submission, cluster, entrances, folder } = settings;
   const { manifest } = submission;
-  const grpc =
-    manifest.proto === undefined
-      ? undefined
-      : {
-          client: await declaredClient(settings),
-          methods: [...readProto(protoFolder(submission), manifest.proto).keys()],
-        };
+  const grpc = await grpcServiceOf(settings);
   const all = adapterNodes(
     cluster.nodes.map((node) => [cluster.place(node), resolve(workingCopyOf(manifest, folder, node))]),
     cluster.nodes.length - proxiesOf(manifest),
@@ -134,4 +128,17 @@ async function connectAdapter(
   const client = adapterClient(adapter, all);
   client.onClose = () => grpc?.client.close();
   return { client, nodes: all.filter(({ name }) => entrances.includes(name as NodeId)) };
+}
+
+/** Undefined if the manifest has no `proto`. The caller closes the client. */
+export async function grpcServiceOf(
+  settings: ClientSettings,
+): Promise<(GrpcService & { readonly client: NodeClient }) | undefined> {
+  const { submission } = settings;
+  const { proto } = submission.manifest;
+  if (proto === undefined) return undefined;
+  return {
+    client: await declaredClient(settings),
+    methods: [...readProto(protoFolder(submission), proto).keys()],
+  };
 }

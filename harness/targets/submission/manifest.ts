@@ -5,7 +5,7 @@
 import { resolve } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
-import type { OptionValues } from '../../contract/system.ts';
+import type { OptionValues, System } from '../../contract/system.ts';
 import { checkOptions, generalOptions, OptionsError } from '../../contract/options.ts';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
@@ -15,21 +15,24 @@ import { schemaMessages, schemaProblems } from '../../contract/schemas/validate.
 import { apiProblems } from './api.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
 import { exampleManifest, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
+import { noModel } from './noModel.ts';
 import { placeholderProblems, templatesOf } from './placeholders.ts';
 import { protoProblems } from './protoProblems.ts';
 import { topologyProblems } from './topology.ts';
 import { protoFolder } from './trust.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 
-/** Reads and checks a folder's submission.json, or `manifestFile` in its place. Runs no code. Throws UsageError. */
+/** Reads and checks a folder's submission.json, or `manifestFile` in its place. It need not have the fields in `defaults`. Runs no code. Throws UsageError. */
 export function readSubmission(
   given: string,
   models: readonly NodeModel[],
   manifestFile?: string,
+  defaults: JsonObject = {},
 ): Submission {
   const { folder, file } = locateManifest(given, manifestFile);
   const location = { folder, ...(manifestFile !== undefined && { manifestFile: file }) };
-  const { value, syntaxErrors } = parseHandwritten(readManifest(file));
+  const { value: written, syntaxErrors } = parseHandwritten(readManifest(file));
+  const value = isObject(written) ? { ...defaults, ...written } : written;
   if (isForMaelstrom(value)) throw new UsageError(message('maelstrom-not-graded', { file, folder }));
   const problems = [
     ...syntaxErrors,
@@ -105,8 +108,11 @@ function contentProblems(
 /** One message for each problem in a manifest that matches the schema. */
 export function manifestProblems(manifest: Manifest, models: readonly NodeModel[]): readonly Phrase[] {
   const names = models.map(({ name }) => name);
-  const nearest = names.includes(manifest.model) ? manifest.model : closest(manifest.model, names);
-  const model = models.find(({ name }) => name === nearest);
+  const known: readonly System[] = [...models, noModel];
+  const nearest = known.some(({ name }) => name === manifest.model)
+    ? manifest.model
+    : closest(manifest.model, names);
+  const model = known.find(({ name }) => name === nearest);
   const optionNames = model && generalOptions(model).map(({ name }) => name);
   return [
     ...(nearest === manifest.model ? [] : [unknownModel(manifest.model, nearest, names)]),
@@ -133,7 +139,7 @@ function unknownModel(name: string, nearest: string | null, names: readonly stri
   return message('unknown-model', { name, hint, names: names.join(', ') });
 }
 
-function optionProblems(model: NodeModel, options: OptionValues): readonly Phrase[] {
+function optionProblems(model: System, options: OptionValues): readonly Phrase[] {
   try {
     checkOptions({ name: model.name, options: generalOptions(model) }, options);
     return [];

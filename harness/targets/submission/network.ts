@@ -3,8 +3,10 @@ import { fieldsOf } from '../../base/json.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { orElse } from '../../base/orElse.ts';
+import { functionNamed } from '../../contract/functionName.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
+import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
 import { linkedNetwork } from '../networks.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
 import { locateManifest, readManifest } from './manifestFile.ts';
@@ -55,5 +57,8 @@ export function submissionNetwork(folder: string, settings: RunSettings): Networ
   const declared = orElse(() => readManifest(locateManifest(folder, settings.manifest).file), '{}');
   const fieldsIn = (text: string): Layout => fieldsOf(parseHandwritten(text).value);
   const network = networkOf({ ...fieldsIn(declared), ...fieldsIn(settings.rules ?? '{}') }, settings);
+  // Only there do the nodes know each other by the addresses that a test function sees.
+  const prefersNamespaces = settings.network === undefined && functionNamed(settings.test) !== undefined;
+  if (prefersNamespaces && whyNoNamespaces() === null) return 'netns';
   return linkedNetwork({ ...settings, network });
 }

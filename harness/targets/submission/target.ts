@@ -1,31 +1,31 @@
 /** `--submission DIR`: a user's program, which takes the place of the reference model that it names. */
-import { modelNamed } from '../../../nodes/index.ts';
 import { nodeId } from '../../base/ids.ts';
-import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { functionNamed } from '../../contract/functionName.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues, System } from '../../contract/system.ts';
 import type { Adapter } from '../../contract/adapter.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
-import type { RunConfig } from '../../contract/config.ts';
+import type { NetworkKind, RunConfig } from '../../contract/config.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
 import { stretchOf } from '../../contract/pace.ts';
 import { defaultOptions } from '../../contract/options.ts';
 import { clientTimings, timingsDefault, type RunTimings } from '../../run/runnerOptions.ts';
-import { faultsOf } from '../../faults/index.ts';
 import { BypassWatch, type BypassListener } from '../../runtime/process/bypass/bypassWatch.ts';
 import { takeUserErrors } from '../../runtime/userCode.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
+import { mayHaveLinkFaults } from '../deployment/linkFaults.ts';
 import { asProgramError, startDeployment } from '../deployment/start.ts';
 import { optionName } from '../modelOptions.ts';
 import type { RunningSystem, StartContext, SystemUnderTest } from '../systemUnderTest.ts';
 import { adapterProfile, loadAdapter } from './adapter.ts';
 import { isPartitionable, modelOf, offeredBy, accessOf, profileOf, submissionWarnings } from './asModel.ts';
-import { awaitCluster, connectTo } from './clients.ts';
+import { awaitCluster, connectTo, grpcServiceOf } from './clients.ts';
 import { submissionDeployment } from './deployment.ts';
 import { submissionPreflight, unusedLinkWarnings } from './diagnosis.ts';
 import { networkOf, rejectDerivedPorts } from './network.ts';
+import { baseModelNamed, noModel } from './noModel.ts';
 import { leaderNumber } from './placeholders.ts';
 import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
@@ -74,6 +74,10 @@ export function submissionTarget(
     state: stateSourceOf(manifest, adapter),
     offered: offeredBy(manifest),
     profile,
+    workloadFor(_, builtIn) {
+      if (baseModel === noModel) throw new UsageError(message('function.no-model', { name: manifest.name }));
+      return builtIn();
+    },
     validateSize(nodes) {
       if ((manifest.ports ?? manifest.processes) === undefined || nodes === model.nodesDefault) return;
       throw new UsageError(
@@ -91,8 +95,19 @@ export function submissionTarget(
     }),
     preflight: (run, plan, paths) => submissionPreflight(submission, run, plan, paths),
     assumptions,
-    warnings: ({ faults }) => [...assumptions, ...submissionWarnings(manifest, faults, network)],
+    warnings: (config) => [...assumptions, ...warningsOf(manifest, config, network)],
   };
+}
+
+/** The faults of a test function are checked when it calls for them. */
+function warningsOf(
+  manifest: Manifest,
+  { test, faults, nodes }: RunConfig,
+  network: NetworkKind,
+): readonly Phrase[] {
+  if (functionNamed(test) === undefined) return submissionWarnings(manifest, faults, network);
+  const hasOtherPorts = network === 'links' && nodes > 1 && accessOf(manifest).peers === 'given';
+  return hasOtherPorts ? [message('function.without-namespaces')] : [];
 }
 
 function timingsOf({ timeoutMs, pace }: Manifest, startupMs: number): RunTimings {
@@ -144,11 +159,13 @@ async function start(
   const installation = installationOf(submission, context, config.sandbox);
   const running = await startDeployment(deployment, config, context, installation);
   const cluster = running.processes;
+  const isFunction = functionNamed(config.test) !== undefined;
   const clients = {
     ...{ submission, adapter, cluster, options, folder },
     entrances: nodesIn(deployment, deployment.clientRole),
     profile,
-    hasLeader: model.leaderless !== true,
+    // A function begins as soon as the nodes listen, as it does in virtual time.
+    hasLeader: model.leaderless !== true && !isFunction,
   };
   await awaitCluster(clients, signal).catch(async (error: unknown) => {
     await running.close();
@@ -158,8 +175,7 @@ async function start(
   const expectsTraffic = nodes > 1 && config.test === undefined && isPartitionable(manifest, config.network);
   let watch: BypassWatch | undefined;
   const watchLinks = (onBypass: BypassListener): BypassWatch => (watch = new BypassWatch(cluster, onBypass));
-  const hasLinkFaults = faultsOf('partitions', 'poor-links').some((fault) => config.faults.includes(fault));
-  const mayBypass = config.network === 'links' && hasLinkFaults && cluster.nodes.length > 1;
+  const mayBypass = config.network === 'links' && mayHaveLinkFaults(config) && cluster.nodes.length > 1;
   const warnings = async (): Promise<readonly Phrase[]> => {
     const unused =
       expectsTraffic && watch?.bypass === undefined
@@ -173,12 +189,21 @@ async function start(
       );
     return [...unused, ...takeUserErrors()];
   };
-  return { ...running, connect: () => connectTo(clients), warnings, ...(mayBypass && { watchLinks }) };
+  const grpc = isFunction ? await grpcServiceOf(clients) : undefined;
+  const close = (): Promise<void> => running.close().finally(() => grpc?.client.close());
+  return {
+    ...running,
+    connect: () => connectTo(clients),
+    grpc,
+    close,
+    warnings,
+    ...(mayBypass && { watchLinks }),
+  };
 }
 
 /** The reference model that a manifest names. */
-export function baseModelOf({ model: name }: Pick<Manifest, 'model'>): NodeModel {
-  const model = modelNamed(name);
+export function baseModelOf({ model: name }: Pick<Manifest, 'model'>): System {
+  const model = baseModelNamed(name);
   if (model === undefined) throw new UsageError(`unknown model '${name}'`);
   return model;
 }

@@ -5,19 +5,24 @@ import { grpcProtocol } from '../../wire/grpcDecoding.ts';
 import { grpcDialect } from '../../guests/grpc/dialect.ts';
 import type { Dialect } from '../../guests/sockets/socketTransport.ts';
 import type { Isolation, VirtualProgram } from '../../guests/transport.ts';
+import { protoMethods } from '../../wire/grpcMethods.ts';
 import { readyMsOf } from '../deployment/deployment.ts';
 import { virtualDeployment } from '../deployment/virtual.ts';
 import { submissionDeployment } from './deployment.ts';
 import { logReadsOf } from './logFile.ts';
 import { protoFolder } from './trust.ts';
 import { virtualBuild } from './virtualBuild.ts';
-import { virtualAdapter } from './virtualAdapter.ts';
+import { grpcOn, virtualAdapter } from './virtualAdapter.ts';
 
 export function virtualSubmission(submission: Submission, isolation?: Isolation): VirtualProgram {
   const { folder, manifest } = submission;
   const deployment = virtualDeployment(
     ({ nodes, options }) => submissionDeployment(manifest, nodes, options),
     dialectOf(submission),
+    (machine) =>
+      manifest.proto === undefined
+        ? undefined
+        : grpcOn(machine, protoMethods(protoFolder(submission), manifest.proto)),
   );
   return {
     ...deployment,

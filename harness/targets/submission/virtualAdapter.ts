@@ -9,12 +9,13 @@ import type { LibraryGuest } from '../../guests/javascript/libraryGuest.ts';
 import type { Machine } from '../../guests/machine.ts';
 import { mountOf } from '../../guests/nodeFolders.ts';
 import type { ClientGuest, VirtualProgram } from '../../guests/transport.ts';
+import type { GrpcService } from '../../runtime/process/nodeClient.ts';
 import type { GrpcMethods } from '../../wire/grpcCall.ts';
 import { protoMethods } from '../../wire/grpcMethods.ts';
 import { awaitReady } from '../deployment/clusterClient.ts';
 import { nodesIn, readyMsOf } from '../deployment/deployment.ts';
 import { placesOf, timersOf } from '../deployment/virtual.ts';
-import { adapterNodes, type GrpcService } from './adapterClient.ts';
+import { adapterNodes } from './adapterClient.ts';
 import { submissionDeployment } from './deployment.ts';
 import { adapterFile, protoFolder } from './trust.ts';
 
@@ -89,7 +90,7 @@ function clientOf(
   };
 }
 
-function grpcOn(machine: Machine, methods: GrpcMethods): GrpcService {
+export function grpcOn(machine: Machine, methods: GrpcMethods): GrpcService {
   const after = <Subject>(delayUs: number, run: (subject: Subject) => void, subject?: Subject): void =>
     machine.schedule(delayUs, () => run(subject as Subject));
   const client = new VirtualGrpcClient(machine.sockets(), { after }, methods);

@@ -4,6 +4,7 @@ import { simulatedDatabasesModule } from '../../../build/processes.ts';
 import type { RunConfig } from '../../../contract/config.ts';
 import { ProgramError } from '../../../contract/exit.ts';
 import { message } from '../../../contract/messages/index.ts';
+import type { Exports } from '../../../guests/javascript/bundle.ts';
 import type { Environment } from '../../../guests/javascript/environment.ts';
 import {
   loadCompanion,
@@ -37,8 +38,11 @@ interface ClientSetup {
 const withheld = new Set(['runTest', 'verify', 'simulate']);
 
 /** Throws Unsupported. */
-export async function loadUserFile(file: string): Promise<(machine: Machine) => LibraryGuest> {
-  const create = await loadLibrary(file, await ordealModule()).catch(rejectImport);
+export async function loadUserFile(
+  file: string,
+  exports?: Exports,
+): Promise<(machine: Machine) => LibraryGuest> {
+  const create = await loadLibrary(file, await ordealModule(), exports).catch(rejectImport);
   // The file may choose what it exports by a variable.
   const env = { ...process.env } as Machine['env'];
   return (machine) => create({ ...machine, env });

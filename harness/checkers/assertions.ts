@@ -1,0 +1,47 @@
+/** The verdict of a user's test function, from the ending that its history records. */
+import {
+  assertionKind,
+  endingIn,
+  type FailedAssertion,
+  type TestEnding,
+} from '../contract/functionEvents.ts';
+import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
+import type { History } from '../history/columns/history.ts';
+import type { Checker } from './checker.ts';
+import { conclude } from './conclude.ts';
+
+/** As many as a diagram shows well. */
+const requestsShown = 8;
+
+export const assertions: Checker = withCoded({
+  name: 'test',
+  meaning: message('function.meaning'),
+  evidence: { exempt: 'the function decides what it has to see' },
+  needsNoSuccess: true,
+  check(history: History) {
+    const { length } = history.events;
+    const ending = endingIn(length === 0 ? undefined : history.op(length - 1));
+    if (ending?.outcome !== 'failed') return conclude([], {}, whyUnknown(ending));
+    const explanation = describeFailure(ending);
+    return conclude([withCoded({ kind: assertionKind, ops: lastRequests(history), explanation })], {});
+  },
+});
+
+function whyUnknown(ending: TestEnding | undefined): Phrase | undefined {
+  if (ending?.outcome === 'passed') return undefined;
+  if (ending?.outcome !== 'error') return message('function.cut-short');
+  const { cause, place, detail } = ending;
+  return message(`function.${cause}`, { place, detail });
+}
+
+function describeFailure({ message: sentence, comparison, place }: FailedAssertion): Phrase {
+  const what = sentence?.replace(/[.:]$/, '') ?? message('function.assertion');
+  if (comparison === undefined) return phrase`${what} (${place})`;
+  const { relation, ...values } = comparison;
+  return phrase`${what}: ${message(`function.${relation}`, values)} (${place})`;
+}
+
+/** Their invocations. Which of them the assertion was about is not known. */
+function lastRequests({ operations: { start } }: History): readonly number[] {
+  return Array.from(start.slice(-requestsShown));
+}

@@ -1,0 +1,85 @@
+/** What a user's test function gets. A rubric or `--test` names the function as `FILE:NAME`. */
+import type { Json } from '../base/json.ts';
+
+/** It passes if it returns, and fails if an assertion throws. Any other error is a mistake in the test, and gives no verdict. */
+export type TestFunction = (t: TestContext) => unknown;
+
+/** A cluster that was started for this one function. Await every call. */
+export interface TestContext {
+  /** In order, without the proxies. */
+  readonly nodes: readonly ClusterNode[];
+  readonly proxies: readonly ClusterNode[];
+  /** Cuts these nodes off from all others, in addition to earlier cuts. The test still reaches every node. */
+  readonly partition: (nodes: readonly ClusterNode[], options?: PartitionOptions) => Promise<void>;
+  /** Ends all partitions. Killed and paused nodes stay as they are. */
+  readonly heal: () => Promise<void>;
+  readonly sleep: (ms: number) => Promise<void>;
+  /** Repeats `check` until it no longer throws, and returns its result. After `withinMs`, it throws the last error. */
+  readonly eventually: <Result>(
+    check: () => Result | PromiseLike<Result>,
+    options?: EventuallyOptions,
+  ) => Promise<Result>;
+  /** Sets how long the whole function may take. Default: 120,000. At most 600,000. */
+  readonly timeout: (ms: number) => void;
+}
+
+export interface ClusterNode {
+  /** Such as `n2`. */
+  readonly name: string;
+  /** Its role in a `defineTest` system. Otherwise `nodes` or `proxy`. */
+  readonly role: string;
+  /** Where the test reaches it, for example with a client library. */
+  readonly address: string;
+  readonly port: number;
+  /** `http://address:port`. */
+  readonly url: string;
+  /** `host:port` as the nodes know it. Use it in requests, responses and variables that name a node. */
+  readonly peerAddress: string;
+  /** Sends one request, and follows no redirect. A string or bytes are sent as they are, and any other body as JSON. */
+  readonly request: <Body = Readonly<Record<string, Json>>>(
+    method: string,
+    path: string,
+    body?: unknown,
+    options?: RequestOptions,
+  ) => Promise<NodeResponse<Body>>;
+  /** Sends SIGKILL. Does nothing if the node is down. */
+  readonly kill: () => Promise<void>;
+  /** Resolves once the node listens. Does nothing if it is up. */
+  readonly start: (options?: StartOptions) => Promise<void>;
+  readonly pause: () => Promise<void>;
+  readonly resume: () => Promise<void>;
+}
+
+export interface RequestOptions {
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Default: 5,000, or the program's `timeoutMs` if that is longer. */
+  readonly timeoutMs?: number;
+}
+
+export interface NodeResponse<Body = Readonly<Record<string, Json>>> {
+  /** 0 if there was no response. */
+  readonly status: number;
+  /** The parsed JSON, or `{}` if there is none. */
+  readonly body: Body;
+  /** The body as it was sent. */
+  readonly text: string;
+  /** By their names in lower case. */
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+export interface StartOptions {
+  /** Variables that add to or replace the usual ones, for this start only. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** The node loses all that it has stored. */
+  readonly emptyDisk?: boolean;
+}
+
+export interface PartitionOptions {
+  /** `drop` (the default) loses messages, `hold` delivers them after healing, and `reset` fails connections at once. */
+  readonly mode?: 'drop' | 'hold' | 'reset';
+}
+
+export interface EventuallyOptions {
+  /** Default: 10,000. */
+  readonly withinMs?: number;
+}

@@ -1,0 +1,138 @@
+/** Keeps track of the calls of one test function, and decides how it has ended. */
+import { realpathSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { functionLimits, type FromFunction, type RunCall } from '../../contract/functionCalls.ts';
+import type { ErrorCause, TestEnding, TestError } from '../../contract/functionEvents.ts';
+import type { LocatedFunction } from '../../contract/functionName.ts';
+import { declarationOf } from './load.ts';
+import { guardResponse, PendingCall } from './pendingCall.ts';
+import { assertionIn, failureOf, summaryOf } from './thrown.ts';
+import type { World } from './world.ts';
+
+interface Call {
+  readonly name: string;
+  readonly place: string;
+  readonly promise: Pick<PendingCall<unknown>, 'isAwaited'>;
+  isOpen: boolean;
+}
+
+export class Calls {
+  private readonly file: string;
+  /** Stack traces have the real paths of files. */
+  private readonly realPath: string;
+  private readonly world: Pick<World, 'frameIn'>;
+  private readonly report: (message: FromFunction) => void;
+  /** Those that may still turn out to lack an `await`. */
+  private readonly unfinished = new Set<Call>();
+  private readonly waiting = new Map<number, (nowMs: number) => void>();
+  private lastPlace: string;
+  private count = 0;
+  private ids = 0;
+  private isOver = false;
+
+  constructor(test: LocatedFunction, world: Pick<World, 'frameIn'>, report: (message: FromFunction) => void) {
+    this.file = test.file;
+    this.realPath = realpathSync(test.path);
+    this.world = world;
+    this.report = report;
+    this.lastPlace = declarationOf(test);
+    this.tell({ kind: 'reached', place: this.lastPlace });
+  }
+
+  /** Makes a call of the function's. `act` throws at once if the arguments are wrong. After the end, a call never returns. */
+  make<Result>(name: string, act: () => Promise<Result>): Promise<Result> {
+    const place = this.placeOf(new Error());
+    this.lastPlace = place;
+    this.tell({ kind: 'reached', place });
+    if (++this.count > functionLimits.calls)
+      this.end(testError('call-limit', place, `${functionLimits.calls}`));
+    if (this.isOver) return new Promise(() => undefined);
+    const acting = this.checking(act).finally(() => {
+      call.isOpen = false;
+      if (promise.isAwaited) this.unfinished.delete(call);
+    });
+    const promise: PendingCall<Result> = new PendingCall((resolve) => resolve(acting));
+    const call: Call = { name, place, promise, isOpen: true };
+    this.unfinished.add(call);
+    if (name === 'request') guardResponse(promise, () => this.end(notAwaited(call)));
+    return promise;
+  }
+
+  /** A wrong argument ends the test, even if the function or `eventually` catches the error. */
+  checking<Result>(act: () => Result): Result {
+    try {
+      return act();
+    } catch (error) {
+      this.endWith('threw', error);
+      throw error;
+    }
+  }
+
+  nextId(): number {
+    return this.ids++;
+  }
+
+  tell(message: FromFunction): void {
+    if (!this.isOver) this.report(message);
+  }
+
+  /** Resolves to the time on the run's clock. */
+  askRun(call: RunCall): Promise<number> {
+    const id = this.nextId();
+    this.tell({ kind: 'call', id, call });
+    return new Promise((resolve) => this.waiting.set(id, resolve));
+  }
+
+  onDone(id: number, nowMs: number): void {
+    this.waiting.get(id)?.(nowMs);
+    this.waiting.delete(id);
+  }
+
+  async onReturn(): Promise<void> {
+    const isForgotten = ({ isOpen, promise }: Call): boolean => isOpen || !promise.isAwaited;
+    const atOnce = [...this.unfinished].find(isForgotten);
+    // An assertion that has just failed in the background is reported only after this turn of the event loop.
+    await this.askRun({ kind: 'quiet', ms: 1 });
+    const forgotten = atOnce ?? [...this.unfinished].find(isForgotten);
+    this.end(forgotten === undefined ? { outcome: 'passed' } : notAwaited(forgotten));
+  }
+
+  onThrow(error: unknown): void {
+    const assertion = assertionIn(error);
+    if (assertion === undefined) return this.endWith('threw', error);
+    // A test may well keep a request open, and await it after the assertion.
+    const forgotten = [...this.unfinished].find(
+      ({ name, promise }) => name !== 'request' && !promise.isAwaited,
+    );
+    this.end(forgotten === undefined ? failureOf(assertion, this.placeOf(assertion)) : notAwaited(forgotten));
+  }
+
+  endWith(cause: ErrorCause, error: unknown): void {
+    this.end(testError(cause, this.placeOf(error), summaryOf(error)));
+  }
+
+  stop(): void {
+    this.isOver = true;
+  }
+
+  /** `FILE:LINE` of an error, or else where the function was last seen. */
+  placeOf(error: unknown): string {
+    const frame = this.world.frameIn(String((Object(error) as Error).stack));
+    if (frame === undefined) return this.lastPlace;
+    if (frame.startsWith(`${this.realPath}:`)) return this.file + frame.slice(this.realPath.length);
+    return join(dirname(this.file), relative(dirname(this.realPath), frame));
+  }
+
+  private end(ending: TestEnding): void {
+    this.tell({ kind: 'ended', ending });
+    this.stop();
+  }
+}
+
+function notAwaited({ name, place }: Call): TestError {
+  return testError('not-awaited', place, `${name}()`);
+}
+
+function testError(cause: ErrorCause, place: string, detail: string): TestError {
+  return { outcome: 'error', cause, place, detail };
+}

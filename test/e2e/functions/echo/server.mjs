@@ -1,0 +1,28 @@
+// Shows a test what reached it: its request, its variables, its disk and its peers.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+
+const [host, port, view, folder] = process.argv.slice(2);
+const file = `${folder}/note`;
+if (process.env.COLOUR === 'none') throw new Error('a colour is needed');
+
+const routes = {
+  '/echo': ({ method, url, headers }, body) => JSON.stringify({ method, url, headers, body }),
+  '/colour': () => process.env.COLOUR,
+  '/view': () => JSON.stringify(view.split(',')),
+  '/save': (_, body) => writeFileSync(file, body),
+  '/load': () => (existsSync(file) ? readFileSync(file) : 'nothing'),
+  '/exit': () => process.exit(0),
+  '/reach': (_, peer) =>
+    fetch(`http://${view.split(',')[peer]}/colour`, { signal: AbortSignal.timeout(1000) }).then(
+      () => 'yes',
+      () => 'no',
+    ),
+};
+
+createServer(async (request, response) => {
+  const route = routes[request.url.split('?')[0]];
+  const body = await route?.(request, await text(request));
+  response.writeHead(route ? 200 : 404, { 'X-Node': ['a', 'b'] }).end(body);
+}).listen(Number(port), host);

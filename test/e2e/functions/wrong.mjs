@@ -1,0 +1,49 @@
+// Functions that the program in echo/ does not pass. A comment with a function's name marks the line that its ending names.
+import assert from 'node:assert/strict';
+
+export default {
+  async forgets(t) {
+    const [a, b] = t.nodes;
+    await a.request('POST', '/save', { note: '<b>hi</b>' });
+    await t.partition([b]);
+    await a.request('POST', '/reach', 1);
+    await t.heal();
+    await a.request('POST', '/reach', 1);
+    await a.kill();
+    await a.request('GET', '/load');
+    await t.sleep(100);
+    await a.start({ emptyDisk: true });
+    const check = async () => {
+      assert.equal((await a.request('GET', '/load')).text, 'hi', 'a note must survive'); // forgets
+    };
+    await t.eventually(check, { withinMs: 500 });
+  },
+
+  async typo({ nodes: [a] }) {
+    assert.equal((await a.request('GET', '/echo')).bdoy.url, '/echo'); // typo
+  },
+
+  async background(t) {
+    t.nodes.forEach(async (node) => assert.equal(node.name, 'n1')); // background
+  },
+
+  async hangs(t) {
+    t.timeout(300);
+    await t.sleep(1); // hangs
+    await new Promise(() => undefined);
+  },
+
+  async loops(t) {
+    await t.sleep(1);
+    for (;;); // loops
+  },
+
+  async exits() {
+    process.exit(0); // exits
+  },
+
+  async badRestart({ nodes: [a] }) {
+    await a.kill();
+    await a.start({ env: { COLOUR: 'none' } });
+  },
+};
