@@ -1,4 +1,5 @@
 /** The verdict of a user's test function, from the ending that its history records. */
+import { foldRepeats } from '../base/repeats.ts';
 import {
   assertionKind,
   endingIn,
@@ -41,7 +42,11 @@ function describeFailure({ message: sentence, comparison, place }: FailedAsserti
   return phrase`${what}: ${message(`function.${relation}`, values)} (${place})`;
 }
 
-/** Their invocations. Which of them the assertion was about is not known. */
-function lastRequests({ operations: { start } }: History): readonly number[] {
-  return Array.from(start.slice(-requestsShown));
+/** Their invocations, without the repetitions of polling. Which of them the assertion was about is not known. */
+function lastRequests(history: History): readonly number[] {
+  const steps = foldRepeats([...history.ops()], ({ type, f, node, value }) =>
+    JSON.stringify([type, f, node, value]),
+  );
+  const invocations = steps.flatMap(({ items }) => items).filter(({ type }) => type === 'invoke');
+  return invocations.slice(-requestsShown).map(({ index }) => index);
 }

@@ -26,7 +26,10 @@ const definitions = {
   sandbox: { help: 'isolate a program that you do not trust' },
 
   workload: { value: 'name', help: 'the operations that clients run' },
-  test: { value: 'name', help: "run a directed test (a scripted scenario), or 'all' that apply" },
+  test: {
+    value: 'name',
+    help: "run a directed test (a scripted scenario), your function FILE:NAME, or 'all' that apply",
+  },
   guarantee: { value: 'level', help: 'the guarantee to check' },
   concurrency: { value: 'n', help: 'number of clients', parse: wholeNumber(...runLimits.concurrency) },
   rate: { value: 'n', help: 'operations per second; 0 is unlimited', parse: wholeNumber(...runLimits.rate) },

@@ -1,11 +1,16 @@
 /** What the history of a test function holds besides its faults. The verdict needs nothing else, not even the function's file. */
 import type { Op } from './event.ts';
+import type { Anomaly } from './verdict.ts';
 
 /** The `f` of each kind of event. Requests are clients' operations, and the others belong to the nemesis. */
 export const functionEvents = { request: 'request', sleep: 'test-slept', end: 'test-ended' } as const;
 
 /** The kind of anomaly of a failed assertion. */
 export const assertionKind = 'assertion';
+
+export function isAssertion({ kind }: Pick<Anomaly, 'kind'>): boolean {
+  return kind === assertionKind;
+}
 
 /** The value of a request's invocation. Long texts are shortened. */
 export type RecordedRequest = {

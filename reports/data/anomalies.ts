@@ -1,5 +1,6 @@
 /** Collects the violations that determine a run's verdict, each with its diagnosis, most informative first. */
 import type { RunConfig } from '../../harness/contract/config.ts';
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
@@ -68,7 +69,7 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     ofKey: byKey.get(anomaly.key) ?? [],
   }));
   // The context takes several passes over the history.
-  const isDiagnosed = view.results.isRecorded !== true && proofs.length > 0;
+  const isDiagnosed = view.results.isRecorded !== true && !anomalies.some(isAssertion);
   const context = isDiagnosed ? contextFor(proofs, view) : undefined;
   const find = isDiagnosed ? finderOf(view) : undefined;
   return proofs

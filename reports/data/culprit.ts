@@ -1,4 +1,5 @@
 /** Picks a violation's culprit: the operation that a reader should look at first. */
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { TimedOperation } from './view.ts';
 
@@ -12,6 +13,7 @@ export interface Blamed {
  * offending operation to complete, since the history was valid until then.
  */
 export function culpritOf({ anomaly, offending }: Blamed): TimedOperation | undefined {
+  if (isAssertion(anomaly)) return offending.at(-1);
   const placed = new Set(anomaly.prefix?.map((step) => step.op));
   const succeeded = offending.filter(({ outcome }) => outcome === 'ok');
   const unplaced = succeeded.filter(({ index }) => !placed.has(index));

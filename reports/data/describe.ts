@@ -14,6 +14,7 @@ import { specs } from '../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../harness/specs/spec.ts';
 import type { Json } from '../../harness/base/json.ts';
 import { shownOutcomeOf, type ShownOutcome } from './outcomes.ts';
+import { describeExchange, isRequest } from './requests.ts';
 import { tooDeep, truncated, visible } from './text.ts';
 
 /** How an operation ended; `open` if it is still pending at the end of the history. */
@@ -89,6 +90,7 @@ export function describeOperation(
   const show = (value: Json): string => visible(formatSafely(value, formatValue), lengthMax);
   const failed = outcomeSigns[shownOutcomeOf({ operation, outcome })];
   if (operation.description !== undefined) return `${visible(operation.description, lengthMax)}${failed}`;
+  if (isRequest(invocation)) return `${describeExchange(operation, lengthMax ?? 200)}${failed}`;
   if (f === 'cas' && Array.isArray(invocation.value) && invocation.value.length === 2) {
     const [from = null, to = null] = invocation.value as readonly Json[];
     return `cas ${show(from)} → ${show(to)}${failed}`;
@@ -116,6 +118,8 @@ export function describeRequest({ invocation }: Operation, language: Language = 
 
 /** A short form for diagrams: elides the middle of long lists and drops the `txn` prefix. */
 export function labelOf(operation: Operation, lengthMax: number, language: Language = 'en'): string {
+  // The status matters most, and would be cut off after a body.
+  if (isRequest(operation.invocation)) return truncated(describeOperation(operation, 0), lengthMax);
   const text = describeOperation(operation, 300, language).replace(/^txn /, '');
   return truncated(
     text.replace(/\[([^[\]]*)\]/g, elideMiddle).replace(/\{([^{}]*)\}/g, compactFields),

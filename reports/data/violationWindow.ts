@@ -4,6 +4,7 @@
  */
 import type { Process } from '../../harness/contract/event.ts';
 import type { Json } from '../../harness/base/json.ts';
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { FoundAnomaly } from './anomalies.ts';
 import { lastWriteBefore } from '../story/registers.ts';
@@ -29,6 +30,16 @@ export interface ViolationWindow {
 
 export function violationWindowOf(view: HistoryView, found: FoundAnomaly): ViolationWindow {
   const { anomaly } = found;
+  // The others are repetitions, or came long before.
+  if (isAssertion(anomaly)) {
+    const last = found.offending.slice(-1);
+    return {
+      shown: found.offending,
+      offending: new Set(last),
+      culprit: last[0],
+      ofKey: view.operations.length,
+    };
+  }
   const candidates = view.operations.filter(
     ({ operation, outcome }) =>
       outcome !== 'fail' && (anomaly.key === undefined || operation.invocation.key === anomaly.key),

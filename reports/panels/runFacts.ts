@@ -46,6 +46,8 @@ export function runFacts(view: ReportView): FactProps[] {
   const { config, language = 'en' } = view;
   const label = (field: string): string => fieldName(field, language);
   const { facts } = describeTarget(config);
+  // Those of a test function are known only afterwards.
+  const faults = config.faults.length > 0 ? config.faults : Object.keys(view.results.faults);
   return [
     ...facts.map(([name, value], at) => ({
       // The name of a role follows the field.
@@ -58,7 +60,7 @@ export function runFacts(view: ReportView): FactProps[] {
     ...(config.latency === undefined ? [] : [{ name: label('latency'), value: config.latency }]),
     {
       name: label('faults'),
-      value: config.faults.length === 0 ? texts[language].noFaults : config.faults.join(', '),
+      value: faults.length === 0 ? texts[language].noFaults : faults.join(', '),
     },
     { name: label('seed'), value: String(config.seed) },
   ];

@@ -1,5 +1,6 @@
 /** One violation: its description, a diagram of its operations, and a link to them in the explorer. */
 import type { JSX } from 'preact';
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
@@ -23,6 +24,7 @@ const english = {
   absent: 'The operations that prove it are not in this history.',
   time: 'Time runs left to right, in order but not to scale, and',
   culprit: '✗ marks the incorrect operation',
+  lastRequest: '✗ marks the last request before the assertion',
   arrows: arrowLegend.en,
   mutual: 'the outlined transactions contradict each other',
   foundBy: 'Found by',
@@ -40,6 +42,7 @@ const texts: ByLanguage<typeof english> = {
     absent: 'Las operaciones que la demuestran no están en este historial.',
     time: 'El tiempo avanza hacia la derecha, en orden pero no a escala, y',
     culprit: '✗ marca la operación incorrecta',
+    lastRequest: '✗ marca la última solicitud antes de la aserción',
     arrows: arrowLegend.es,
     mutual: 'las transacciones con borde se contradicen',
     foundBy: 'Detectada por',
@@ -87,6 +90,7 @@ export function Violation({
 }
 
 function legendOf({ anomaly }: FoundAnomaly, words: typeof english): string {
+  if (isAssertion(anomaly)) return words.lastRequest;
   if (!isMutual(anomaly)) return words.culprit;
   return anomaly.dependencies?.length ? words.arrows : words.mutual;
 }

@@ -1,4 +1,5 @@
 /** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
@@ -14,6 +15,7 @@ import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, nemesisEventsOf, type HistoryData } from '../data/view.ts';
+import { stepRows } from './assertion.ts';
 import { checkName } from './checkNames.ts';
 import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
@@ -69,12 +71,20 @@ export function explainFirst(
   if (violation === undefined) return undefined;
   const { anomaly, checkers, diagnosis } = violation;
   const { labels, headline, language } = sentences;
+  const test = run.config?.test;
+  if (test !== undefined && isAssertion(anomaly))
+    return {
+      headline: phraseIn(message('function.failed', { test }), language),
+      checkers,
+      others: 0,
+      what: `${visible(localized(anomaly, language).explanation, 3000).replace(/^(?!n\d)./, capitalised)}.`,
+      rows: stepRows(run.history ?? [], language),
+    };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
   const forArchitecture = (text: ByArchitecture): string =>
     typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
   const rows: Row[] = [];
-  const test = run.config?.test;
   if (test !== undefined)
     rows.push({
       label: labels.test,

@@ -107,8 +107,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   "your program's folder, or a file with your own test":
     'la carpeta de tu programa, o un archivo con tu propia prueba',
   'a database, or a file with your own test': 'una base de datos, o un archivo con tu propia prueba',
-  "run a directed test (a scripted scenario), or 'all' that apply":
-    "ejecuta una prueba dirigida (un escenario con guion) o, con 'all', todas las aplicables",
+  "run a directed test (a scripted scenario), your function FILE:NAME, or 'all' that apply":
+    "ejecuta una prueba dirigida (un escenario con guion), tu función ARCHIVO:NOMBRE o, con 'all', todas las aplicables",
   'try n seeds, and stop at the first violation': 'prueba n semillas, y se detiene en la primera violación',
   "number of clients, such as 5, or '2n' for two per node":
     "número de clientes, como 5, o '2n' para dos por nodo",
@@ -127,8 +127,6 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Simula muchas ejecuciones en tiempo virtual, todas reproducibles con exactitud',
   'the folder of your program, or a file with your own test':
     'la carpeta de tu programa, o un archivo con tu propia prueba',
-  "run a directed test, or 'all' that apply":
-    "ejecuta una prueba dirigida o, con 'all', todas las aplicables",
   'how many seeds to try': 'cuántas semillas probar',
   'test the current code against a run folder, a scenario file or a folder of runs':
     'prueba el código actual con una ejecución guardada, un archivo de escenario o una carpeta de ejecuciones',

@@ -9,6 +9,7 @@ import { breakpointEvent, type BreakpointHit } from '../../contract/breakpoint.t
 import type { RunConfig } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
+import { functionEvents } from '../../contract/functionEvents.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
@@ -157,6 +158,7 @@ export class LiveView {
   private isShown(op: Op): boolean {
     // The summary gives the counts of writes, and the situations that arose.
     if (op.f === 'disk-writes' || op.f === situationEvents.arose) return false;
+    if (op.f === functionEvents.sleep || op.f === functionEvents.end) return false;
     if (op.f === situationEvents.tried) return this.isTerminal;
     const event = decodeFaultEvent(op);
     if (event.problems.length > 0 || !this.hasSituations) return true;

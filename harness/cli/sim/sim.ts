@@ -46,7 +46,7 @@ function addSimFlags(command: Command): Command {
   return addFlags(command, {
     [commonFlags]: [
       ...modelFlags(),
-      flag('test', { help: "run a directed test, or 'all' that apply" }),
+      flag('test'),
       flag('seeds', { byDefault: `${seeds}; 1 with --test`, parse: wholeNumber(...simBounds.seeds) }),
       flag('seed'),
       new Option(

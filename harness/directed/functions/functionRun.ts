@@ -123,6 +123,8 @@ export class FunctionRun implements PlannedRun {
     const { port } = this;
     const endNs = port.atMs(this.timeoutMs);
     let nextNs = endNs;
+    // Every script looks at the clock itself, so the timer has only to be cleared.
+    port.timers.takeDue(port.nowNs);
     for (const script of this.scripts) {
       const step = script.next();
       if (step.done === true) this.scripts.delete(script);

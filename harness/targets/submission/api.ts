@@ -3,9 +3,8 @@
  * named profile, field by field; `null` removes an operation or a field. With `proto` there is no base
  * profile, and protoProblems.ts checks the mapping against the file. Pure.
  */
-import type { System } from '../../contract/system.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import type { OptionValues } from '../../contract/system.ts';
+import type { OptionValues, System } from '../../contract/system.ts';
 import { closest } from '../../base/closest.ts';
 import { defaultOptions, generalOptions } from '../../contract/options.ts';
 import type { Json } from '../../base/json.ts';

@@ -45,7 +45,9 @@ async function partitions(t: TestContext) {
   await t.partition([b], { mode: 'reset' });
   assert.deepEqual([await reaches(c, a), await reaches(c, b)], ['no', 'no']);
   await t.heal();
-  await t.eventually(async () => assert.deepEqual([await reaches(c, a), await reaches(c, b)], ['yes', 'yes']));
+  await t.eventually(async () =>
+    assert.deepEqual([await reaches(c, a), await reaches(c, b)], ['yes', 'yes']),
+  );
 }
 
 export async function view({ nodes }: TestContext) {

@@ -75,6 +75,64 @@ const endings = {
   }),
 };
 
+const steps = {
+  'function.failed': entry<Texts<'test'>>({
+    en: ({ test }) => `Fails the test ${test}`,
+    es: ({ test }) => `No supera la prueba ${test}`,
+  }),
+  'function.start-kill': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `kill ${nodes}`,
+    es: ({ nodes }) => `mata a ${nodes}`,
+  }),
+  'function.start-pause': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `pause ${nodes}`,
+    es: ({ nodes }) => `pausa ${nodes}`,
+  }),
+  'function.stop-pause': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `resume ${nodes}`,
+    es: ({ nodes }) => `reanuda ${nodes}`,
+  }),
+  'function.start-partition': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `cut off ${nodes}`,
+    es: ({ nodes }) => `aísla ${nodes}`,
+  }),
+  'function.stop-partition': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `reconnect ${nodes}`,
+    es: ({ nodes }) => `reconecta ${nodes}`,
+  }),
+  'function.started': entry<Texts<'nodes' | 'env'> & { emptyDisk: boolean }>({
+    en: ({ nodes, env, emptyDisk }) =>
+      `start ${nodes}${emptyDisk ? ' on an empty disk' : ''}${env && ` with the variables ${env}`}`,
+    es: ({ nodes, env, emptyDisk }) =>
+      `arranca ${nodes}${emptyDisk ? ' sobre un disco vacío' : ''}${env && ` con las variables ${env}`}`,
+  }),
+  'function.slept': entry<{ ms: number }>({
+    en: ({ ms }) => `wait ${ms} ms`,
+    es: ({ ms }) => `espera ${ms} ms`,
+  }),
+  'function.no-response': entry({
+    en: () => '→ no response',
+    es: () => '→ sin respuesta',
+  }),
+  'function.headers': entry<Texts<'headers'>>({
+    en: ({ headers }) => `(sent with the headers ${headers})`,
+    es: ({ headers }) => `(enviada con las cabeceras ${headers})`,
+  }),
+  'function.overlapping': entry<Texts<'text'>>({
+    en: ({ text }) => `${text} (overlaps the next step)`,
+    es: ({ text }) => `${text} (se solapa con el paso siguiente)`,
+  }),
+  'function.repeated': entry<Texts<'text'> & { times: number; steps: number }>({
+    en: ({ text, times, steps }) => `${text} (${steps > 1 ? `the last ${steps} steps, ` : ''}${times} times)`,
+    es: ({ text, times, steps }) =>
+      `${text} (${steps > 1 ? `los últimos ${steps} pasos, ` : ''}${times} veces)`,
+  }),
+  'function.more-steps': entry<{ count: number }>({
+    en: ({ count }) => `${count} more steps`,
+    es: ({ count }) => `${count} pasos más`,
+  }),
+};
+
 const usage = {
   'function.missing': entry<Texts<'file' | 'name' | 'names'>>({
     en: ({ file, name, names }) => `${file} exports no function '${name}'. Its functions: ${names}`,
@@ -120,4 +178,4 @@ const usage = {
   }),
 };
 
-export const testFunctionMessages = { ...endings, ...usage };
+export const testFunctionMessages = { ...endings, ...steps, ...usage };
