@@ -220,7 +220,7 @@ async function checkSolution(
   const [graded] = await keepingSecret(teacher.secrets, () =>
     gradeAll([solution], { ...context, out }, isolation, settings),
   );
-  if (graded !== undefined) requirePassed(graded, out, options.language ?? 'en');
+  if (graded !== undefined) requirePassed(graded, rubric, out, options.language ?? 'en');
 }
 
 async function gradeInto(

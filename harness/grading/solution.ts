@@ -20,6 +20,7 @@ import type { FoundClass } from './submissions/classDownload.ts';
 import type { SubmissionSource } from './submissions/discover.ts';
 import { isUnit } from './units/index.ts';
 import { isFolder } from './submissions/folders.ts';
+import { addressWarnings } from './rubrics/warnings.ts';
 
 /** Where a grading into `out` keeps the solution's copy, journal and runs. No search for submissions enters a hidden folder. */
 export function solutionOutput(out: string): string {
@@ -64,15 +65,22 @@ export function rubricOfFunctions(rubric: Rubric): Rubric {
   return { ...rubric, items };
 }
 
-/** `grade` is the solution's, by `rubricOfFunctions`, and its runs are in `out`. Throws UsageError. */
-export function requirePassed({ items, problem }: SubmissionGrade, out: string, language: string): void {
+/** Takes the solution's grade by `rubricOfFunctions`, whose runs are in `out`. Throws UsageError. */
+export function requirePassed(
+  { items, problem }: SubmissionGrade,
+  rubric: Rubric,
+  out: string,
+  language: string,
+): void {
   const failed = items.filter(({ status }) => status !== 'passed');
   if (failed.length === 0) return;
   const reasons =
     problem === undefined
       ? failed.flatMap((item) => failureLines(item, out, language))
       : [localized(problem, language).explanation];
-  throw new UsageError(joined([message('rubric.solution-fails'), ...reasons], '\n  '));
+  throw new UsageError(
+    joined([message('rubric.solution-fails'), ...reasons, ...addressWarnings(rubric)], '\n  '),
+  );
 }
 
 function failureLines(item: ItemGrade, out: string, language: string): readonly Phrase[] {

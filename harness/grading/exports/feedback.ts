@@ -1,9 +1,16 @@
 /** Plain-text feedback for a student: each item that lost points, what happened and how to fix it. */
-import { sumOf, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
+import {
+  decidingTrial,
+  sumOf,
+  textIn,
+  type ItemGrade,
+  type SubmissionGrade,
+} from '../../contract/grading.ts';
 import { asSentence, capitalised } from '../../../reports/data/format.ts';
 import { adviceFor, unchargedLines } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { localized } from '../../contract/messages/index.ts';
+import { isFunction } from '../rubrics/functions.ts';
 
 /** One line per item. Hidden items are summed in a single line. */
 export function feedbackOf({ items, problem }: SubmissionGrade, language: string): string {
@@ -28,7 +35,9 @@ export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why =
     item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);
-  const advice = adviceFor(item, language).at(-1);
+  // A function's rows are its steps, and suggest no fix.
+  const isOfFunction = isFunction(decidingTrial(item.trials, item.status === 'withheld')?.name);
+  const advice = isOfFunction ? undefined : adviceFor(item, language).at(-1);
   return [
     item.status === 'withheld' ? words.withheld(item.max) : words.of(item.points, item.max),
     asSentence(why.replace(/\.$/, '')),

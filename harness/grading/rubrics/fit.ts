@@ -34,13 +34,19 @@ export function fieldsUnderModel(manifest: Manifest, name: string): Partial<Mani
   };
 }
 
+/** A teacher's function runs on a cluster of any size. */
+function nodesNeededBy(name: string): number {
+  const test = directedTestNamed(name);
+  return test === undefined ? 1 : (test.nodesMin ?? nodesMinDefault);
+}
+
 /** Why the item's trials cannot start. `manifest` has the rubric's overrides, except for its `nodes`. */
 export function conflictWith(
   manifest: Manifest,
   fixedNodes: number | undefined,
   { tests = [] }: RubricItem,
 ): Text | undefined {
-  const needed = tests.map((name) => directedTestNamed(name)?.nodesMin ?? nodesMinDefault);
+  const needed = tests.map(nodesNeededBy);
   const nodes = fixedNodes ?? Math.max(manifest.nodes ?? nodesDefault, ...needed);
   const problems = joined(manifestProblems({ ...manifest, nodes }, models), '; ');
   if (problems === '') return undefined;

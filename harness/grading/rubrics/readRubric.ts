@@ -10,6 +10,7 @@ import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
 import { hasOnlyFunctions, isFunction } from './functions.ts';
+import { noModelName } from '../../contract/submission.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -145,11 +146,13 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
 
 /** Rules without `run` only override a submission.json, so they cannot be fully validated on their own. */
 function ruleProblems(rules: ProgramRules, items: readonly RubricItem[]): readonly Problem[] {
-  const manifest = { name: 'x', model: 'x', run: ['x'], ...rules };
+  const manifest = { name: 'x', model: noModelName, run: ['x'], ...rules };
   const schemaErrors = manifestSchemaProblems(manifest as unknown as Json);
   if (schemaErrors.length > 0 || rules.run === undefined) return schemaErrors;
   if (rules.model === undefined)
-    return items.every(hasOnlyFunctions) ? [] : [message('rubric.run-without-model')];
+    return items.every(hasOnlyFunctions)
+      ? manifestProblems(manifest, models)
+      : [message('rubric.run-without-model')];
   return models.some(({ name }) => name === rules.model) ? manifestProblems(manifest, models) : [];
 }
 

@@ -13,6 +13,8 @@ import { loadAdapter } from '../../targets/submission/adapter.ts';
 import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
 import { programsOf } from '../trials/plan.ts';
 import { readRubricFiles, type RubricFiles } from './rubricFiles.ts';
+import { requireFunction } from '../../engine/functionPlan.ts';
+import { functionsOf } from './functions.ts';
 
 /** File contents by relative path. */
 export type Files = Readonly<Record<string, string>>;
@@ -65,8 +67,8 @@ export interface TeacherFiles extends RubricFiles {
 }
 
 /**
- * Loads the adapters up front, so that a broken adapter stops grading instead of costing students points. Throws
- * UsageError.
+ * Loads the adapters and functions up front, so that a broken one stops grading instead of costing students points.
+ * Throws UsageError.
  */
 export async function stageTeacherFiles(
   rubric: Rubric,
@@ -80,6 +82,7 @@ export async function stageTeacherFiles(
   const adapters = new Map<string, Adapter<unknown>>();
   for (const { client } of programsOf(rubric).values())
     if (client !== undefined) adapters.set(client, await loadAdapter(resolve(source, client)));
+  for (const test of functionsOf(rubric)) await requireFunction({ test, testFolder: source });
   // A .proto file is looked for beside its manifest.
   layOver(folder, files.published.files);
   writeFiles(

@@ -6,6 +6,8 @@ import type { SubmissionSource } from '../submissions/discover.ts';
 import type { EquippedSubmission } from '../toolchain/toolchain.ts';
 import { functionsOf } from './functions.ts';
 import type { TeacherFiles } from './teacherFiles.ts';
+import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
+import { runtimeOf } from '../trials/plan.ts';
 
 /** `pending` are those of the `found` submissions that are about to be graded. */
 export function warningsAbout(
@@ -17,7 +19,18 @@ export function warningsAbout(
   // A student grades their own folder by the rubric in it, which never names a solution.
   const isHandout = found.every(({ path }) => contains(path, teacher.source));
   const lacksSolution = rubric.solution === undefined && functionsOf(rubric).length > 0 && !isHandout;
-  return [...(lacksSolution ? [message('rubric.no-solution')] : []), ...pathWarnings(pending)];
+  return [
+    ...(lacksSolution ? [message('rubric.no-solution')] : []),
+    ...addressWarnings(rubric),
+    ...pathWarnings(pending),
+  ];
+}
+
+/** Empty unless a function may run on real processes without namespaces. */
+export function addressWarnings(rubric: Rubric): readonly Phrase[] {
+  const items = rubric.items.filter((item) => runtimeOf(rubric, item) !== 'sim');
+  if (functionsOf({ items }).length === 0 || whyNoNamespaces() === null) return [];
+  return [message('rubric.without-namespaces')];
 }
 
 /** One for each path. */

@@ -22,8 +22,9 @@ export function runningOrder({ items }: Rubric): readonly RubricItem[] {
 /** Its result tells whether other tests would wait in vain, or whose their violations are. */
 function goesEarly({ tests = [], random }: RubricItem): boolean {
   if (random !== undefined) return false;
-  const directed = tests.map((name) => directedTestNamed(name)!);
-  return directed.every(testsAvailability) || directed.some(({ owns }) => owns === 'diverged');
+  const directed = tests.flatMap((name) => directedTestNamed(name) ?? []);
+  const isAboutAvailability = directed.length === tests.length && directed.every(testsAvailability);
+  return isAboutAvailability || directed.some(({ owns }) => owns === 'diverged');
 }
 
 /**

@@ -12,7 +12,7 @@ import {
   type Text,
 } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
-import type { Submission } from '../../contract/submission.ts';
+import { noModelName, type Submission } from '../../contract/submission.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { manifestName } from '../../targets/submission/manifestFile.ts';
 import { searchFolder } from '../../targets/submission/programSearch.ts';
@@ -25,6 +25,7 @@ import type { FileCopies } from '../../targets/submission/overlay.ts';
 import { overlayFor, type LocatedSubmission } from './overlaid.ts';
 import { buildFiles, isSource, projectMarkers } from './sourceFiles.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
+import { hasOnlyFunctions } from '../rubrics/functions.ts';
 
 const listedMax = 5;
 const noFiles: FileCopies = new Map();
@@ -61,9 +62,9 @@ export function programOf(
 ): Submission {
   const folder =
     programFolders?.get(item.program) ?? programFolder(root, rubric, item.program, teacher?.overlay);
-  return rulesFor(rubric, item).run === undefined
-    ? readSubmission(folder, models)
-    : readSubmission(folder, models, join(teacher?.folder ?? '', manifestFileName(item.program)));
+  const isSupplied = rulesFor(rubric, item).run !== undefined;
+  const manifestFile = isSupplied ? join(teacher?.folder ?? '', manifestFileName(item.program)) : undefined;
+  return readSubmission(folder, models, manifestFile, hasOnlyFunctions(item) ? { model: noModelName } : {});
 }
 
 /**

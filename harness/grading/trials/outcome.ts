@@ -4,7 +4,6 @@ import { expectations } from '../../checkers/expectations.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
-import type { Verdict } from '../../contract/verdict.ts';
 import { History } from '../../history/columns/history.ts';
 import { markGaps } from '../../results/evidence/marks.ts';
 import { showsUpdate } from '../../results/evidence/updates.ts';
@@ -19,6 +18,8 @@ import { withoutFailure } from '../../results/internalFailure.ts';
 import type { Op } from '../../contract/event.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 import { failureOf } from '../blame/failure.ts';
+import { assertionKind } from '../../contract/functionEvents.ts';
+import { assertions } from '../../checkers/assertions.ts';
 
 export interface TrialFinding extends Coded {
   readonly outcome: TrialOutcome;
@@ -31,8 +32,14 @@ export interface TrialFinding extends Coded {
   readonly cause?: Cause;
 }
 
-/** Anomalies that an overloaded machine can cause. All others prove a violation regardless of timing. */
-const timingAnomalies: readonly string[] = ['diverged', 'unanswered', 'too-slow', 'not-repaired'];
+/** Anomalies that an overloaded machine can cause, as it can any failed assertion. All others prove a violation regardless of timing. */
+const timingAnomalies: readonly string[] = [
+  'diverged',
+  'unanswered',
+  'too-slow',
+  'not-repaired',
+  assertionKind,
+];
 /** Failures that end a simulated run, but not a real one. */
 const fatalFailures: readonly string[] = ['crash', 'endless-loop', 'out-of-memory'];
 
@@ -142,6 +149,12 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
     return observed.isDisturbed && isLate
       ? disturbed
       : { outcome: 'violated', why, ...(isLate && { isLate }) };
+  const { testEnding } = results;
+  if (testEnding?.outcome === 'error' && testEnding.cause !== 'not-injectable') {
+    // A response that came too late may have made the function throw.
+    if (observed.isDisturbed) return disturbed;
+    return { outcome: 'undecided', why, cause: { kind: 'function', name: trial.options.test! } };
+  }
   const failure = failureOf(results);
   const outside = failure && outsideCauseOf(failure, observed.circumstances);
   if (outside !== undefined) return { outcome: 'disturbed', ...outside };
@@ -179,17 +192,16 @@ function classify(trial: Trial, results: Results, observed: Observations): Trial
 /** The first reason against a pass. A gap that is the program's doing comes before one that is not. */
 function whyOf({ valid, reasons: [reason = ''], gaps = [], checkers }: Results): Text {
   const gap = gaps.find((one) => standingOfGap(one) !== 'undecided') ?? gaps[0];
-  return valid === false || gap === undefined
-    ? withoutExpectations(reason, checkers[expectations.name])
-    : textOf(gap);
+  return valid === false || gap === undefined ? withoutCheckerName(reason, checkers) : textOf(gap);
 }
 
-/** A reason starts with the name of its checker. That of a test's expectations would tell a student nothing. */
-function withoutExpectations(reason: string, verdict: Verdict | undefined): Text {
+/** A reason starts with the name of its checker. That of a test's expectations or assertions would tell a student nothing. */
+function withoutCheckerName(reason: string, checkers: Results['checkers']): Text {
+  const { name } = assertions.name in checkers ? assertions : expectations;
+  const verdict = checkers[name];
   const [anomaly] = verdict?.anomalies ?? [];
   const text = anomaly?.explanation ?? verdict?.reason;
-  if (verdict === undefined || text === undefined || !reason.startsWith(`${expectations.name}: ${text}`))
-    return reason;
+  if (verdict === undefined || text === undefined || !reason.startsWith(`${name}: ${text}`)) return reason;
   return inEveryLanguage(phraseOf(anomaly ?? verdict, text));
 }
 

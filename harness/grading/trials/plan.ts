@@ -96,15 +96,17 @@ export function runtimeOf(rubric: Rubric, item: RubricItem): RuntimeChoice {
 export function trialsOf(rubric: Rubric, item: RubricItem, own: RubricItem = item): readonly PlannedTrial[] {
   const { nodes, options } = rulesFor(rubric, item);
   const chosen = { ...options, ...item.options };
+  const cluster: TrialOptions = { ...(nodes !== undefined && { nodes }), set: optionPairs(chosen) };
   const common: TrialOptions = {
-    ...(nodes !== undefined && { nodes }),
-    set: optionPairs(chosen),
+    ...cluster,
     ...(item.guarantee !== undefined && { guarantee: item.guarantee }),
   };
   const [seed = 1] = seedsOf(rubric);
   const runtime = runtimeOf(rubric, item);
   const directed = (item.tests ?? []).map((test): PlannedTrial => {
-    const flags = { test, seed, ...common, set: optionPairs(withoutTestOptions(test, chosen)) };
+    // A function's assertions take the place of a guarantee.
+    const settings = isFunction(test) ? cluster : common;
+    const flags = { test, seed, ...settings, set: optionPairs(withoutTestOptions(test, chosen)) };
     const runtimes = runtimesOf(runtime, startTests.includes(test) ? 'process' : 'sim');
     return {
       name: test,

@@ -15,6 +15,7 @@ import { missingTools } from '../submissions/missingPackages.ts';
 import { programOf, type GradedProgram } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
+import { isFunction } from '../rubrics/functions.ts';
 
 export interface ItemPlan {
   /** The item, reduced to the trials that apply. */
@@ -52,7 +53,8 @@ export function planItem(
   const adapterPath = client === undefined ? {} : { client: resolve(teacher.source, client) };
   const required = { ...itemRules, ...adapterPath, ...durability, options };
   const fields = requiredFields(submission.manifest, required, item);
-  const plan = basePlan(item, submission, fields, network, { path, client });
+  const testFolder = item.tests?.some(isFunction) === true ? teacher.source : undefined;
+  const plan = basePlan(item, submission, fields, network, { path, client, testFolder });
 
   const manifest = { ...submission.manifest, ...itemRules, ...fields };
   const chosen = { ...fields.options, ...options };
@@ -78,13 +80,21 @@ function studentPath(root: string, folder: string, program: string | undefined):
   return path === '' ? '.' : `./${path}`;
 }
 
-/** `path` is where the student has the program. `client` is the path of the teacher's adapter, as written in the rubric. */
+interface Places {
+  /** Where the student has the program. */
+  readonly path: string;
+  /** The teacher's adapter, as written in the rubric. */
+  readonly client?: string | undefined;
+  /** The rubric's folder, if the item has functions. */
+  readonly testFolder?: string | undefined;
+}
+
 function basePlan(
   item: RubricItem,
   submission: Submission,
   fields: Partial<Manifest>,
   network: NetworkKind,
-  { path, client }: { readonly path: string; readonly client?: string | undefined },
+  { path, client, testFolder }: Places,
 ): ItemPlan {
   requireGradable({ ...submission, rules: fields });
   const { folder, manifestFile } = submission;
@@ -99,6 +109,7 @@ function basePlan(
     program: {
       submission: folder,
       ...(manifestFile !== undefined && { manifest: manifestFile }),
+      ...(testFolder !== undefined && { testFolder }),
       ...asFlag(rules),
     },
     studentOptions: {

@@ -220,6 +220,8 @@ async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<
   const first = await context.runners.runReal(trial, context);
   if (first?.isUnavailable === true && context.isUnavailable === true) return first;
   if (first === undefined || !inconclusive.includes(first.outcome) || couldNotRun(first)) return first;
+  // The teacher has to correct the function, and a lucky retry would hide that.
+  if (first.cause?.kind === 'function') return first;
   const second = await context.runners.runReal(trial, { ...context, isRetry: true });
   // Alone, the first attempt would have cost the points. Its cause may be the crowd, or a bug that shows only at times.
   const wouldEraseViolation =
@@ -228,8 +230,8 @@ async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<
 }
 
 /** This machine cannot set up the real run, for example because it has no namespaces. */
-function couldNotRun({ outcome, evidence }: GradedTrial): boolean {
-  return outcome === 'undecided' && evidence === undefined;
+function couldNotRun({ outcome, evidence, cause }: GradedTrial): boolean {
+  return outcome === 'undecided' && evidence === undefined && cause?.kind !== 'function';
 }
 
 function withReason(trial: GradedTrial, notSimulated: NotSimulated | undefined): GradedTrial {

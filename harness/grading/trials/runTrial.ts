@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { relative } from 'node:path';
-import { Interrupted, UsageError } from '../../contract/exit.ts';
+import { HookOverdue, Interrupted, UsageError } from '../../contract/exit.ts';
 import type { GradedTrial } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Language } from '../../contract/language.ts';
@@ -42,6 +42,7 @@ import { outcomeOf, paceEvidence, stateEvidence } from './outcome.ts';
 import type { PlannedTrial } from './plan.ts';
 import { studentCommand } from './studentCommand.ts';
 import { combineOptions, flagsOf, type TrialOptions } from './trialOptions.ts';
+import { isFunction } from '../rubrics/functions.ts';
 
 export interface TrialContext {
   /** The options that select the program and its sandbox. */
@@ -204,6 +205,12 @@ async function execute(
   if (checked !== undefined && !isCutShort && (error === undefined || checked.result.valid === false))
     return checked.result;
   const why = phraseOfError(error);
+  if (error instanceof HookOverdue && isFunction(options.test))
+    return withCoded({
+      outcome: 'undecided',
+      why: rewritten(why, (text) => text.replaceAll(`${options.testFolder}/`, '')),
+      cause: { kind: 'function', name: options.test! },
+    });
   if (error instanceof UsageError) return withCoded({ outcome: 'undecided', why });
   return withCoded({ outcome: 'disturbed', why, cause: causeOfError(why).cause });
 }

@@ -3,7 +3,8 @@ import type { NetworkKind } from '../../contract/config.ts';
 import { flagArgs } from '../../text/flags.ts';
 import type { RunSettings } from '../../contract/runOptions.ts';
 
-export type TrialOptions = Pick<RunSettings, (typeof flags)[number]>;
+/** `testFolder` is no flag, so it appears neither in a journal's key nor in a student's command. */
+export type TrialOptions = Pick<RunSettings, (typeof flags)[number] | 'testFolder'>;
 
 /** Journal keys hash these flags. Changing their spelling or order invalidates every stored journal. */
 const flags = [

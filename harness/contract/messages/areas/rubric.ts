@@ -235,4 +235,10 @@ export const rubricMessages = {
     en: ({ folder }) => `the overlay ${folder} has no files. Add them, or remove "overlay" from the rubric`,
     es: ({ folder }) => `la carpeta ${folder} no tiene archivos. Añádelos, o quita "overlay" de la rúbrica`,
   }),
+  'rubric.without-namespaces': entry({
+    en: () =>
+      'this machine has no network namespaces, so real nodes know their peers by other ports than the rubric\'s functions do. If a function compares or passes on addresses, give its item "runtime: sim"',
+    es: () =>
+      'esta máquina no tiene espacios de nombres de red, así que los nodos reales conocen a los demás por otros puertos que las funciones de la rúbrica. Si una función compara o transmite direcciones, pon "runtime: sim" en su criterio',
+  }),
 };
