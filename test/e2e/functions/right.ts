@@ -1,6 +1,6 @@
 // Functions that the program in echo/ passes.
 import assert from 'node:assert/strict';
-import type { TestContext } from '../../../harness/index.ts';
+import type { ClusterNode, TestContext } from '../../../harness/index.ts';
 
 async function requests({ nodes: [a] }: TestContext) {
   const echo = await a.request('GET', '/echo?k=ñ 1', { list: [1] }, { headers: { 'X-Token': 'é' } });
@@ -18,7 +18,7 @@ async function requests({ nodes: [a] }: TestContext) {
 }
 
 async function restarts({ nodes: [a] }: TestContext) {
-  const textOf = async (path) => (await a.request('GET', path)).text;
+  const textOf = async (path: string) => (await a.request('GET', path)).text;
   await a.request('POST', '/save', 'kept');
   await a.kill();
   assert.deepEqual(await a.request('GET', '/load'), { status: 0, body: {}, text: '', headers: {} });
@@ -38,7 +38,8 @@ async function pauses({ nodes: [, b] }: TestContext) {
 
 async function partitions(t: TestContext) {
   const [a, b, c] = t.nodes;
-  const reaches = async (from, to) => (await from.request('POST', '/reach', t.nodes.indexOf(to))).text;
+  const reaches = async (from: ClusterNode, to: ClusterNode) =>
+    (await from.request('POST', '/reach', t.nodes.indexOf(to))).text;
   await t.partition([a]);
   assert.equal(await reaches(a, b), 'no');
   await t.eventually(async () => assert.equal(await reaches(b, c), 'yes'));
@@ -50,17 +51,17 @@ async function partitions(t: TestContext) {
   );
 }
 
-export async function view({ nodes }: TestContext) {
+export async function view({ nodes }: TestContext): Promise<void> {
   const addresses = nodes.map(({ peerAddress }) => peerAddress);
   for (const node of nodes) assert.deepEqual((await node.request('GET', '/view')).body, addresses);
 }
 
-export async function everything(t: TestContext) {
+export async function everything(t: TestContext): Promise<void> {
   await t.sleep(Math.random() * 10);
   for (const part of [requests, restarts, pauses, partitions]) await part(t);
 }
 
-export async function startsAfterExit(t: TestContext) {
+export async function startsAfterExit(t: TestContext): Promise<void> {
   const [a] = t.nodes;
   await a.request('POST', '/exit');
   await t.eventually(async () => {
@@ -69,8 +70,8 @@ export async function startsAfterExit(t: TestContext) {
   });
 }
 
-export async function raftFailsOver(t: TestContext) {
-  const leaderAmong = (nodes) =>
+export async function raftFailsOver(t: TestContext): Promise<void> {
+  const leaderAmong = (nodes: readonly ClusterNode[]) =>
     t.eventually(() =>
       Promise.any(
         nodes.map(async (node) => {

@@ -1,7 +1,8 @@
 // Functions that the program in echo/ does not pass. A comment with a function's name marks the line that its ending names.
 import assert from 'node:assert/strict';
 
-export default {
+/** @type {Record<string, import('../../../harness/index.ts').TestFunction>} */
+const tests = {
   async forgets(t) {
     const [a, b] = t.nodes;
     await a.request('POST', '/save', { note: '<b>hi</b>' });
@@ -20,11 +21,11 @@ export default {
   },
 
   async typo({ nodes: [a] }) {
-    assert.equal((await a.request('GET', '/echo')).bdoy.url, '/echo'); // typo
+    assert.ok((await a.request('GET', '/echo')).body.headrs.valueOf()); // typo
   },
 
-  async background(t) {
-    t.nodes.forEach(async (node) => assert.equal(node.name, 'n1')); // background
+  background(t) {
+    for (const { name } of t.nodes) void Promise.resolve().then(() => assert.equal(name, 'n1')); // background
   },
 
   async hangs(t) {
@@ -38,7 +39,7 @@ export default {
     for (;;); // loops
   },
 
-  async exits() {
+  exits() {
     process.exit(0); // exits
   },
 
@@ -47,3 +48,5 @@ export default {
     await a.start({ env: { COLOUR: 'none' } });
   },
 };
+
+export default tests;

@@ -7,6 +7,7 @@ const [host, port, view, folder] = process.argv.slice(2);
 const file = `${folder}/note`;
 if (process.env.COLOUR === 'none') throw new Error('a colour is needed');
 
+/** @type {Record<string, (request: import('node:http').IncomingMessage, body: string) => unknown>} */
 const routes = {
   '/echo': ({ method, url, headers }, body) => JSON.stringify({ method, url, headers, body }),
   '/colour': () => process.env.COLOUR,
@@ -15,14 +16,15 @@ const routes = {
   '/load': () => (existsSync(file) ? readFileSync(file) : 'nothing'),
   '/exit': () => process.exit(0),
   '/reach': (_, peer) =>
-    fetch(`http://${view.split(',')[peer]}/colour`, { signal: AbortSignal.timeout(1000) }).then(
+    fetch(`http://${view.split(',')[Number(peer)]}/colour`, { signal: AbortSignal.timeout(1000) }).then(
       () => 'yes',
       () => 'no',
     ),
 };
 
-createServer(async (request, response) => {
+createServer((request, response) => {
   const route = routes[request.url.split('?')[0]];
-  const body = await route?.(request, await text(request));
-  response.writeHead(route ? 200 : 404, { 'X-Node': ['a', 'b'] }).end(body);
+  void text(request)
+    .then((body) => route?.(request, body))
+    .then((body) => response.writeHead(route ? 200 : 404, { 'X-Node': ['a', 'b'] }).end(body));
 }).listen(Number(port), host);

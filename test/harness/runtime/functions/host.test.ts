@@ -1,0 +1,198 @@
+/** A test function and its run, joined by a runtime in which every action succeeds and every request takes 10 ms. */
+import assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
+import { endingIn } from '../../../../harness/contract/functionEvents.ts';
+import type { ClusterAction, Report } from '../../../../harness/contract/runtime.ts';
+import type { TestFunction } from '../../../../harness/contract/testFunction.ts';
+import { planDirected } from '../../../../harness/engine/directedPlan.ts';
+import { runnerOf } from '../../../../harness/engine/planned.ts';
+import { resultsOf } from '../../../../harness/engine/results.ts';
+import { FunctionHost } from '../../../../harness/runtime/functions/host.ts';
+import { failureOf } from '../../../../harness/runtime/functions/thrown.ts';
+import { userFrameIn } from '../../../../harness/runtime/watch/userPlace.ts';
+import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
+import { submissionTarget } from '../../../../harness/targets/submission/target.ts';
+import { stepRows } from '../../../../reports/story/assertion.ts';
+
+async function play(test: TestFunction, command = ['x', '{peers}']) {
+  const plan = planDirected(
+    submissionTarget({ folder: '.', manifest: { name: 'x', model: 'none', run: command } }),
+    't.ts:play',
+  );
+  const run = runnerOf(plan);
+  const scheduler = new Scheduler();
+  const history: Op[] = [];
+  const actions: ClusterAction[] = [];
+  const host = new FunctionHost({
+    test: { file: 't.ts', name: 'play', path: fileURLToPath(import.meta.url) },
+    load: () => Promise.resolve(test),
+    report: (message) => scheduler.after(0, report, { kind: 'from-function', message }),
+    world: {
+      json: JSON,
+      frameIn: userFrameIn,
+      addressOf: (address) => ({ address, port: 1, peerAddress: address }),
+      send: (_, { path }) =>
+        new Promise((resolve) =>
+          scheduler.after(
+            10_000,
+            resolve,
+            path === '/late' ? { kind: 'timeout' } : { status: 200, text: 'hi', headers: {} },
+          ),
+        ),
+    },
+  });
+  function report(what: Report) {
+    for (const one of run.on(what, scheduler.nowUs * 1000)) {
+      if (one.kind === 'record') history.push(one.op);
+      if (one.kind === 'to-function') host.on(one.message);
+      if (one.kind === 'wake') scheduler.at(Math.ceil(one.atNs / 1000), report, { kind: 'wake' });
+      if (one.kind !== 'perform') continue;
+      actions.push(...one.actions);
+      scheduler.after(1000, report, { kind: 'performed', id: one.id, problems: [] });
+    }
+  }
+  report({ kind: 'start' });
+  do await setImmediate();
+  while (scheduler.step());
+  const observed = { ...run.observed, applied: run.observed.ordered, linkMessages: 1 };
+  const judged = (more = {}) =>
+    resultsOf(plan, { history, failure: null, observed: { ...observed, ...more } });
+  const steps = stepRows(history, 'en').map(({ text }) => text);
+  return { history, actions, steps, ending: endingIn(history.at(-1)), results: judged(), judged };
+}
+
+describe('the ending of a test function', () => {
+  const failures: [TestFunction, RegExp][] = [
+    [
+      () => assert.equal(200, 409, 'the lock is held.'),
+      /: the lock is held: expected 409, but got 200 \(t\.ts:\d+\)$/,
+    ],
+    [
+      () => assert.deepEqual({ b: 1, a: [2] }, {}),
+      /assertion failed: expected \{\}, but got \{ a: \[ 2 \], b: 1 \}/,
+    ],
+    [() => assert.notEqual(200, 200), /expected anything but 200/],
+    [() => assert.match('a', /b/), /expected a match of \/b\/, but got 'a'/],
+    [() => assert.ok(0, 'one holder'), /: one holder \(/],
+    [(t) => Promise.any(t.nodes.map(() => t.sleep(1).then(() => assert.fail('no leader')))), /no leader/],
+    [(t) => t.eventually(() => assert.fail('never')), /never/],
+    [
+      async ({ nodes: [a] }) => {
+        const open = a.request('GET', '/');
+        assert.equal(1, 2, 'meanwhile');
+        await open;
+      },
+      /meanwhile/,
+    ],
+  ];
+  for (const [test, reason] of failures)
+    it(`is a violation for ${reason.source}`, async () => {
+      const { results } = await play(test);
+      assert.equal(results.valid, false);
+      assert.match(results.reasons[0], reason);
+    });
+
+  const mistakes: Record<string, [cause: string, test: TestFunction]> = {
+    'a TypeError': ['threw', (t) => t.nodes[7].kill()],
+    'a check that returns false': ['threw', (t) => t.eventually(() => false)],
+    'a misspelt option': ['threw', (t) => t.eventually(() => 1, { within: 5 } as object)],
+    'a wrong argument that is caught': ['threw', (t) => assert.throws(() => t.sleep(NaN))],
+    'a header with a line break': [
+      'threw',
+      (t) => t.nodes[0].request('GET', '/', null, { headers: { a: '\r\nb' } }),
+    ],
+    'a promise as a body': ['threw', (t) => t.nodes[0].request('PUT', '/', Promise.resolve())],
+    'a partition without another side': ['threw', (t) => t.partition(t.nodes)],
+    'options for a node that is up': ['threw', (t) => t.nodes[0].start({ emptyDisk: true })],
+    'a request that is still open': ['not-awaited', (t) => void t.nodes[0].request('GET', '/').then(String)],
+    'a promise that is taken for its response': [
+      'not-awaited',
+      (t) => assert.equal(Reflect.get(t.nodes[0].request('GET', '/'), 'status'), 200),
+    ],
+    'an assertion after a fault without await': [
+      'not-awaited',
+      async (t) => {
+        void t.nodes[0].kill();
+        await t.sleep(100);
+        assert.fail('too early');
+      },
+    ],
+    'a promise that never settles': ['time-limit', () => new Promise(() => undefined)],
+    'a sleep past the limit': ['time-limit', (t) => t.sleep(121_000)],
+    'a loop in which no time passes': [
+      'call-limit',
+      async (t) => {
+        for (;;) await t.heal();
+      },
+    ],
+  };
+  for (const [name, [cause, test]] of Object.entries(mistakes))
+    it(`is unknown, with a line, for ${name}`, async () => {
+      const { ending, results } = await play(test);
+      assert.deepEqual([results.valid, ending?.outcome === 'error' && ending.cause], ['unknown', cause]);
+      assert.match(results.reasons[0], /\bt\.ts:\d+/);
+    }).timeout(60_000);
+
+  it('is a pass without any response, and after a limit of its own', async () => {
+    const { results } = await play(async (t) => {
+      t.timeout(200_000);
+      await t.nodes[0].request('GET', '/late');
+      await t.sleep(150_000);
+    });
+    assert.deepEqual([results.valid, results.warnings], [true, []]);
+  });
+
+  it('needs only the faults that it calls for', async () => {
+    assert.equal((await play((t) => t.nodes[0].kill(), ['x'])).results.valid, true);
+    const { results, actions } = await play((t) => t.partition([t.nodes[0]]), ['x']);
+    assert.deepEqual([results.valid, actions], ['unknown', []]);
+    assert.match(results.reasons[0], /cannot be injected/);
+  });
+
+  it('is unknown if the nodes got around its partition', async () => {
+    const { judged } = await play((t) => t.partition([t.nodes[0]]).then(() => assert.fail('granted')));
+    assert.deepEqual(
+      [judged().valid, judged({ bypass: { from: 'n1', to: 'n2' } }).valid],
+      [false, 'unknown'],
+    );
+  });
+
+  it("has the test's sentence without what newer releases of Node add", () => {
+    for (const added of ['\n\n200 !== 409\n', '\n+ actual - expected\n\n+ 1\n- 2\n'])
+      assert.equal(failureOf({ message: `held${added}` }, '').message, 'held');
+  });
+});
+
+describe('the calls of a test function', () => {
+  it('make a last attempt after the deadline of eventually', async () => {
+    let attempts = 0;
+    const { results } = await play((t) =>
+      t.eventually(() => t.sleep(900).then(() => assert.equal(++attempts, 2)), { withinMs: 500 }),
+    );
+    assert.equal(results.valid, true);
+  });
+
+  it('keep their order on one node, and do nothing twice', async () => {
+    const { actions } = await play(({ nodes: [a] }) =>
+      Promise.all([a.start(), a.pause(), a.pause(), a.kill(), a.kill(), a.resume(), a.start()]),
+    );
+    assert.deepEqual(
+      actions.map(({ kind }) => kind),
+      ['pause', 'kill', 'start'],
+    );
+  });
+
+  it('leave a well-formed history, whose steps fold polling', async () => {
+    const { history, steps } = await play(async ({ nodes: [a, b] }) => {
+      for (let poll = 0; poll < 3; poll++)
+        await Promise.all([a.request('GET', '/late'), b.request('PUT', '/', [1])]);
+    });
+    assert.equal(operationsOf(history).length, 6);
+    assert.deepEqual(steps, [
+      'n1 ← GET /late → no response (timeout) (overlaps the next step)',
+      'n2 ← PUT / [1] → 200 hi (the last 2 steps, 3 times)',
+    ]);
+  });
+});
