@@ -9,6 +9,7 @@ const folders = {
   'harness/grading/catalogue/programs': ['.'],
   // Written for beginners, without annotations.
   'harness/grading/units': [],
+  'test/examples/job-queue': [],
 };
 
 for (const tool of ['flake8', 'mypy'] as const) {

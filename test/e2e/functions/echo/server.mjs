@@ -23,7 +23,7 @@ const routes = {
 };
 
 createServer((request, response) => {
-  const route = routes[request.url.split('?')[0]];
+  const route = routes[String(request.url).split('?')[0]];
   void text(request)
     .then((body) => route?.(request, body))
     .then((body) => response.writeHead(route ? 200 : 404, { 'X-Node': ['a', 'b'] }).end(body));
