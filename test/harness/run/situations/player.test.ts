@@ -63,6 +63,22 @@ describe('situations', () => {
     assert.ok(served.some(({ index, node }) => index > write.index && node === leader));
   });
 
+  it('leave the keys that were being written at a crash to the final reads', () => {
+    const { history } = play({}, 'leader-crashes');
+    const crash = history.find(({ f }) => f === 'start-kill');
+    const writes = history.filter(({ type, f }) => type === 'invoke' && f !== 'read');
+    const atRisk = writes
+      .filter(({ index }) => index < crash.index)
+      .slice(-4)
+      .map(({ key }) => key);
+    const later = writes.filter(({ timeNs }) => timeNs > crash.timeNs + 50e6);
+    assert.ok(atRisk.length > 0 && later.length > 0);
+    assert.deepEqual(
+      later.filter(({ key }) => atRisk.includes(key)),
+      [],
+    );
+  });
+
   it('arise in a workload without writes', () => {
     const { results } = play({ workload: 'leader', rate: 60 }, 'leader-pauses');
     assert.ok(results.situations['leader-pauses'].arose > 1);
