@@ -19,11 +19,12 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
+import { loadRubric } from '../../harness/grading/rubrics/select.ts';
 import { unpack } from '../../harness/grading/submissions/unpack.ts';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
 import { itLong } from '../depth.ts';
 import { missingFor } from '../harness/guests/native/running.ts';
-import { needs } from '../programs.ts';
+import { missingProgram, needs } from '../programs.ts';
 import { temporaryFolder } from './folder.ts';
 
 interface Results {
@@ -133,7 +134,7 @@ describe('the installed package', () => {
     assert.equal((JSON.parse(ofSources) as { readonly hash: string }).hash, hash);
   });
 
-  itLong('exports a package for students, which has no solved program and hands out a unit', () => {
+  it('exports a package for students, which has no solved program and hands out a unit', () => {
     assert.equal(ordeal('grade', 'export', 'students', '--out', 'students.tgz').code, 0);
     const home = join(project, 'student');
     mkdirSync(home);
@@ -148,9 +149,10 @@ describe('the installed package', () => {
     ];
     execFileSync('npm', install, { cwd: home });
     const root = join(home, 'node_modules/ordeal');
+    // The servers in examples/rafts only call a Raft library, so they solve no assignment.
     const isSolved = (path: string): boolean =>
       /solution|mistakes\.yaml|tutorial\.md/.test(path) ||
-      (/\.(py|go|java)$/.test(path) && !/\/(starter|handout|guests)\//.test(path));
+      (/\.(py|go|java)$/.test(path) && !/\/(starter|handout|guests|examples\/rafts)\//.test(path));
     assert.deepEqual(readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(isSolved), []);
 
     const errorOf = (...args: readonly string[]): string =>
@@ -161,8 +163,15 @@ describe('the installed package', () => {
     assert(existsSync(join(home, 'handout/node.py')));
   });
 
-  itLong("puts the students' package into a Gradescope autograder", async () => {
-    assert.equal(ordeal('grade', 'export', 'gradescope', '--rubric', 'g-counter').code, 0);
+  it("puts the students' package and the starter into a Gradescope autograder", async function () {
+    needs(this, missingProgram('python3'));
+    // The export grades the solution, so one item keeps it quick.
+    const rubric = loadRubric('g-counter');
+    cpSync('harness/grading/units/g-counter', join(project, 'unit'), { recursive: true });
+    writeFileSync(join(project, 'unit/rubric.yaml'), JSON.stringify({ ...rubric, items: [rubric.items[0]] }));
+    const { code, stderr } = ordeal('grade', 'export', 'gradescope', '--rubric', 'unit');
+    assert.equal(code, 0, stderr);
+    assert.doesNotMatch(stderr, /untested/);
     const unpacked = join(project, 'autograder');
     await unpack(join(project, 'autograder.zip'), unpacked);
     const paths = execFileSync('tar', ['-tf', join(unpacked, 'ordeal.tgz')], { encoding: 'utf8' });
@@ -170,6 +179,7 @@ describe('the installed package', () => {
     assert.doesNotMatch(paths, /solution|mistakes\.yaml/);
     const beside = readdirSync(unpacked, { recursive: true, encoding: 'utf8' });
     assert.doesNotMatch(beside.join('\n'), /solution|mistakes\.yaml/);
+    assert.equal(ordeal('grade', 'export', 'check-starter', unpacked).code, 0);
   });
 
   it('writes the same playground as the sources', () => {

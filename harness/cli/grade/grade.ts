@@ -3,13 +3,10 @@ import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
 import { jsonLine } from '../../../reports/data/text.ts';
-import { studentPackageName } from '../../build/teacherOnly.ts';
 import { namesOf } from '../../text/choice.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { dryRun } from '../../grading/dryRun.ts';
-import { exportAutograder, type AutograderOptions } from '../../grading/exports/autograderZip.ts';
-import { exportStudentPackage } from '../../grading/exports/studentPackage.ts';
 import { grade, type GradeOptions } from '../../grading/grade.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
 import { templateNames } from '../../grading/handout/handout.ts';
@@ -23,9 +20,9 @@ import { reporterFlag } from '../reporters.ts';
 import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { print, printNote } from '../terminal.ts';
-import { formatSeconds } from '../workProgress.ts';
 import { calibrateCommand } from './calibrate.ts';
 import { dryRunSummary, wrapped } from './dryRunSummary.ts';
+import { exportCommand } from './export.ts';
 import { noticeOf, printNotice, withProgress } from './progress.ts';
 import { printGrades, type GradeOutput } from './summary.ts';
 import { noticeWords } from './words.ts';
@@ -167,32 +164,6 @@ function initCommand(): Command {
       print(words.wrote(folder, command));
       print(words.studentPackage(spelled('npm run grade -- export students')));
     });
-}
-
-function exportCommand(): Command {
-  const gradescope = new Command('gradescope')
-    .description('Build a Gradescope autograder that contains the rubric and this Ordeal version')
-    .addOption(
-      flag('rubric', { help: 'rubric to grade by', byDefault: "the one for each submission's model" }),
-    )
-    .option('--timeout <time>', 'the timeout that is set in Gradescope (default: 10m)', secondsWithUnit)
-    .addOption(flag('out', { value: 'file', help: 'output file' }).default('autograder.zip'))
-    .action(async (flags: AutograderOptions & Pick<GradeOutput, 'language'>) => {
-      const { file, excessSeconds } = await exportAutograder(flags);
-      if (excessSeconds !== undefined)
-        printNote(noticeWords[flags.language].shortTimeout(formatSeconds(excessSeconds)));
-      process.stdout.write(`${file}\n`);
-    });
-  const students = new Command('students')
-    .description('Write a package of Ordeal for students, without solutions or solved examples')
-    .addOption(flag('out', { value: 'file', help: 'output file' }).default(studentPackageName()))
-    .action(async ({ out }: { readonly out: string }) => {
-      process.stdout.write(`${await exportStudentPackage(out)}\n`);
-    });
-  return new Command('export')
-    .description("Build an autograder, or the students' package")
-    .addCommand(gradescope)
-    .addCommand(students);
 }
 
 function rosterOption(): Option {

@@ -225,6 +225,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Crea un calificador automático, o el paquete para estudiantes',
   'Write a package of Ordeal for students, without solutions or solved examples':
     'Crea un paquete de Ordeal para estudiantes, sin soluciones ni ejemplos resueltos',
+  'Build and start the starter of an unpacked autograder':
+    'Compila y arranca el código inicial de un autograder descomprimido',
   'Build a Gradescope autograder that contains the rubric and this Ordeal version':
     'Crea un calificador para Gradescope con la rúbrica y esta versión de Ordeal',
   'rubric to grade by': 'rúbrica con la que se califica',

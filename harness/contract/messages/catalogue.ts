@@ -1,4 +1,5 @@
 /** Every message, by its code. */
+import { autograderMessages } from './areas/autograder.ts';
 import { anomalyMessages } from './areas/anomaly.ts';
 import { benchAssessmentMessages } from './areas/benchAssessment.ts';
 import { benchRunMessages } from './areas/benchRun.ts';
@@ -55,6 +56,7 @@ export const catalogue = {
   ...gapMessages,
   ...generalMessages,
   ...gradingMessages,
+  ...autograderMessages,
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,

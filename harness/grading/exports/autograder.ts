@@ -4,20 +4,28 @@
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';
+import { withoutSolution } from '../rubrics/teacherFiles.ts';
 import { imageToolchain } from './imageToolchain.ts';
+import { starterPaths, starterRubric } from './starterCheck.ts';
 
 /** Gradescope's default. A run that exceeds its timeout scores 0. */
 export const defaultTimeoutSeconds = 600;
+/** As Gradescope's settings name it. docs/grading.md has the measurement. */
+export const containerSize = '2.0 CPU, 3.0GB RAM';
 /** Time to start the container, stop the last trial and write the results. */
 const marginSeconds = 60;
 
-/** The end of setup.sh. A dry run checks the rubric and its toolchain, which would otherwise give every student a zero. */
+/** A dry run checks the rubric and its toolchain, which would otherwise give every student a zero. */
 const rehearsal = `# If this fails, the image cannot grade by the rubric. Install what the error names above, or change the rubric.
 cd "$(runuser -u grader -- mktemp -d)"
 mkdir submission
 touch submission/README
 runuser -u grader -- env PATH="$PATH" \\
   ordeal grade submission --rubric /autograder/source/rubric.yaml --unsafe-no-sandbox --dry-run >/dev/null
+`;
+
+const starterCheck = `# If this fails, add what the starter lacks to the rubric's packages, and export again.
+runuser -u grader -- env PATH="$PATH" ordeal grade export check-starter /autograder/source
 `;
 
 export function deadlineFor(timeoutSeconds: number): number {
@@ -28,10 +36,13 @@ export function autograder({
   rubric,
   language,
   timeout = defaultTimeoutSeconds,
+  hasStarter = false,
 }: {
   readonly rubric: Rubric | undefined;
   readonly language: string;
   readonly timeout?: number;
+  /** Whether the archive has one, in `starterPaths.folder`. */
+  readonly hasStarter?: boolean;
 }): Readonly<Record<string, string>> {
   const flags = [
     ...(rubric === undefined ? [] : ['--rubric "$root/source/rubric.yaml"']),
@@ -47,7 +58,7 @@ ${installation}
 ${path}npm install -g /autograder/source/ordeal.tgz
 useradd --create-home grader
 chmod -R a+rX /autograder/source
-${rubric === undefined ? '' : rehearsal}`,
+${rubric === undefined ? '' : rehearsal}${hasStarter ? starterCheck : ''}`,
     run_autograder: `#!/usr/bin/env bash
 # Runs once per submission. An unprivileged user runs the programs, so that they cannot change Ordeal or the rubric.
 ${path}root=$(cd "$(dirname "$0")" && pwd)
@@ -67,6 +78,11 @@ if [ ! -s results/results.json ]; then
   echo '{"score": 0, "output": "The autograder failed with exit code '$code', so this is not your grade. Please contact your instructor.", "stdout_visibility": "hidden"}' > results/results.json
 fi
 `,
-    ...(rubric && { 'rubric.yaml': stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false }) }),
+    ...(rubric && { 'rubric.yaml': yamlOf(rubric) }),
+    ...(rubric && hasStarter && { [starterPaths.rubric]: yamlOf(starterRubric(rubric)) }),
   };
+}
+
+function yamlOf(rubric: Rubric): string {
+  return stringify(withoutSolution(rubric), { lineWidth: 120, aliasDuplicateObjects: false });
 }

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { rubricHash } from '../../../../harness/grading/rubrics/identity.ts';
 import { loadRubric, rubricNames } from '../../../../harness/grading/rubrics/select.ts';
 import { autograder } from '../../../../harness/grading/exports/autograder.ts';
 import { gradescopeResults } from '../../../../harness/grading/exports/gradescope.ts';
@@ -104,6 +105,47 @@ describe('results for Gradescope', () => {
       const { status, stderr } = rehearse('99');
       assert.equal(status, 254);
       assert.match(stderr, /the rubric's toolchain has Node\.js 99/);
+    });
+  });
+
+  describe('come from an image with the packages of the rubric', () => {
+    const folder = temporaryFolder();
+    const rubricWith = (packages: object | undefined) => {
+      const file = join(folder(), 'rubric.yaml');
+      writeFileSync(file, JSON.stringify({ ...loadRubric('quorum'), packages }));
+      return loadRubric(file);
+    };
+
+    it('which reach their package managers as they were written, beside the standard ones', function () {
+      needs(this, missingProgram('bash'));
+      const packages = {
+        apt: ['g++'],
+        dnf: ['gcc-c++'],
+        pip: ['uvicorn[standard]>=0.30,<1'],
+        npm: ['@grpc/grpc-js@^1'],
+      };
+      const files = autograder({ rubric: rubricWith(packages), language: 'en' });
+      const others = 'python3 /opt/python/bin/pip npm n ln useradd chmod cd mkdir touch runuser'.split(' ');
+      const commandsWith = (manager: string): string => {
+        const stubs = [manager, ...others].map((name) => `${name}() { echo ${name} "$@"; }`);
+        const script = ['PATH=', ...stubs, files['setup.sh']].join('\n');
+        return execFileSync('bash', ['-c', script], { cwd: folder(), encoding: 'utf8' });
+      };
+      assert.match(commandsWith('dnf'), /^dnf install .*python3-flask .* gcc-c\+\+$/m);
+      const commands = commandsWith('apt-get');
+      assert.match(commands, /^apt-get install .*python3-flask .* python3-venv g\+\+$/m);
+      assert.ok(commands.includes('pip install uvicorn[standard]>=0.30,<1\n'));
+      assert.ok(commands.includes('npm install --prefix /opt/npm @grpc/grpc-js@^1\n'));
+      assert.match(files['run_autograder'], /^export PATH="\/opt\/python\/bin:/m);
+    });
+
+    it('which cannot be options or commands', () => {
+      for (const name of ['--pre', 'a b', 'a;b', '$(a)', 'a`b`', "a'b", 'a\n', ''])
+        assert.throws(() => rubricWith({ pip: [name] }), /packages\.pip\.0/, name);
+    });
+
+    it('which leave stored grades valid', () => {
+      assert.equal(rubricHash(rubricWith({ apt: ['g++'] })), rubricHash(rubricWith(undefined)));
     });
   });
 
