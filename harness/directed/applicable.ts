@@ -39,14 +39,18 @@ export function testsFor(program: ProgramTraits): readonly DirectedTest[] {
   return directedTests.filter((test) => mismatches(test, program).length === 0);
 }
 
-/** Why a test does not apply to a program, the most basic reason first; empty if it applies. */
-export function mismatches(
+/** Why a test is not among a program's defaults, the most basic reason first; empty if it is. */
+export function mismatches(test: DirectedTest, program: ProgramTraits): readonly Mismatch[] {
+  return test.models.includes(program.model.name) ? unmetNeeds(test, program) : [{ kind: 'model' }];
+}
+
+/** The same for a test that was asked for by name, whatever models it lists. */
+export function unmetNeeds(
   test: DirectedTest,
   { model, options, nodes, profile, faults, offered = offeredDefault }: ProgramTraits,
 ): readonly Mismatch[] {
-  const { models, nodesMin = nodesMinDefault } = test;
+  const { nodesMin = nodesMinDefault } = test;
   const level = test.presumes ?? test.level ?? 'none';
-  if (!models.includes(model.name)) return [{ kind: 'model' }];
   // A data type defines its own operations.
   const standard =
     options['type'] === undefined
@@ -76,10 +80,13 @@ export function mismatches(
   return found;
 }
 
-/** The options that a test needs of this model. */
+/** The options that a test needs of this model. An option of the same name that lacks the value is another model's. */
 export function neededOptions({ options = {} }: DirectedTest, model: Pick<System, 'options'>): OptionValues {
-  const known = new Set(model.options.map(({ name }) => name));
-  return Object.fromEntries(Object.entries(options).filter(([name]) => known.has(name)));
+  const isOffered = (name: string, value: OptionValues[string]): boolean => {
+    const option = model.options.find((one) => one.name === name);
+    return option !== undefined && (option.type !== 'choice' || option.choices.includes(String(value)));
+  };
+  return Object.fromEntries(Object.entries(options).filter(([name, value]) => isOffered(name, value)));
 }
 
 /** The kinds of action that a test's clients perform. */

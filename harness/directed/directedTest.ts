@@ -24,7 +24,7 @@ export interface DirectedTest {
   readonly shownBy?: readonly Symptom[];
   /** The symptom that is the bug itself. A rubric's item with this test pays for it, in whichever test it is seen. */
   readonly owns?: Symptom;
-  /** The models that the test applies to. */
+  /** The models that get the test by default. By name, it runs on any program that has its operations. */
   readonly models: readonly string[];
   /** The minimum number of nodes. Default: `nodesMinDefault`. */
   readonly nodesMin?: number;

@@ -6,13 +6,7 @@ import { choose } from '../text/choice.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
 import { nodesMinDefault } from '../directed/directedTest.ts';
-import {
-  directedTests,
-  namedTests,
-  withExpectations,
-  faultsIn,
-  type DirectedTest,
-} from '../directed/index.ts';
+import { namedTests, withExpectations, faultsIn, type DirectedTest } from '../directed/index.ts';
 import { neededOptions } from '../directed/applicable.ts';
 import { optionName } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
@@ -25,7 +19,7 @@ const timeLimitSeconds = 600;
 /** The seed has almost no effect on a directed test. */
 const defaultSeed = 1;
 
-/** Throws UsageError if the test does not apply to the model, or the settings contradict it. */
+/** Throws UsageError if the system lacks the test's operations, or the settings contradict the test. */
 export function planDirected<Model extends System>(
   target: SystemUnderTest<Model>,
   name: string,
@@ -40,7 +34,6 @@ export function planDirected<Model extends System>(
     return planRun(target, { ...settings, test: name }, runtime);
   }
   const test = choose('directed test', namedTests, name);
-  requireApplicable(test, baseModel.name);
   const level = test.level === 'none' ? undefined : test.level;
   const { nodesMin = nodesMinDefault } = test;
   const directed: PlanSettings = {
@@ -61,19 +54,6 @@ export function planDirected<Model extends System>(
   if (plan.model.hasSpecialQuorums?.(options)) throw new UsageError(message('test-needs-plain-quorums'));
   if (nodes < nodesMin) throw new UsageError(message('test-needs-nodes', { name, nodesMin, nodes }));
   return { ...plan, workload: withExpectations(plan.workload, test) };
-}
-
-function requireApplicable({ name, models }: DirectedTest, model: string): void {
-  if (models.includes(model)) return;
-  const applicable = directedTests.filter((test) => test.models.includes(model)).map((test) => test.name);
-  throw new UsageError(
-    message('test-for-other-model', {
-      name,
-      models: models.join(', '),
-      model,
-      applicable: applicable.join(', '),
-    }),
-  );
 }
 
 function withRequiredOptions(test: DirectedTest, settings: RunSettings, model: System): readonly string[] {

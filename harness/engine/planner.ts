@@ -111,7 +111,7 @@ export function planSeeded<Model extends System>(
     seed,
   } = settings;
 
-  const workload = chooseWorkload(target, settings);
+  const workload = chooseWorkload(target, settings, settings.directed !== undefined);
   const unsized = optionsForWorkload(model, set, workload.name);
   const nodes = clusterSize(target, settings.nodes, unsized);
   const placed = settings.ignoresRegions ? unsized : withRegions(model, unsized, nodes, settings.latency);

@@ -14,8 +14,10 @@ import { optionsForWorkload } from '../targets/modelOptions.ts';
 import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import { isSupportedBy, needsOf, whyUnsupported, workloadsOf } from './workloadSupport.ts';
 
-export function chooseWorkload(target: SystemUnderTest, settings: RunSettings): Workload {
-  const builtIn = (): Workload => builtInWorkload(target, settings);
+/** `isDirected`: a directed test has named the workload, which then need not suit the model's random runs. */
+export function chooseWorkload(target: SystemUnderTest, settings: RunSettings, isDirected = false): Workload {
+  const named = isDirected ? workloadNamed(settings.workload ?? '') : undefined;
+  const builtIn = (): Workload => named ?? builtInWorkload(target, settings);
   return target.workloadFor?.(settings.workload, builtIn) ?? builtIn();
 }
 

@@ -4,7 +4,7 @@
  */
 import type { ProgramRules, RandomRuns, Rubric, RubricItem, Text } from '../../contract/grading.ts';
 import type { OptionValues } from '../../contract/system.ts';
-import { mismatches, type ProgramTraits } from '../../directed/applicable.ts';
+import { unmetNeeds, type ProgramTraits } from '../../directed/applicable.ts';
 import { nodesMinDefault } from '../../directed/directedTest.ts';
 import { implies } from '../../verdict/levels.ts';
 import type { Family } from '../catalogue/family.ts';
@@ -61,7 +61,7 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
     }
     // The programs run on any number of nodes, and each test sets the number that it needs.
     const filtered = filterTests(item, (test) =>
-      mismatches(test, program).find(({ kind }) => kind !== 'nodes'),
+      unmetNeeds(test, program).find(({ kind }) => kind !== 'nodes'),
     );
     for (const test of filtered.omission.tests)
       untested.push({ item: item.id, test: test.name, why: test.why });

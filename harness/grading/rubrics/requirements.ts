@@ -8,9 +8,9 @@ import type { ProgramRules, RubricItem } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { Manifest } from '../../contract/submission.ts';
-import { nodesMinDefault, sendsDuplicates } from '../../directed/directedTest.ts';
+import { nodesMinDefault, sendsDuplicates, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
-import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
+import { unmetNeeds, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
 import { faultNamed, faultsDefault } from '../../faults/index.ts';
 import { implies } from '../../verdict/levels.ts';
 import { declaredProgram } from './adapt.ts';
@@ -92,20 +92,24 @@ export function requiredTrials(item: RubricItem, program: ProgramTraits): Filter
   return supportedTests(withPartitions(item, program), program);
 }
 
-/** Drops the tests that target another model or data type, or that use an operation removed from the API. */
+/** Drops the tests that target another data type, or that use an operation that the API lacks. */
 export function supportedTests(item: RubricItem, program: ProgramTraits): FilteredItem {
   const offered = Object.keys(program.profile.operations) as ActionKind[];
-  return filterTests(item, (test) => mismatches(test, { ...program, offered }).find(isExemption));
+  const isOfModel = ({ models }: DirectedTest): boolean => models.includes(program.model.name);
+  // For another model's test, an optional operation has to be declared.
+  const exemptionFrom = (test: DirectedTest): Mismatch | undefined =>
+    unmetNeeds(test, isOfModel(test) ? { ...program, offered } : program).find(isExemption);
+  // If it is not, the rubric may be at fault, so the student does not lose the item.
+  const { lacks } = filterTests(item, (test) => (isOfModel(test) ? exemptionFrom(test) : undefined));
+  return { ...filterTests(item, exemptionFrom), lacks };
 }
 
 /**
  * Whether the mismatch exempts the program from the test. A test sets the options it needs and checks its own
- * guarantee, but it cannot change the program's model, data type or operations.
+ * guarantee, but it cannot change the program's data type or operations.
  */
 function isExemption(mismatch: Mismatch): boolean {
-  return mismatch.kind === 'option'
-    ? mismatch.name === 'type'
-    : ['model', 'operation'].includes(mismatch.kind);
+  return mismatch.kind === 'option' ? mismatch.name === 'type' : mismatch.kind === 'operation';
 }
 
 /**

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { models } from '../../../nodes/index.ts';
-import { testsFor } from '../../../harness/directed/applicable.ts';
+import { neededOptions, testsFor } from '../../../harness/directed/applicable.ts';
+import { directedTestNamed } from '../../../harness/directed/index.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { declaredProgram } from '../../../harness/grading/rubrics/adapt.ts';
 
@@ -9,6 +10,18 @@ function namesFor(fields: Partial<Manifest> & Pick<Manifest, 'model'>): readonly
   const manifest: Manifest = { name: 'team', run: ['node', 'a.js', '{peers}'], ...fields };
   return testsFor(declaredProgram(manifest, 'links')).map(({ name }) => name);
 }
+
+describe('the options that a test sets', () => {
+  it('leave out a value that means nothing to the model', () => {
+    const neededOf = (model: string): object =>
+      neededOptions(
+        directedTestNamed('missed-while-away')!,
+        models.find(({ name }) => name === model)!,
+      );
+    assert.deepEqual(neededOf('leader-follower'), { reads: 'any' });
+    assert.deepEqual(neededOf('raft'), {});
+  });
+});
 
 describe('the tests that a program has to pass', () => {
   it('check only the guarantees that it claims', () => {

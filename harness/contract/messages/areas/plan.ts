@@ -110,12 +110,6 @@ export const planMessages = {
     en: ({ name, nodesMin, nodes }) => `the directed test ${name} needs ${nodesMin} nodes, not ${nodes}`,
     es: ({ name, nodesMin, nodes }) => `la prueba dirigida ${name} necesita ${nodesMin} nodos, no ${nodes}`,
   }),
-  'test-for-other-model': entry<Texts<'name' | 'models' | 'model' | 'applicable'>>({
-    en: ({ name, models, model, applicable }) =>
-      `the directed test ${name} applies to ${models}, not to ${model}. Tests for ${model}: ${applicable}`,
-    es: ({ name, models, model, applicable }) =>
-      `la prueba dirigida ${name} se aplica a ${models}, no a ${model}. Pruebas para ${model}: ${applicable}`,
-  }),
   'test-needs-option': entry<Texts<'name' | 'need' | 'pair'>>({
     en: ({ name, need, pair }) => `the directed test ${name} needs ${need}: omit --set ${pair}`,
     es: ({ name, need, pair }) => `la prueba dirigida ${name} necesita ${need}: omite --set ${pair}`,

@@ -177,7 +177,14 @@ describe('the plan of an item', () => {
       assert.match(textIn(unimplemented, 'en'), /does not offer the operation that this item tests \(cas\)/);
     });
 
-    it('is withheld if its tests are for another model, or this machine lacks the interpreter', async () => {
+    it("has another model's test if the API has its operations", async () => {
+      submit({ model: 'causal', api: { operations: { delete: { method: 'DELETE', path: '/kvs/{key}' } } } });
+      const tests = ['deleted-comes-back'];
+      const plan = await planOf({ title: 'Lab', items: [{ id: 'a', title: 'A', points: 1, tests }] }, 'a');
+      assert.deepEqual([plan.item.tests, plan.withheld, plan.unimplemented], [tests, undefined, undefined]);
+    });
+
+    it("is withheld if another model's test lacks an operation, or this machine the interpreter", async () => {
       const why = async (id: string): Promise<string> =>
         textIn((await planOf(loadRubric('raft'), id)).withheld ?? '', 'en');
       submit({ model: 'raft' });
@@ -187,7 +194,7 @@ describe('the plan of an item', () => {
       };
       assert.match(
         textIn((await planOf(counters, 'sum')).withheld ?? '', 'en'),
-        /^no test applies: counted-twice is for another/,
+        /^no test applies: counted-twice needs the \w+ operation/,
       );
       submit({ model: 'raft', run: ['no-such-interpreter', 'node.x'] });
       assert.match(await why('starts'), /^no-such-interpreter is not on the grading machine's PATH/);
