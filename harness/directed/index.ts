@@ -1,7 +1,7 @@
 /** The registry of directed tests, with one file per family. */
 import type { OperationStep, DirectedTest } from './directedTest.ts';
 import { anyStoreTests } from './tests/anyStore.ts';
-import { availabilityTests } from './tests/availability.ts';
+import { availabilityTests, paceWithoutRestarts } from './tests/availability.ts';
 import { dataTypeTests } from './tests/dataTypes.ts';
 import { electionTests } from './tests/elections.ts';
 import { leaderTests } from './tests/leaders.ts';
@@ -71,7 +71,11 @@ export const unitTests: readonly DirectedTest[] = [
   ...[...storageNodeTests, ...electionUnitTests].map(withFirstStep),
 ];
 
-export const namedTests: readonly DirectedTest[] = [...directedTests, ...unitTests];
+export const namedTests: readonly DirectedTest[] = [
+  ...directedTests,
+  ...unitTests,
+  withFirstStep(paceWithoutRestarts),
+];
 
 export function directedTestNamed(name: string): DirectedTest | undefined {
   return namedTests.find((test) => test.name === name);

@@ -6,6 +6,7 @@ import { ordinaryPace, paceSecondsMax, type Pace } from '../contract/pace.ts';
 /** The first of these that applies to a program measures it. */
 export const paceTests: readonly string[] = [
   'one-node-down',
+  'one-node-cut-off',
   'one-node-silent',
   'missed-twice',
   'additions-missed-twice',

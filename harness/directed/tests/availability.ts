@@ -69,6 +69,25 @@ const promoteFollower: readonly Step[] = [
   { stop: 'partition', as: 'behind' },
 ];
 
+/** Shows how long a response takes if a peer's timeout is part of it. */
+const besideSilentPeer: readonly Step[] = [
+  { ask: 'write', value: 2, at: 'any' },
+  { renumber: 'leader' },
+  { start: 'pause', nodes: [2] },
+  { ask: 'write', value: 3, at: 'any' },
+];
+
+/** Measures the pace as `one-node-down` does, but restarts no node. It finds no mistake that the tests below miss. */
+export const paceWithoutRestarts: DirectedTest = {
+  name: 'one-node-cut-off',
+  mistake: message('mistake-leader-away'),
+  models: ['raft', 'leader-follower'],
+  options: failover,
+  workload: 'register',
+  level: 'none',
+  steps: [withoutEachNode(isolation), ...besideSilentPeer],
+};
+
 export const availabilityTests: readonly DirectedTest[] = [
   {
     name: 'one-node-away',
@@ -104,14 +123,7 @@ export const availabilityTests: readonly DirectedTest[] = [
     options: failover,
     workload: 'register',
     level: 'none',
-    steps: [
-      withoutEachNode({ start: 'kill' }),
-      // Shows how long a response takes if a peer's timeout is part of it.
-      { ask: 'write', value: 2, at: 'any' },
-      { renumber: 'leader' },
-      { start: 'pause', nodes: [2] },
-      { ask: 'write', value: 3, at: 'any' },
-    ],
+    steps: [withoutEachNode({ start: 'kill' }), ...besideSilentPeer],
   },
   {
     name: 'follower-down',

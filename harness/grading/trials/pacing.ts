@@ -10,6 +10,7 @@ import type { Manifest } from '../../contract/submission.ts';
 import { mismatches, type Mismatch, type ProgramTraits } from '../../directed/applicable.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { paceTests } from '../../directed/measuredPace.ts';
+import { faultsOf } from '../../faults/index.ts';
 import { readSubmission, withRules } from '../../targets/submission/manifest.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { trialsOf, type PlannedTrial } from './plan.ts';
@@ -32,7 +33,9 @@ export function paceTrialOf(
     .filter((each) => each.program === item.program)
     .flatMap(({ tests = [] }) => tests);
   const test = paceTests.find((name) =>
-    mismatches(directedTestNamed(name)!, traits).every((mismatch) => isHarmless(mismatch, name, demanded)),
+    mismatches(directedTestNamed(name)!, traits).every((mismatch) =>
+      isHarmless(mismatch, name, demanded, traits),
+    ),
   );
   if (test === undefined) return undefined;
   const { random: _, guarantee: __, ...rest } = item;
@@ -77,9 +80,20 @@ function traitsOf(program: TrialOptions): ProgramTraits | undefined {
   return manifest && declaredProgram(manifest, 'netns');
 }
 
-/** A measurement may go beyond the program's claims. But it waits only for what the program's own tests demand. */
-function isHarmless(mismatch: Mismatch, paceTest: string, demanded: readonly string[]): boolean {
-  if (mismatch.kind !== 'option') return mismatch.kind === 'fault' || mismatch.kind === 'guarantee';
+/**
+ * A measurement may go beyond the guarantees that the program claims. But it injects only faults that the program must survive,
+ * and waits only for what the program's own tests demand.
+ */
+function isHarmless(
+  mismatch: Mismatch,
+  paceTest: string,
+  demanded: readonly string[],
+  { model, options }: ProgramTraits,
+): boolean {
+  // The simulator can inject a fault that real processes cannot.
+  if (mismatch.kind === 'fault')
+    return demanded.includes(paceTest) || faultsOf(...model.survives(options)).includes(mismatch.name);
+  if (mismatch.kind !== 'option') return mismatch.kind === 'guarantee';
   const valueIn = (test: string): unknown => directedTestNamed(test)?.options?.[mismatch.name];
   return mismatch.name !== 'type' && demanded.some((test) => valueIn(test) === valueIn(paceTest));
 }

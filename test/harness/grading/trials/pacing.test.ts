@@ -30,6 +30,18 @@ describe('a measured pace', () => {
     assert.equal(measuredBeside('storage'), 'one-node-down');
   });
 
+  for (const [model, durable, expected] of [
+    ['raft', true, 'one-node-down'],
+    ['raft', false, 'one-node-cut-off'],
+    ['quorum', false, 'one-node-silent'],
+  ] as const)
+    it(`comes from ${expected} for ${model} with durable: ${durable}`, () => {
+      const own = item('majority', { tests: ['no-majority'] });
+      const rules = JSON.stringify({ model, durable, options: {}, run: ['./node', '{port}', '{peers}'] });
+      const program = { submission: 'test/submissions/quorum-python', rules };
+      assert.equal(paceTrialOf({ title: 'Lab', items: [own] }, own, program)?.name, expected);
+    });
+
   it('replaces a declared pace that the program does not need', () => {
     const fast = { submission: 'test/submissions/quorum-python' };
     const declared = { ...fast, rules: JSON.stringify({ pace: { failoverSeconds: 10 } }) };
