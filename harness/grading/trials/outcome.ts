@@ -1,6 +1,6 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { leftBehindAdvice, stallAdvice } from '../../../reports/grade/stall.ts';
-import { expectations } from '../../checkers/expectations.ts';
+import { expectations, expectedIn } from '../../checkers/expectations.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
@@ -15,7 +15,8 @@ import { outsideCauseOf, type Circumstances } from '../blame/blame.ts';
 import { diskFull, overloaded } from '../blame/causes.ts';
 import type { PlannedTrial } from './plan.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
-import type { Op } from '../../contract/event.ts';
+import { operationsOf, type Op } from '../../contract/event.ts';
+import { decodeError } from '../../contract/operationError.ts';
 import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 import { failureOf } from '../blame/failure.ts';
 import { assertionKind } from '../../contract/functionEvents.ts';
@@ -73,6 +74,8 @@ export function outcomeOf(trial: Trial, results: Results, observed: Observations
 export interface SimulatedFinding extends TrialFinding {
   /** Why the run ended before its end. Only a real run can tell what would have followed. */
   readonly cutShort?: Phrase;
+  /** A node answered a request that the test needs with an error. Unlike silence, that is the program's own decision. */
+  readonly isRefused?: true;
 }
 
 /** For a run in virtual time: the directed test `test`, or else one seed of a list. */
@@ -90,7 +93,9 @@ export function simulatedOutcomeOf(
     const observed = { sawWritten: showsUpdate(History.of(history)), isDisturbed: false };
     // In virtual time, a missed deadline is no bad luck.
     const { isLate: _, ...finding } = outcomeOf({ hasFaults: false, options: { test } }, results, observed);
-    return finding;
+    return finding.outcome === 'undecided' && hasRefusedStep(history)
+      ? { ...finding, isRefused: true }
+      : finding;
   }
   if (standing === 'held') return { outcome: 'held' };
   const why = whyOf(results);
@@ -106,6 +111,16 @@ export function simulatedOutcomeOf(
   return standing === 'stuck'
     ? { outcome: 'vacuous', why, isUnavailable: true }
     : { outcome: 'undecided', why };
+}
+
+/** Whether the last attempt at a step that had to succeed was answered with an error. */
+function hasRefusedStep(history: readonly Op[]): boolean {
+  const expected = expectedIn(history);
+  return operationsOf(history).some(({ invocation, completion }) => {
+    const outcome = expected.get(invocation.index)?.outcome;
+    if (outcome === undefined || outcome === 'refusal' || completion?.error === undefined) return false;
+    return ['status', 'rejected'].includes(decodeError(completion.error).code);
+  });
 }
 
 /** Empty unless the directed test `test` measures the pace, and found it unusual. */

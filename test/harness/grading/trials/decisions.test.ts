@@ -8,6 +8,7 @@ import { gradeWith, recorded, type RealResult, type Simulate } from './givenResu
 
 const correct = recorded('correct');
 const stale = recorded('stale');
+const unserved = { outcome: 'undecided', isUnavailable: true } as const;
 const refused: Simulate = ({ options }) => {
   throw new Refusal('it watches files', {
     feature: 'fs.watch',
@@ -62,6 +63,18 @@ describe('the grade of a directed test', () => {
     ['can be lost for real after a refusal', refused, violated, 'failed, process violated'],
     ['is withheld if neither runtime can run it', refused, notSetUp, 'withheld, process undecided'],
     ['is not lost by a failure that does not repeat', staleOnlyOnce, held, 'passed, process held'],
+    [
+      'is left to real processes if a step gets no response',
+      recorded('stale', unserved),
+      held,
+      'passed, process held',
+    ],
+    [
+      'stays in the simulator if the program rejects a step',
+      recorded('stale', { ...unserved, isRefused: true }),
+      held,
+      'withheld, sim undecided',
+    ],
     ['is left to real processes if they are much faster', costly, held, 'passed, process held'],
     ['is simulated at any cost if they cannot be set up', costly, notSetUp, 'passed, sim held'],
   ]);
