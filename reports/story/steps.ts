@@ -25,7 +25,12 @@ export function stepsTo(
   const onKey = operations.filter((each) => keys.has(each.operation.invocation.key) && each.startNs <= endNs);
   const isUnserved = witness.kind === 'outcome' && witness.expected === 'success';
   const isRepeated = isUnserved ? failsAgain : isRetried;
-  const shown = onKey.filter((each, at) => observed.includes(each) || !isRepeated(each, onKey[at + 1]));
+  const shown = onKey.filter(
+    (each, at) =>
+      observed.includes(each) ||
+      !isRepeated(each, onKey[at + 1]) ||
+      isLastInFault(each, onKey[at + 1], bands),
+  );
   const earlier = bands.filter(({ fromNs }) => fromNs < endNs);
   const overlapping = earlier.filter(({ toNs }) => toNs > (onKey[0]?.startNs ?? Infinity));
   // In a test with rounds, each has a key and faults of its own. In others, an earlier fault may have done the damage.
@@ -75,6 +80,16 @@ function isRetried(
   return (
     outcome === 'fail' && f === invocation.f && JSON.stringify(value) === JSON.stringify(invocation.value)
   );
+}
+
+/** Whether it is the last operation before a fault ends. Its refusal shows how the node behaved under that fault. */
+function isLastInFault(
+  { startNs }: TimedOperation,
+  next: TimedOperation | undefined,
+  bands: readonly Band[],
+): boolean {
+  const nextNs = next?.startNs ?? Infinity;
+  return bands.some(({ fromNs, toNs }) => fromNs <= startNs && startNs < toNs && toNs <= nextNs);
 }
 
 /** Where the complaint is that a request was not served, its attempts count as one, although each writes another value. */
