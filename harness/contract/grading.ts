@@ -125,8 +125,10 @@ export interface GradedTrial extends Coded {
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */
   readonly brokenInvariant?: string;
-  /** What was wrong in the history of a directed test. If the outcome is `held`, another item is charged for that. */
+  /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
   readonly symptoms?: readonly Symptom[];
+  /** The level and expectations of its directed test held. Another guarantee broke, or the program did not recover after the steps. */
+  readonly meetsOwnChecks?: true;
   /** It ran for another item, but its violation contradicts this one. */
   readonly isCharged?: true;
   /** The violation is only a missed deadline, so a rerun might pass. Beside other submissions, it leaves the trial `disturbed`. */

@@ -221,7 +221,8 @@ export const replicaTests: readonly DirectedTest[] = [
     shownBy: ['wrong-result'],
     models: ['causal'],
     workload: 'session',
-    level: 'read-your-writes',
+    // Read-your-writes alone would take the replaced value for another session's later write.
+    level: 'cc',
     // The node whose state is delivered first loses nothing, so repeat at different phases of the sync interval.
     steps: ['a', 'b', 'c', 'd', 'e', 'f'].flatMap((key, round): readonly Step[] => [
       { ask: 'write', key, value: 1, at: 1 },

@@ -2,8 +2,9 @@
  * The marker: a pure function from a rubric and the trials so far to the grades, or to the trials that they still need.
  * It keeps nothing between calls, and the order of the trials does not matter. These are the rules of marking.
  *
- * 1. A trial counts for the item under which it ran, unless its violation is wholly another item's.
- * 2. A violation counts against the items that own it (owners.ts).
+ * 1. An item is lost only for what it asks: a trial counts for it if the test's own level and expectations held.
+ * 2. Anything else counts against the items that own it, or against none. Only a broken invariant without an owner counts where
+ *    it broke (owners.ts).
  * 3. Once an item has proven the program unavailable, a later test that it did not complete is vacuous, not in doubt.
  * 4. A lack of durability is paid for once: nothing that crashes nodes counts against an item whose `crashesRequire` failed.
  * 5. An item is blocked if one that it requires has earned nothing.
@@ -13,12 +14,11 @@
  * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
-import { directedTestNamed } from '../../directed/index.ts';
 import { isReleaseOf } from '../toolchain/tools.ts';
 import { needsPace } from '../trials/plan.ts';
 import { blockedItem, failedPrerequisite, gradeOfItem, isDecided, withheldItem } from './itemGrade.ts';
 import { runningOrder } from './order.ts';
-import { findingsOf, isExcused, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
+import { findingsOf, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
 import { trialNamesOf, type Marking, type NeededTrial, type Paper, type TrialRecord } from './paper.ts';
 import { blockersIn, isPaidFor, obscuredItem, provesUnavailable } from './reporting.ts';
 import { stateFault } from './stateRules.ts';
@@ -74,7 +74,7 @@ function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
 function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonly Finding[]): Account {
   const plan = paper.plans.get(item.id)!;
   const names = trialNamesOf(paper, item.id);
-  const own = findings.filter(({ source, record }) => source === item && isOwnTrial(record, turn));
+  const own = findings.filter(({ source, record }) => source === item && isOwnTrial(record, item, turn));
   const entries = own.map((finding) => entryOf(finding, turn));
   const charges = chargesAgainst(item, turn, findings, entries);
   const runs = own.flatMap(({ record }, at) => [...record.runs.slice(0, -1), entries[at]!]);
@@ -117,14 +117,18 @@ function chargesAgainst(
 }
 
 /** A random run is one only if it crashed nodes as the item now demands. */
-function isOwnTrial({ name, isMeasurement, crashes }: TrialRecord, turn: Turn): boolean {
-  return !isMeasurement && (directedTestNamed(name) !== undefined || crashes === turn.crashes);
+function isOwnTrial(
+  { name, isMeasurement, crashes }: TrialRecord,
+  { tests = [] }: RubricItem,
+  turn: Turn,
+): boolean {
+  return !isMeasurement && (tests.includes(name) || crashes === turn.crashes);
 }
 
 /** The entry of a trial under its own item, by rules 1 and 3. Its outcome is about that item's property. */
 function entryOf(finding: Finding, { isUnavailable }: Turn): GradedTrial {
   const { trial } = finding;
-  if (isExcused(finding)) {
+  if (finding.isExcused) {
     const { why: _, advice: __, evidence: ___, ...facts } = trial;
     return { ...facts, outcome: 'held' };
   }
@@ -169,15 +173,20 @@ function gradeOf(
   const ofProgram = accounts.filter((other) => other.item.program === item.program);
   const standings = ofProgram.map((other) => other.standing);
   const uncharged = findings
-    .filter(({ source, record, owners }) => source === item && (record.isMeasurement || owners.length > 0))
+    .filter((finding) => finding.source === item && isBesideItem(finding))
     .map(({ trial }) => trial)
-    .filter((trial) => trial.outcome === 'violated' && !isPaidFor(trial, standings, rubric));
+    .filter((trial) => !isPaidFor(trial, standings, rubric));
   const evidence = { trials: standing.trials, ...(uncharged.length > 0 && { uncharged }) };
 
   const doubt = doubtAbout(account, accounts, rubric);
   if (doubt !== undefined) return { ...withheldItem(item, doubt.why, doubt.cause), ...evidence };
   const blocker = blockersIn(standings).get(standing);
   return { ...(blocker === undefined ? standing : obscuredItem(item, standing, blocker)), ...evidence };
+}
+
+/** Whether the trial has found a mistake that the item under which it ran is not about. */
+function isBesideItem({ record, trial, owners, isExcused }: Finding): boolean {
+  return record.isMeasurement ? trial.outcome === 'violated' : isExcused || owners.length > 0;
 }
 
 /** The toolchain or the sandbox can cause any failure, even a wrong response, and may show itself in only one of them. */

@@ -1,13 +1,14 @@
 /**
  * Whose a violation is. One mistake shows in many directed tests, so a violation that is not its test's own goes to the item
- * that it contradicts: the first that claims it and can pay for it (`ownerOf`). Without one, it stays where it was seen.
+ * that it contradicts: the first that claims it and can pay for it (`ownerOf`). Without one, it costs nothing,
+ * unless the item in which it was seen has to answer for it (`staysWithoutOwner`).
  * Owners follow from the rubric and the trials, never from a grade.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { GradedTrial, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Symptom } from '../../contract/symptom.ts';
 import { faultsIn, isShownBy } from '../../directed/directedTest.ts';
-import { directedTestNamed } from '../../directed/index.ts';
+import { directedTestNamed, unitTests } from '../../directed/index.ts';
 import { runningOrder } from './order.ts';
 import { trialNamesOf, type Paper, type TrialRecord } from './paper.ts';
 
@@ -20,14 +21,21 @@ export interface Finding {
   readonly trial: GradedTrial;
   /** The other items that own its violation. Empty if it has none, or if that stays with the source. */
   readonly owners: readonly RubricItem[];
+  /** What the source asks for has held, although the trial has not. */
+  readonly isExcused: boolean;
 }
+
+type Attribution = Pick<Finding, 'owners' | 'isExcused'>;
+
+const staysWithSource: Attribution = { owners: [], isExcused: false };
 
 /**
  * What an item can own.
  * - `outage`: a request was not served while the pace was measured;
+ * - `no-recovery`: the program stopped serving requests after the steps of a test;
  * - `lag`: replicas `diverged` in a test about losing writes, so the write has survived at one of them.
  */
-type Breach = Symptom | 'invariant' | 'outage' | 'lag';
+type Breach = Symptom | 'invariant' | 'outage' | 'no-recovery' | 'lag';
 
 /** A program that fails this test may go wrong in any way after a restart. */
 export const restartTest = 'forgets-after-kill';
@@ -49,33 +57,44 @@ export function findingsOf(paper: Paper, records: readonly TrialRecord[]): reado
   const recorded = (source: RubricItem, name: string | undefined, isMeasurement: boolean): Finding[] =>
     records
       .filter((one) => one.item === source.id && one.name === name && one.isMeasurement === isMeasurement)
-      .map((record) => ({ source, record, trial: record.runs.at(-1)!, owners: [] }));
+      .map((record) => ({ source, record, trial: record.runs.at(-1)!, ...staysWithSource }));
   const order = runningOrder(rubric);
   const seen = order.flatMap((item) =>
     trialNamesOf(paper, item.id).flatMap((name) => recorded(item, name, false)),
   );
-  const tests = seen.map((finding) => ({ ...finding, owners: ownersOf(finding, rubric, seen) }));
-  const measurements = order
-    .flatMap((item) => recorded(item, paceTests.get(item.id), true))
-    .map((finding) => ({
-      ...finding,
-      owners: mayCostPoints(finding, tests) ? ownersOf(finding, rubric, tests) : [],
-    }));
+  const measured = order.flatMap((item) => recorded(item, paceTests.get(item.id), true));
+  const all = [...seen, ...measured];
+  const tests = seen.map((finding) => ({ ...finding, ...attributionOf(finding, rubric, all) }));
+  const measurements = measured.map((finding) => ({
+    ...finding,
+    owners: mayCostPoints(finding, tests) ? attributionOf(finding, rubric, tests).owners : [],
+  }));
   return [...tests, ...measurements];
 }
 
-/** Whether its violation is wholly another item's, and the test saw its own property hold all the same. */
-export function isExcused({ trial, owners }: Finding): boolean {
-  return owners.length > 0 && !hidesAnswer(trial);
+/** Random runs ask for all that the program claims, and a unit's tests for all of its statement. */
+function asksForEverything({ source, record }: Finding): boolean {
+  return source.random !== undefined || unitTests.some(({ name }) => name === record.name);
 }
 
-function hidesAnswer({ symptoms = [] }: GradedTrial): boolean {
-  return symptoms.some((symptom) => hiding.includes(symptom));
+/** Whether the item asks for no more than its test does. An item's `guarantee` replaces the level of its tests. */
+function asksOnlyForTest(finding: Finding): boolean {
+  const breaksGuarantee = finding.source.guarantee !== undefined && finding.trial.outcome === 'violated';
+  return !breaksGuarantee && !asksForEverything(finding);
+}
+
+function hasMetItem(finding: Finding): boolean {
+  return finding.trial.meetsOwnChecks === true && asksOnlyForTest(finding);
+}
+
+function hidesAnswer(finding: Finding): boolean {
+  const { symptoms = [] } = finding.trial;
+  return !hasMetItem(finding) && symptoms.some((symptom) => hiding.includes(symptom));
 }
 
 /** Whether another item pays if an invariant breaks in a test of `source` that is not about it. */
 export function hasOwnerOfInvariants(source: RubricItem, rubric: Rubric): boolean {
-  return ownerOf('invariant', source, rubric, []) !== undefined;
+  return catchAllsAfter(source, rubric).some((item) => canPay(item, source, 'invariant'));
 }
 
 /** Whether a test of an item that is already lost may still prove that this item's mistake accounts for a violation. */
@@ -86,70 +105,114 @@ export function mayProveOwnership(item: RubricItem, test: string, findings: read
     const { source, record, trial, owners } = finding;
     if (record.isMeasurement || trial.outcome !== 'violated' || !anomaliesIn(trial).includes(symptom))
       return false;
-    if (source === item) return !isExcused(finding);
+    if (source === item) return !finding.isExcused;
     // The proof would give another item its points back.
-    const awaitsOwner = owners.length === 0 && foreignBreachesIn(finding).length > 0;
-    return awaitsOwner && !hidesAnswer(trial) && canPay(item, source, symptom);
+    const isProven = owners.some((owner) => proves(owner, symptom, findings));
+    const awaitsOwner = !isProven && foreignBreachesIn(finding).length > 0;
+    return awaitsOwner && !hidesAnswer(finding) && canPay(item, source, symptom);
   });
 }
 
-/** Empty unless every breach in the trial has an owner. */
-function ownersOf(finding: Finding, rubric: Rubric, findings: readonly Finding[]): readonly RubricItem[] {
+/** If one breach stays with the source, so does the whole trial. */
+function attributionOf(finding: Finding, rubric: Rubric, findings: readonly Finding[]): Attribution {
+  const breaches = foreignBreachesIn(finding);
   const owners = new Set<RubricItem>();
-  for (const breach of foreignBreachesIn(finding)) {
-    const owner = ownerOf(breach, finding.source, rubric, findings);
-    if (owner === undefined || (owner === finding.source && !finding.record.isMeasurement)) return [];
-    owners.add(owner);
+  for (const breach of breaches) {
+    const owner = ownerOf(breach, finding, rubric, findings);
+    if (owner === finding.source && !finding.record.isMeasurement) return staysWithSource;
+    if (owner !== undefined) owners.add(owner);
+    else if (staysWithoutOwner(breach, finding, rubric, findings)) return staysWithSource;
   }
-  return [...owners];
+  return { owners: [...owners], isExcused: breaches.length > 0 && !hidesAnswer(finding) };
+}
+
+/** A broken invariant always costs an item. Anything else stays only if it may be the mistake that the source is about. */
+function staysWithoutOwner(
+  breach: Breach,
+  finding: Finding,
+  rubric: Rubric,
+  findings: readonly Finding[],
+): boolean {
+  if (breach === 'invariant' || !asksOnlyForTest(finding)) return true;
+  return hidesAnswer(finding) || needsProof(breach, finding, rubric, findings);
+}
+
+/** Whether replicas that differ are the source's own mistake, unless a failed test of repair proves otherwise. */
+function needsProof(
+  breach: Breach,
+  finding: Finding,
+  { items }: Rubric,
+  findings: readonly Finding[],
+): boolean {
+  if (hasMetItem(finding) || isMeasuredUnrepaired(finding.source, findings)) return false;
+  // Replicas may differ by how they merge, which is what their tests are about.
+  if (breach !== 'lag') return breach === 'diverged';
+  // If the tests of repair pass, a replica lags because of the restart. A cluster of two has no such tests.
+  const mistakes = ambiguous.get('diverged')!;
+  return items.some(
+    (item) => canPay(item, finding.source, breach) && mistakes.some((mistake) => owns(item, mistake)),
+  );
+}
+
+/** The pace of replicas is measured with a test of repair, so that proof exists even if no item has such a test. */
+function isMeasuredUnrepaired({ program }: RubricItem, findings: readonly Finding[]): boolean {
+  return findings.some(
+    ({ source, record, trial }) =>
+      record.isMeasurement && source.program === program && isProofOf('diverged', trial),
+  );
 }
 
 function ownerOf(
   breach: Breach,
-  source: RubricItem,
+  finding: Finding,
   rubric: Rubric,
   findings: readonly Finding[],
 ): RubricItem | undefined {
-  return claimantsOf(breach, source, rubric, findings).find((item) => canPay(item, source, breach));
+  return claimantsOf(breach, finding, rubric, findings).find((item) => canPay(item, finding.source, breach));
 }
 
 /** What a directed test has shown. Empty if any of that is what the test, or its item, is about. */
-function foreignBreachesIn({ source, record, trial }: Finding): readonly Breach[] {
+function foreignBreachesIn(finding: Finding): readonly Breach[] {
+  const { source, record, trial } = finding;
   const test = directedTestNamed(record.name);
   const { outcome, brokenInvariant, isUnavailable } = trial;
-  if (test === undefined || outcome !== 'violated') return [];
+  // A random run or a teacher's function answers only to its own item.
+  if (test === undefined) return [];
+  if (outcome === 'vacuous' && hasMetItem(finding) && !record.isMeasurement) return ['no-recovery'];
+  if (outcome !== 'violated') return [];
   if (brokenInvariant !== undefined)
     return test.invariants?.some((name) => name === brokenInvariant) === true ? [] : ['invariant'];
   if (record.isMeasurement && isUnavailable === true) return ['outage'];
   const symptoms = anomaliesIn(trial);
-  if (symptoms.some((symptom) => isShownBy(test, symptom) || owns(source, symptom))) return [];
+  if (symptoms.some((symptom) => owns(source, symptom))) return [];
+  if (!hasMetItem(finding) && symptoms.some((symptom) => isShownBy(test, symptom))) return [];
   return symptoms.map((symptom) =>
     symptom === 'diverged' && isShownBy(test, 'lost-write') ? 'lag' : symptom,
   );
 }
 
-/** The best claim comes first. Later items with random runs claim what no directed test does. */
+/** The best claim comes first. */
 function claimantsOf(
   breach: Breach,
-  source: RubricItem,
-  { items }: Rubric,
+  finding: Finding,
+  rubric: Rubric,
   findings: readonly Finding[],
 ): readonly RubricItem[] {
+  const { items } = rubric;
   if (breach === 'outage') return items.filter((item) => hasPassedWith(failoverTest, item, findings));
-  const later = source.random === undefined ? items.slice(items.indexOf(source) + 1) : [];
-  const catchAlls = later.filter(({ random }) => random !== undefined);
-  if (breach === 'invariant') return catchAlls;
+  const catchAlls = catchAllsAfter(finding.source, rubric);
+  if (breach === 'invariant' || breach === 'no-recovery') return catchAlls;
   const symptom = breach === 'lag' ? 'diverged' : breach;
   const mistakes = ambiguous.get(symptom);
   if (mistakes === undefined) return [...items.filter((item) => owns(item, symptom)), ...catchAlls];
   const proven = mistakes.flatMap((mistake) => items.filter((item) => proves(item, mistake, findings)));
-  // Without such a proof, replicas differ by how they merge, which is what their tests are about.
-  if (breach === 'diverged') return proven;
-  // If the tests of repair pass, a replica lags because of the restart. A cluster of two has no such tests.
-  const isTested = items.some(
-    (item) => canPay(item, source, breach) && mistakes.some((mistake) => owns(item, mistake)),
-  );
-  return breach === 'lag' && isTested ? proven : [...proven, ...catchAlls];
+  return needsProof(breach, finding, rubric, findings) ? proven : [...proven, ...catchAlls];
+}
+
+/** Later items with random runs claim what no directed test does. */
+function catchAllsAfter(source: RubricItem, { items }: Rubric): readonly RubricItem[] {
+  const later = source.random === undefined ? items.slice(items.indexOf(source) + 1) : [];
+  return later.filter(({ random }) => random !== undefined);
 }
 
 /** Whether the violation is sure to cost the item, was seen under its settings, and discloses no hidden test there. */
@@ -169,7 +232,7 @@ function canPay(item: RubricItem, source: RubricItem, breach: Breach): boolean {
 }
 
 /**
- * The measurement restarts nodes whether or not the rubric demands it. So it counts only against a program that has shown
+ * The measurement restarts the nodes of a durable program, even if no item does. So it counts only against a program that has shown
  * that it survives restarts, and only if no item with points has run the same test.
  */
 function mayCostPoints(measurement: Finding, tests: readonly Finding[]): boolean {
@@ -184,7 +247,7 @@ function hasPassedWith(test: string, item: RubricItem, findings: readonly Findin
   const own = findings.filter(({ source, trial }) => source === item && trial.isSetAside !== true);
   return (
     own.some(({ record }) => record.name === test) &&
-    own.every((finding) => finding.trial.outcome === 'held' || isExcused(finding))
+    own.every((finding) => finding.trial.outcome === 'held' || finding.isExcused)
   );
 }
 

@@ -51,7 +51,9 @@ export function obscuredItem(item: RubricItem, standing: ItemGrade, blocker: Ite
 
 /** Whether a violation shows no other mistake than those that have cost points. `grades` are those of one program. */
 export function isPaidFor(trial: GradedTrial, grades: readonly ItemGrade[], { items }: Rubric): boolean {
-  const paid = grades.flatMap(({ trials }) => trials).filter(({ outcome }) => outcome === 'violated');
+  const paid = grades
+    .flatMap(({ trials }) => trials)
+    .filter(({ outcome, isCharged }) => outcome === 'violated' || isCharged === true);
   // An item skips its remaining tests once it has lost everything.
   const lost = items.filter((item) =>
     grades.some(({ id, status, points }) => id === item.id && status === 'failed' && points === 0),

@@ -12,6 +12,7 @@ import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { History } from '../../history/columns/history.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
+import { meetsOwnChecks, searchNodesMax } from './ownChecks.ts';
 
 type Success = Required<Operation>;
 
@@ -23,23 +24,45 @@ const symptomOfExpectation: Readonly<Record<string, Symptom>> = {
 /** What the checkers report of a replica that an update never reached. */
 const anomaliesOfLag: readonly string[] = ['diverged', 'lost-write', 'lost', 'missing-write', 'resurrected'];
 const causalLevels: ReadonlySet<string> = new Set<Guarantee>(['cc', 'ccv', 'cm']);
-/** Far more than the few overlapping operations of a directed test need. */
-const searchNodesMax = 100_000;
 
-/** Empty unless the history of the directed test `name` has a violation, and nothing failed inside the cluster. */
+/** Empty if the directed test `name` has passed, or something failed inside the cluster. */
 export function symptomEvidence(
   name: string | undefined,
   results: Results,
   history: readonly Op[],
-): Pick<GradedTrial, 'symptoms'> {
+): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
   const test = directedTestNamed(name ?? '');
-  if (test === undefined || results.valid !== false || results.internalFailure !== undefined) return {};
+  if (test === undefined || results.valid === true || results.internalFailure !== undefined) return {};
+  const symptoms = results.valid === false ? symptomsOf(test, results, history) : [];
+  const isMet =
+    !symptoms.some((symptom) => isNamedBy(test, symptom)) &&
+    !isOwnDivergence(test, results, history) &&
+    meetsOwnChecks(test, results, history);
+  return { ...(results.valid === false && { symptoms }), ...(isMet && { meetsOwnChecks: true }) };
+}
+
+/** A test asks for the absence of a symptom that it names, even one that its level allows. */
+function isNamedBy({ shownBy = [], owns }: DirectedTest, symptom: Symptom): boolean {
+  return symptom !== 'wrong-result' && (symptom === owns || shownBy.includes(symptom));
+}
+
+/** Whether replicas may differ in a way that concerns the test, even if its level holds. */
+function isOwnDivergence(test: DirectedTest, results: Results, history: readonly Op[]): boolean {
+  const convergence = new Map(decidingVerdicts(results)).get('convergence');
+  if (convergence === undefined || convergence.valid === true) return false;
+  // That level holds while any replica has the write. Its tests are also about a replica that discards it.
+  if (test.level === 'no-lost-writes') return true;
+  // Nodes that share nothing meet most weak levels.
+  return !hasReplicated(operationsOf(history).filter(isSuccess));
+}
+
+function symptomsOf(test: DirectedTest, results: Results, history: readonly Op[]): readonly Symptom[] {
   const { anomalies = [], stats } = results.checkers[expectations.name] ?? {};
   const symptoms = new Set(anomalies.map(({ kind }) => symptomOfExpectation[kind] ?? 'wrong-result'));
   for (const symptom of symptomsOfResponses(test, results, history)) symptoms.add(symptom);
   const isUndecided = decidingVerdicts(results).some(([, { valid }]) => valid === 'unknown');
   if (isUndecided || results.gaps?.length || stats?.['unserved'] !== undefined) symptoms.add('incomplete');
-  return { symptoms: [...symptoms].sort() };
+  return [...symptoms].sort();
 }
 
 function symptomsOfResponses(
@@ -163,8 +186,14 @@ export function divergenceSymptoms(history: readonly Op[]): readonly Symptom[] {
   const successes = operationsOf(history).filter(isSuccess);
   const reads = successes.filter(isRead);
   if (reads.some((read) => hasGoneBack(read, successes))) return ['wrong-result'];
+  // Nodes that share nothing cannot get an order wrong, and must earn nothing by that.
+  return hasReplicated(successes) ? ['diverged'] : ['diverged', 'incomplete'];
+}
+
+/** Whether a node has returned a value that was written at another. */
+function hasReplicated(successes: readonly Success[]): boolean {
   const updates = successes.filter((each) => !isRead(each));
-  const hasReplicated = reads.some((read) => {
+  return successes.filter(isRead).some((read) => {
     const source = sourceOf(read, updates);
     return (
       read.completion.value !== null &&
@@ -172,8 +201,6 @@ export function divergenceSymptoms(history: readonly Op[]): readonly Symptom[] {
       source.completion?.node !== read.completion.node
     );
   });
-  // Nodes that share nothing cannot get an order wrong, and must earn nothing by that.
-  return hasReplicated ? ['diverged'] : ['diverged', 'incomplete'];
 }
 
 /** Whether the read returned what its node had held before its own last update. */

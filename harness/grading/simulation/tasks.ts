@@ -27,7 +27,9 @@ export interface SimTask extends SimRun {
 }
 
 export interface SimFinding
-  extends SimulatedFinding, Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms'> {
+  extends
+    SimulatedFinding,
+    Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms' | 'meetsOwnChecks'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
   readonly calls: number;

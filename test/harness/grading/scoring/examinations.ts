@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import type { GradedTrial, Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import type { Symptom } from '../../../../harness/contract/symptom.ts';
+import { directedTests } from '../../../../harness/directed/index.ts';
 import { renameAcrossMounts } from '../../../../harness/grading/blame/causes.ts';
 import type { ResultOf } from './marked.ts';
 
@@ -14,6 +15,7 @@ export interface Examination {
 }
 
 export const paceTest = 'one-node-down';
+export const teachersFunction = 'tests.mjs:keepsView';
 
 /** Each plays another part in the rules. */
 const tests = [
@@ -30,7 +32,17 @@ const tests = [
   'leader-down',
   'leader-away',
   paceTest,
+  teachersFunction,
 ];
+
+/** A few tests that interact, or any of the built-in ones. */
+const someTests = fc.oneof(
+  { weight: 3, arbitrary: fc.shuffledSubarray(tests, { minLength: 1, maxLength: 3 }) },
+  fc.shuffledSubarray(
+    directedTests.map(({ name }) => name),
+    { minLength: 1, maxLength: 3 },
+  ),
+);
 
 export const symptoms: readonly Symptom[] = [
   'lost-write',
@@ -53,6 +65,12 @@ export const violation: fc.Arbitrary<Result> = fc
       weight: 4,
       arbitrary: fc.constantFrom(...symptoms).map((symptom): Result => ({ symptoms: [symptom] })),
     },
+    {
+      weight: 2,
+      arbitrary: fc
+        .constantFrom(...symptoms)
+        .map((symptom): Result => ({ symptoms: [symptom], meetsOwnChecks: true })),
+    },
     fc
       .subarray<Symptom>([...symptoms, 'incomplete'], { maxLength: 2 })
       .map((some): Result => ({ symptoms: some })),
@@ -67,6 +85,7 @@ export const violation: fc.Arbitrary<Result> = fc
 const otherResult = fc.constantFrom<Result>(
   { outcome: 'vacuous' },
   { outcome: 'vacuous', isUnavailable: true },
+  { outcome: 'vacuous', isUnavailable: true, meetsOwnChecks: true },
   { outcome: 'undecided', isUnavailable: true },
   { outcome: 'undecided', isSetAside: true },
   { outcome: 'disturbed' },
@@ -82,13 +101,12 @@ const result: fc.Arbitrary<Result> = fc.oneof(
 /** `earlier` are the ids that it may require. */
 export function itemNamed(id: string, earlier: readonly string[]): fc.Arbitrary<RubricItem> {
   const some = fc.subarray([...earlier], { maxLength: Math.min(1, earlier.length) });
-  const directed = fc
-    .shuffledSubarray(tests, { minLength: 1, maxLength: 3 })
-    .map((names) => ({ tests: names }));
+  const directed = someTests.map((names) => ({ tests: names }));
   const random = some.map((crashesRequire) => ({ random: { crashesRequire } }));
   const both = fc.tuple(directed, random).map(([one, other]) => ({ ...one, ...other }));
   const settings = fc.record({
     points: fc.constantFrom(5, 1, 20, 0),
+    program: rarely('second'),
     policy: rarely<RubricItem['policy']>('proportional', { atLeast: 1 }),
     visibility: rarely<RubricItem['visibility']>('hidden', 'after-due-date'),
     guarantee: rarely<RubricItem['guarantee']>(undefined, 'regular'),

@@ -4,8 +4,10 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { sumOf, type ItemGrade, type RubricItem } from '../../../../harness/contract/grading.ts';
-import { directedTestNamed } from '../../../../harness/directed/index.ts';
+import { isShownBy } from '../../../../harness/directed/directedTest.ts';
+import { directedTestNamed, directedTests } from '../../../../harness/directed/index.ts';
 import { mark } from '../../../../harness/grading/scoring/mark.ts';
+import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
 import { isLong } from '../../../depth.ts';
 import {
   examination,
@@ -14,6 +16,8 @@ import {
   resultIn,
   resultsFor,
   slotsOf,
+  symptoms as allSymptoms,
+  teachersFunction,
   violation,
   type Examination,
   type Result,
@@ -22,7 +26,7 @@ import { allRecords, gradesFrom, marked, neededRecords, paperOf } from './marked
 
 const runs = { seed: 1, numRuns: isLong ? 10_000 : 400 };
 
-/** From every trial. A trial that a grading skips shows nothing, so the laws about scores compare whole records. */
+/** From every trial. A trial that a grading skips shows nothing, so the laws about gains compare whole records. */
 function gradesOf({ rubric, results }: Examination): readonly ItemGrade[] {
   const paper = paperOf(rubric, paceTest);
   return gradesFrom(paper, allRecords(paper, resultIn(results)));
@@ -58,6 +62,95 @@ function mayExplainOthers(
     measuredRestarts === true || rubric.items.some(({ random }) => random?.crashesRequire?.includes(item.id))
   );
 }
+
+/** From the trials that a grading would run. */
+function gradesWithSkipping({ rubric, results }: Examination): readonly ItemGrade[] {
+  return marked(rubric, resultIn(results), paceTest);
+}
+
+/** The same examination, in which the trials that a grading skips would have held. */
+function asFarAsRun({ rubric, results }: Examination): Examination {
+  const run = neededRecords(paperOf(rubric, paceTest), resultIn(results));
+  const slots = run.map(({ item, name, isMeasurement }) => (isMeasurement ? 'pace' : `${item}/${name}`));
+  return { rubric, results: Object.fromEntries(slots.map((slot) => [slot, results[slot]!])) };
+}
+
+/** The examination as that of one program among others, with ids of its own. No measurement fails. */
+function ofProgram(program: string, { rubric, results }: Examination): Examination {
+  const renamed = (id: string): string => `${program}-${id}`;
+  const items = rubric.items.map(({ id, requires = [], random, ...rest }) => ({
+    ...rest,
+    id: renamed(id),
+    program,
+    requires: requires.map(renamed),
+    ...(random && { random: { crashesRequire: (random.crashesRequire ?? []).map(renamed) } }),
+  }));
+  const slots = Object.entries(results).map(([slot, result]) => [renamed(slot), result] as const);
+  return { rubric: { ...rubric, items }, results: Object.fromEntries(slots) };
+}
+
+/** Any of the built-in tests, an item for each, and perhaps random runs. `source` is the id of one of the former. */
+const subsetOfTests = fc
+  .record({
+    tests: fc.shuffledSubarray([...directedTests], { minLength: 1 }),
+    count: fc.oneof({ weight: 49, arbitrary: fc.integer({ min: 1, max: 12 }) }, fc.constant(Infinity)),
+    choice: fc.nat(),
+    randomPoints: fc.constantFrom(undefined, 0, 5),
+  })
+  .map(({ tests, count, choice, randomPoints }) => {
+    const names = tests.slice(0, count).map(({ name }) => name);
+    const items: RubricItem[] = names.map((id) => ({ id, title: id, points: 1, tests: [id] }));
+    items.push({ id: 'function', title: 'Function', points: 1, tests: [teachersFunction] });
+    if (randomPoints !== undefined)
+      items.push({ id: 'random', title: 'Random', points: randomPoints, random: {} });
+    return {
+      rubric: { title: 'Lab', items },
+      source: names[choice % names.length]!,
+      randomPays: randomPoints === 5,
+    };
+  });
+
+function lostIn(grades: readonly ItemGrade[]): readonly string[] {
+  return grades.filter(({ status }) => status !== 'passed').map(({ id }) => id);
+}
+
+describe('the marker, on any subset of the tests,', () => {
+  it('takes an item only for what it asks, and reports what no item asks', () => {
+    // No symptom stands for a program that does not recover after the steps.
+    const law = fc.property(subsetOfTests, fc.constantFrom(undefined, ...allSymptoms), (given, symptom) => {
+      const { rubric, source, randomPays } = given;
+      const failure: Result = symptom ? { outcome: 'violated', symptoms: [symptom] } : { outcome: 'vacuous' };
+      const grades = gradesOf({
+        rubric,
+        results: { [`${source}/${source}`]: { ...failure, meetsOwnChecks: true } },
+      });
+      const lost = lostIn(grades);
+      for (const id of lost)
+        assert.ok(id === 'random' || (symptom !== undefined && directedTestNamed(id)?.owns === symptom), id);
+      assert.equal(lost.length + grades.flatMap(({ uncharged = [] }) => uncharged).length, 1);
+      if (randomPays) assert.equal(lost.length, 1);
+    });
+    fc.assert(law, runs);
+  });
+
+  it('charges a broken invariant where it broke, unless an item with points owns it', () => {
+    const law = fc.property(subsetOfTests, ({ rubric, source, randomPays }) => {
+      const broken: Result = { outcome: 'violated', brokenInvariant: 'election-safety' };
+      const isAsked = directedTestNamed(source)!.invariants?.includes('election-safety') === true;
+      const grades = gradesOf({ rubric, results: { [`${source}/${source}`]: broken } });
+      assert.deepEqual(lostIn(grades), [randomPays && !isAsked ? 'random' : source]);
+    });
+    fc.assert(law, runs);
+  });
+
+  it("charges a teacher's function to its own item alone", () => {
+    const law = fc.property(subsetOfTests, violation, ({ rubric }, failure) => {
+      const grades = gradesOf({ rubric, results: { [`function/${teachersFunction}`]: failure } });
+      assert.deepEqual(lostIn(grades), ['function']);
+    });
+    fc.assert(law, runs);
+  });
+});
 
 describe('the marker', () => {
   it('imports nothing that could read a file', () => {
@@ -135,7 +228,29 @@ describe('the marker', () => {
     fc.assert(law, runs);
   });
 
-  it('gives full marks to no program with a violation in an item that has to hold', () => {
+  it('skips no trial whose pass would have changed the points', () => {
+    const pointsIn = (grades: readonly ItemGrade[]): readonly number[] => grades.map(({ points }) => points);
+    const law = fc.property(examination, (given) => {
+      assert.deepEqual(pointsIn(gradesWithSkipping(given)), pointsIn(gradesOf(asFarAsRun(given))));
+    });
+    fc.assert(law, runs);
+  });
+
+  it('marks each of two programs as if it were alone', () => {
+    const law = fc.property(examination, examination, (one, other) => {
+      const first = ofProgram('first', one);
+      const second = ofProgram('second', other);
+      const both = {
+        rubric: { title: 'Course', items: [...first.rubric.items, ...second.rubric.items] },
+        results: { ...first.results, ...second.results },
+      };
+      for (const grade of [gradesOf, gradesWithSkipping])
+        assert.deepEqual(grade(both), [...grade(first), ...grade(second)]);
+    });
+    fc.assert(law, runs);
+  });
+
+  it('gives full marks despite a violation in an item that has to hold only if no item owns it, and reports it', () => {
     const law = fc.property(examination, ({ rubric, results }) => {
       const strict = rubric.items.filter(({ points, policy }) => points > 0 && typeof policy !== 'object');
       fc.pre(strict.flatMap(slotsOf).some((slot) => results[slot]!.outcome === 'violated'));
@@ -143,7 +258,21 @@ describe('the marker', () => {
       const sparing = rubric.items.flatMap(({ random }) => random?.crashesRequire ?? []);
       fc.pre(rubric.items.every(({ id, points }) => points > 0 || !sparing.includes(id)));
       const grades = marked(rubric, resultIn(results), paceTest);
-      assert.ok(sumOf(grades, 'points') < sumOf(grades, 'max'));
+      if (sumOf(grades, 'points') < sumOf(grades, 'max')) return;
+      const paper = paperOf(rubric, paceTest);
+      for (const { source, record, trial, owners } of findingsOf(
+        paper,
+        neededRecords(paper, resultIn(results)),
+      )) {
+        if (!strict.includes(source) || record.isMeasurement || trial.outcome !== 'violated') continue;
+        const test = directedTestNamed(trial.name);
+        assert.ok(test !== undefined && source.random === undefined && trial.brokenInvariant === undefined);
+        assert.ok(trial.meetsOwnChecks ?? trial.symptoms!.every((symptom) => !isShownBy(test, symptom)));
+        assert.deepEqual(owners, []);
+      }
+      // An item without points may show the same mistake instead.
+      const shown = grades.flatMap(({ trials, uncharged = [] }) => [...trials, ...uncharged]);
+      assert.ok(shown.some(({ outcome }) => outcome === 'violated'));
     });
     fc.assert(law, runs);
   });

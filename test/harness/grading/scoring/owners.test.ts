@@ -7,10 +7,11 @@ import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
 import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
 import { unchargedLines } from '../../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
+import { isLong } from '../../../depth.ts';
 import { item } from '../items.ts';
 import { gradeWith, recorded } from '../trials/givenResults.ts';
-import { symptoms as anomalies } from './examinations.ts';
-import { allRecords, marked, paperOf, statusesOf } from './marked.ts';
+import { symptoms as anomalies, type Result } from './examinations.ts';
+import { allRecords, gradesFrom, marked, paperOf, statusesOf } from './marked.ts';
 
 /** By test. All others pass. */
 type Violations = Readonly<Record<string, readonly Symptom[]>>;
@@ -38,25 +39,30 @@ describe('a violation in a directed test', () => {
     ['goes to an owner that has already passed', [reads, majority], stale, 'failed, passed'],
     ['goes to a later owner', [majority, reads, faults], stale, 'passed, failed, passed'],
     ['goes to random runs if no test owns it', [majority, faults], stale, 'passed, failed'],
-    ['stays without an owner', [majority, versions], stale, 'failed, passed'],
-    ['stays if the owner is worth nothing', [{ ...reads, points: 0 }, majority], stale, 'passed, failed'],
+    ['costs nothing without an owner', [majority, versions], stale, 'passed, passed'],
     [
-      'stays if the owner might not lose by it',
+      'costs nothing if the owner is worth nothing',
+      [{ ...reads, points: 0 }, majority],
+      stale,
+      'passed, passed',
+    ],
+    [
+      'costs nothing if the owner might not lose by it',
       [{ ...reads, policy: { atLeast: 1 } }, majority],
       stale,
-      'passed, failed',
+      'passed, passed',
     ],
     [
-      'stays if the owner has other options',
+      'costs nothing if the owner has other options',
       [{ ...reads, options: { handoff: 'off' } }, majority],
       stale,
-      'passed, failed',
+      'passed, passed',
     ],
     [
-      'stays if the owner has another guarantee',
+      'costs nothing if the owner has another guarantee',
       [{ ...reads, guarantee: 'regular' }, majority],
       stale,
-      'passed, failed',
+      'passed, passed',
     ],
     [
       'passes over random runs that cannot pay',
@@ -70,7 +76,14 @@ describe('a violation in a directed test', () => {
       stale,
       'failed, blocked by reads',
     ],
-    ['stays hidden', [reads, { ...majority, visibility: 'hidden' }], stale, 'passed, failed'],
+    ['stays hidden', [reads, { ...majority, visibility: 'hidden' }], stale, 'passed, passed'],
+    ['stays with an item that names the guarantee', [{ ...majority, guarantee: 'regular' }], stale, 'failed'],
+    [
+      "stays in a unit's test",
+      [item('unit', { tests: ['writes-need-quorum'] })],
+      { 'writes-need-quorum': ['stale-read'] },
+      'failed',
+    ],
     [
       "stays beside the test's own symptom",
       [reads, majority],
@@ -145,6 +158,16 @@ describe('a violation in a directed test', () => {
     assert.equal(statusesOf(await graded(items, diverged, 'causal')), 'failed, passed');
     const unrepaired: Violations = { ...diverged, 'missed-while-away': ['diverged'] };
     assert.equal(statusesOf(await graded(items, unrepaired, 'causal')), 'passed, failed');
+  });
+
+  it('is put down to missing repair if the measurement of the pace proves that', async () => {
+    const items = [item('newer', { tests: ['older-arrives'] })];
+    const diverged: Violations = { 'older-arrives': ['diverged'] };
+    assert.equal(statusesOf(await graded(items, diverged, 'eventual')), 'failed');
+    assert.equal(
+      statusesOf(await graded(items, { ...diverged, 'missed-twice': ['diverged'] }, 'eventual')),
+      'passed',
+    );
   });
 
   it('is put down to elections only if their tests lose a write too', async () => {
@@ -301,6 +324,25 @@ describe('a violation in a test that kills nodes', () => {
 });
 
 describe('each built-in rubric', () => {
+  for (const [model, rubric] of Object.entries(rubrics))
+    it(`takes points for whatever goes wrong in a test: ${model}`, () => {
+      const paper = paperOf(rubric);
+      const violations = anomalies.map((symptom): Result => ({ outcome: 'violated', symptoms: [symptom] }));
+      const failures: readonly Result[] = [...violations, { outcome: 'vacuous', isUnavailable: true }];
+      // CI tries the first test of each item.
+      for (const test of rubric.items.flatMap(({ tests = [] }) => (isLong ? tests : tests.slice(0, 1))))
+        for (const result of failures.flatMap((one): Result[] => [one, { ...one, meetsOwnChecks: true }])) {
+          const grades = gradesFrom(
+            paper,
+            allRecords(paper, ({ name }) => (name === test ? result : undefined)),
+          );
+          assert.ok(
+            grades.some(({ points, max }) => points < max),
+            `${JSON.stringify(result)} in ${test}`,
+          );
+        }
+    });
+
   for (const [model, rubric] of Object.entries(rubrics))
     it(`has an owner for every symptom: ${model}`, () => {
       const all = rubric.items.flatMap(({ tests = [] }) => tests).map((name) => directedTestNamed(name)!);
