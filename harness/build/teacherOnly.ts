@@ -5,8 +5,14 @@ import { release } from './release.ts';
 
 const catalogue = 'harness/grading/catalogue';
 
-/** The tutorial builds a quorum store step by step, and a recipe adds a model. */
-const solved: readonly string[] = [catalogue, 'harness/docs/tutorial.md', 'test/recipes', 'test/submissions'];
+/** The tutorial builds a quorum store step by step, the job queue has a solution and hidden tests, and a recipe adds a model. */
+const solved: readonly string[] = [
+  catalogue,
+  'harness/docs/tutorial.md',
+  'test/examples/job-queue',
+  'test/recipes',
+  'test/submissions',
+];
 
 const unitFile = /^harness\/grading\/units\/[^/]+\/(.+)$/;
 /** Whatever else a unit has, or gets later, stays with the teacher. */

@@ -14,6 +14,7 @@ describe("the students' package", () => {
     'harness/grading/catalogue',
     'harness/grading/catalogue/programs/raft.py',
     'harness/docs/tutorial.md',
+    'test/examples/job-queue/solution/jobs.py',
     'test/recipes/model.patch',
     'test/submissions/quorum-python/node.py',
   ])
