@@ -383,6 +383,19 @@ describe('an explanation', () => {
     );
   });
 
+  it('lists a refusal during a fault, although the same read follows it', () => {
+    const drawing = `
+      p0@n5  |- write 2 -|
+      p1@n3                |- read -x                          |- read -> null -|
+    `;
+    const { rows } = explain(drawing, {
+      config: { test: 'stale-read' },
+      bands: [band('partition', 'n3', 0, 4)],
+      proof: [0, 2],
+    });
+    assert.match(rows[0].text, /write 2 at n5; read[^;→]* at n3[^;]*; reconnect n3; read → null at n3/);
+  });
+
   it('lists an update of another key if it is all that happened during a fault', () => {
     const drawing = `
       p0@n5  |- y: write 7 -|          |- x: write 2 -|
