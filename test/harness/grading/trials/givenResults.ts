@@ -46,7 +46,10 @@ export function runnersOf(simulate: Simulate, real: RealResult, retry: RealResul
   };
 }
 
-/** The program is a Raft in JavaScript that imports the package `absent`. The rubric's runtime defaults to `auto`. */
+/**
+ * The program is a Raft in JavaScript that imports the package `absent`. The rubric's runtime defaults to `auto`, and its
+ * tests.mjs has the functions `first` and `second`.
+ */
 export function gradeWith(
   fields: Omit<Rubric, 'title'>,
   simulate: Simulate,
@@ -57,6 +60,7 @@ export function gradeWith(
     const manifest = { name: 'ana', model: 'raft', run: ['node', 'node.mjs', '{port}', '{peers}'] };
     writeFileSync(join(folder, 'submission.json'), JSON.stringify(manifest));
     writeFileSync(join(folder, 'node.mjs'), "import 'absent';");
+    writeFileSync(join(folder, 'tests.mjs'), 'export default { first() {}, second() {} };');
     const rubric: Rubric = { title: 'Lab', model: 'raft', runtime: 'auto', ...fields };
     const teacher = await stageTeacherFiles(rubric, folder, folder);
     const journal = new Journal(join(folder, 'journal.jsonl'));
