@@ -5,7 +5,7 @@ import { distinct, joined, phraseOf, withCoded } from '../contract/messages/inde
 import type { InternalFailure } from '../contract/results.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { ProgramError } from '../contract/exit.ts';
-import { simulateOnModel } from '../guests/functions/onModel.ts';
+import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { Unsupported } from '../guests/machine.ts';

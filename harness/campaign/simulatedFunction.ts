@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { LocatedFunction } from '../contract/functionName.ts';
-import type { LoadedFunction } from '../guests/functions/functionProcess.ts';
+import type { LoadedFunction } from '../guests/functionProcess.ts';
 import { loadUserFile } from '../targets/custom/virtual/guests.ts';
 
 /** By path. Each run evaluates the file afresh, but it is compiled only once. */

@@ -3,6 +3,7 @@
  * folder names.
  */
 import { UsageError } from '../contract/exit.ts';
+import { claimPlan } from '../results/claimPlan.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import type { History } from '../history/columns/history.ts';
 import { renamed } from '../history/operationNames.ts';
@@ -24,7 +25,7 @@ interface CustomInput {
 
 /** Undefined if a built-in spec applies. Throws UsageError. */
 export function customInputOf(recording: Recording, options: InputOptions): CustomInput | undefined {
-  const { config, path } = recording.source;
+  const { config, path, run } = recording.source;
   const { ownChecks, mapping, guarantee } = options;
   const history = renamed(recording.history, recording.mapped ? undefined : mapping.operations);
   // A placeholder for describing operations when there is no spec.
@@ -32,6 +33,10 @@ export function customInputOf(recording: Recording, options: InputOptions): Cust
     defineSpec<null>({ name: 'custom', init: null, step: () => null });
   const common = { recording, options, history, warnings: recording.warnings };
   if (ownChecks === undefined) {
+    if (run?.workload.isTestFunction) {
+      const plan = claimPlan(run.workload, run.claim, guarantee === 'strongest' ? null : (guarantee ?? null));
+      return { ...common, spec: placeholderSpec(), plan };
+    }
     if (config?.system?.hasOwnChecks !== true || mapping.spec !== undefined) return undefined;
     const nothing = `this run has custom checks, and Ordeal runs their code only on request; pass --spec ${shellQuote(config.system.given)}`;
     return { ...common, spec: placeholderSpec(), plan: { ...noChecks, nothing } };

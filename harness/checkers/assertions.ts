@@ -18,7 +18,7 @@ export const assertions: Checker = withCoded({
   name: 'test',
   meaning: message('function.meaning'),
   evidence: { exempt: 'the function decides what it has to see' },
-  needsNoSuccess: true,
+  ignoresOperations: true,
   check(history: History) {
     const { length } = history.events;
     const ending = endingIn(length === 0 ? undefined : history.op(length - 1));

@@ -19,8 +19,8 @@ export interface Budget {
 export interface Checker extends UserChecker {
   /** What must have been observed for its valid verdict to count. */
   readonly evidence: Evidence;
-  /** Its valid verdict counts even if no operation succeeded. */
-  readonly needsNoSuccess?: true;
+  /** Its verdict does not rest on the operations. So none has to succeed, and no subset of them is a counterexample. */
+  readonly ignoresOperations?: true;
 }
 
 /** A checker as users write it. It gets the default evidence (evidence.ts). */

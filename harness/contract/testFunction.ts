@@ -59,7 +59,7 @@ export interface RequestOptions {
 export interface NodeResponse<Body = Readonly<Record<string, Json>>> {
   /** 0 if there was no response. */
   readonly status: number;
-  /** The parsed JSON, or `{}` if there is none. */
+  /** The parsed JSON, or `{}` if there is none or it is `null`. */
   readonly body: Body;
   /** The body as it was sent. */
   readonly text: string;

@@ -9,7 +9,7 @@ import { Simulation, type RunSetup, type Simulated } from '../simulator/simulati
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
 import { firstDataOf } from './firstData.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
-import { FunctionProcess, type LoadedFunction } from './functions/functionProcess.ts';
+import { FunctionProcess, type LoadedFunction } from './functionProcess.ts';
 import { Hosts } from './isolated/hosts.ts';
 import { HookedNode } from './hookedNode.ts';
 import { rethrowForFallback } from './languages.ts';

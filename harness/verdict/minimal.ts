@@ -56,7 +56,7 @@ export function withMinimal(
   budget: Budget,
   { observers = [], minimisedMax = minimisedDefault }: MinimalOptions = {},
 ): Verdict {
-  if (verdict.valid !== false) return verdict;
+  if (verdict.valid !== false || checker.ignoresOperations) return verdict;
   try {
     return explained(history, checker, verdict, budget, { observers, minimisedMax });
   } catch {

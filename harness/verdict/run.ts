@@ -41,7 +41,7 @@ export function runOnce(history: History, holdsIfAllFailed = false): RunChecker 
   const verdicts = new Map<string, Verdict>();
   return (checker, budget) => {
     const name = checker.sameAs ?? checker.name;
-    const counts = hasEvidence || checker.needsNoSuccess === true;
+    const counts = hasEvidence || checker.ignoresOperations === true;
     const verdict = verdicts.get(name) ?? unlessVacuous(counts, history, runSafely(checker, history, budget));
     verdicts.set(name, verdict);
     if (checker.name === 'strict-serializable' && verdict.valid === true && hasSplitTransactions(history))

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import { anomaliesOf, type FoundAnomaly } from '../data/anomalies.ts';
@@ -70,6 +71,7 @@ export function Picture({
       {minimal?.culprit && (
         <figcaption class="note">{lostWrite ? words.proofOfLoss : words.proof}</figcaption>
       )}
+      {isAssertion(found.anomaly) && <figcaption class="note">{words.lastRequests}</figcaption>}
     </figure>
   );
 }

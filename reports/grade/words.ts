@@ -19,6 +19,7 @@ export interface GradeWords {
   readonly hints: string;
   readonly proof: string;
   readonly proofOfLoss: string;
+  readonly lastRequests: string;
   readonly client: string;
   readonly byItem: string;
   /** Introduce the items with the same likely cause as the one above, and those that it kept from being tested. */
@@ -104,6 +105,7 @@ const english: GradeWords = {
   byItem: 'Points for each item',
   proof:
     'These operations are enough to show the violation. Overlapping bars ran concurrently; ✗ marks the incorrect response.',
+  lastRequests: "The test's last requests and faults. ✗ marks the last request before the assertion.",
   proofOfLoss: 'The acknowledged write, any faults since, and the read that lacks it, marked ✗.',
   sameCause: 'These items probably have the same cause. Fix it first, then test again.',
   blocks: 'Until this is fixed, these items cannot be tested and earn nothing.',
@@ -191,6 +193,7 @@ const spanish: GradeWords = {
   byItem: 'Puntos de cada criterio',
   proof:
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
+  lastRequests: 'Las últimas solicitudes y fallos de la prueba. ✗ marca la última solicitud antes de la aserción.',
   proofOfLoss:
     'La escritura confirmada, los fallos que hubo desde entonces y la lectura a la que le falta, marcada con ✗.',
   sameCause: 'Estos criterios probablemente tienen la misma causa. Corrígela primero y vuelve a probar.',

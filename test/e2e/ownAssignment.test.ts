@@ -40,7 +40,7 @@ describe("the page on a teacher's own assignment", () => {
 
     const report = readFileSync(join(folder(), 'grades/submissions/ben/report.html'), 'utf8');
     for (const line of blocksIn('').at(-1)!.trim().split('\n'))
-      assert(report.includes(line.replaceAll(/^\d: |\.$/g, '').replaceAll('"', '&quot;')), line);
-    assert.match(report, /<svg[^]*POST \/take → 200[^]*--test tests\.mjs:survivesRestart/);
+      assert(report.includes(line.replaceAll(/^Step \d: |\.$/g, '').replaceAll('"', '&quot;')), line);
+    assert.match(report, /<svg[^]*POST \/add → 201[^]*--test tests\.mjs:survivesRestart/);
   });
 });

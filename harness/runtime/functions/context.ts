@@ -87,7 +87,8 @@ async function exchange<Body>(
   const { status, text, headers } = hasResponse ? outcome : { status: 0, text: '', headers: {} };
   calls.tell({ kind: 'received', id, response: hasResponse ? { status, body: shortened(text) } : outcome });
   const response = inRealm(world, { status, body: {} as Body, text, headers });
-  response.body = orElse(() => world.json.parse(text) as Body, response.body);
+  // Reading a field of null would throw, and a wrong response would then look like a mistake in the test.
+  response.body = orElse(() => world.json.parse(text) as Body | null, null) ?? response.body;
   return response;
 }
 

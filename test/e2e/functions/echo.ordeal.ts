@@ -20,6 +20,7 @@ export default defineTest({
     },
   },
   workload: 'register',
+  guarantee: 'linearizable',
   connect: ({ url }) => url,
   operations: { read: () => Promise.resolve(null), write: () => Promise.resolve() },
 });

@@ -75,12 +75,13 @@ export async function raftFailsOver(t: TestContext): Promise<void> {
     t.eventually(() =>
       Promise.any(
         nodes.map(async (node) => {
-          assert.equal((await node.request('GET', '/status')).body.role, 'leader');
+          assert.equal((await node.request('GET', '/leader')).body.leader, node.name);
           return node;
         }),
       ),
     );
   const first = await leaderAmong(t.nodes);
+  assert.equal((await first.request('POST', '/put', {})).status, 400);
   await first.kill();
   assert.notEqual(await leaderAmong(t.nodes), first);
 }

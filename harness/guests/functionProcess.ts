@@ -1,15 +1,15 @@
 /** Runs a test function as a guest in a process of its own, so that its timers, sockets and random numbers are simulated too. */
 import { resolve } from 'node:path';
-import type { FromFunction, FunctionPort } from '../../contract/functionCalls.ts';
-import type { LocatedFunction } from '../../contract/functionName.ts';
-import { FunctionHost } from '../../runtime/functions/host.ts';
-import { functionIn } from '../../runtime/functions/load.ts';
-import type { World } from '../../runtime/functions/world.ts';
-import type { LibraryGuest } from '../javascript/libraryGuest.ts';
-import type { Guest, Machine } from '../machine.ts';
-import type { Reach } from '../transport.ts';
-import { VirtualProcess, type ProcessSetup } from '../virtualProcess.ts';
-import { testProcess } from '../watchdog.ts';
+import type { FromFunction, FunctionPort } from '../contract/functionCalls.ts';
+import type { LocatedFunction } from '../contract/functionName.ts';
+import { FunctionHost } from '../runtime/functions/host.ts';
+import { functionIn } from '../runtime/functions/load.ts';
+import type { World } from '../runtime/functions/world.ts';
+import type { LibraryGuest } from './javascript/libraryGuest.ts';
+import type { Guest, Machine } from './machine.ts';
+import type { Reach } from './transport.ts';
+import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
+import { testProcess } from './watchdog.ts';
 
 export interface LoadedFunction extends LocatedFunction {
   /** The real folder of its file. */
