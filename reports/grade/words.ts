@@ -193,7 +193,8 @@ const spanish: GradeWords = {
   byItem: 'Puntos de cada criterio',
   proof:
     'Estas operaciones bastan para demostrar la violación. Las barras que se solapan son concurrentes; ✗ marca la respuesta incorrecta.',
-  lastRequests: 'Las últimas solicitudes y fallos de la prueba. ✗ marca la última solicitud antes de la aserción.',
+  lastRequests:
+    'Las últimas solicitudes y fallos de la prueba. ✗ marca la última solicitud antes de la aserción.',
   proofOfLoss:
     'La escritura confirmada, los fallos que hubo desde entonces y la lectura a la que le falta, marcada con ✗.',
   sameCause: 'Estos criterios probablemente tienen la misma causa. Corrígela primero y vuelve a probar.',

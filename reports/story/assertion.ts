@@ -51,7 +51,10 @@ export function stepRows(history: OpList, language: Language): readonly Row[] {
         : text,
     ),
   );
-  const rows = folded.map((text, at) => ({ label: phraseIn(message('function.step', { number: at + 1 }), language), text: phraseIn(text, language) }));
+  const rows = folded.map((text, at) => ({
+    label: phraseIn(message('function.step', { number: at + 1 }), language),
+    text: phraseIn(text, language),
+  }));
   const count = rows.length - firstShown - lastShown;
   if (count < 2) return rows;
   return rows.toSpliced(firstShown, count, {

@@ -10,7 +10,8 @@ import { temporaryFolder } from './folder.ts';
 const example = 'test/examples/job-queue';
 const page = readFileSync('harness/docs/own-assignment.md', 'utf8');
 const blocks = [...page.matchAll(/^```(\w*)\n([^]*?)^```/gm)];
-const blocksIn = (language: string) => blocks.filter(([, name]) => name === language).map(([, , text]) => text);
+const blocksIn = (language: string) =>
+  blocks.filter(([, name]) => name === language).map(([, , text]) => text);
 
 describe("the page on a teacher's own assignment", () => {
   const folder = temporaryFolder();
@@ -27,7 +28,11 @@ describe("the page on a teacher's own assignment", () => {
     const outputs = [];
     for (const line of blocksIn('sh').join('').trim().split('\n')) {
       const [command, out = 'grades'] = line.replace('npx ordeal ', '').split(' --out ');
-      const { code, stdout, stderr } = await runCommand([...command.split(' '), '--out', join(folder(), out)]);
+      const { code, stdout, stderr } = await runCommand([
+        ...command.split(' '),
+        '--out',
+        join(folder(), out),
+      ]);
       assert.equal(code, 0, stdout + stderr);
       outputs.push(stdout);
     }
@@ -36,7 +41,10 @@ describe("the page on a teacher's own assignment", () => {
 
     const handedOut = readdirSync(join(folder(), 'handout'));
     const candidates = ['course.py', 'tests.mjs', 'hidden.mjs', 'solution'];
-    assert.deepEqual(candidates.filter((name) => handedOut.includes(name)), ['course.py', 'tests.mjs']);
+    assert.deepEqual(
+      candidates.filter((name) => handedOut.includes(name)),
+      ['course.py', 'tests.mjs'],
+    );
 
     const report = readFileSync(join(folder(), 'grades/submissions/ben/report.html'), 'utf8');
     for (const line of blocksIn('').at(-1)!.trim().split('\n'))

@@ -13,8 +13,11 @@ interface Call {
   readonly name: string;
   readonly place: string;
   readonly promise: Pick<PendingCall<unknown>, 'isAwaited'>;
-  isOpen: boolean;
+  /** How many calls had ended when it began. */
+  readonly endedBefore: number;
 }
+
+const drainPollMs = 10;
 
 export class Calls {
   private readonly file: string;
@@ -27,6 +30,7 @@ export class Calls {
   private readonly waiting = new Map<number, (nowMs: number) => void>();
   private lastPlace: string;
   private count = 0;
+  private ended = 0;
   private ids = 0;
   private isOver = false;
 
@@ -48,11 +52,11 @@ export class Calls {
       this.end(testError('call-limit', place, `${functionLimits.calls}`));
     if (this.isOver) return new Promise(() => undefined);
     const acting = this.checking(act).finally(() => {
-      call.isOpen = false;
+      this.ended++;
       if (promise.isAwaited) this.unfinished.delete(call);
     });
     const promise: PendingCall<Result> = new PendingCall((resolve) => resolve(acting));
-    const call: Call = { name, place, promise, isOpen: true };
+    const call: Call = { name, place, promise, endedBefore: this.ended };
     this.unfinished.add(call);
     if (name === 'request') guardResponse(promise, () => this.end(notAwaited(call)));
     return promise;
@@ -88,12 +92,20 @@ export class Calls {
     this.waiting.delete(id);
   }
 
+  /**
+   * A call may still be open because it lost a race, as in `Promise.any`. It is waited for, since an assertion may follow it. If no
+   * other call has ended since it began, the function cannot have waited for it at all.
+   */
   async onReturn(): Promise<void> {
-    const isForgotten = ({ isOpen, promise }: Call): boolean => isOpen || !promise.isAwaited;
-    const atOnce = [...this.unfinished].find(isForgotten);
-    // An assertion that has just failed in the background is reported only after this turn of the event loop.
-    await this.askRun({ kind: 'quiet', ms: 1 });
-    const forgotten = atOnce ?? [...this.unfinished].find(isForgotten);
+    let forgotten = [...this.unfinished].find(({ endedBefore }) => endedBefore === this.ended);
+    let isDraining = true;
+    while (forgotten === undefined && isDraining) {
+      const { ended } = this;
+      // An assertion that has just failed in the background is reported only after this turn of the event loop.
+      await this.askRun({ kind: 'quiet', ms: drainPollMs });
+      forgotten = [...this.unfinished].find(({ promise }) => !promise.isAwaited);
+      isDraining = ended < this.count;
+    }
     this.end(forgotten === undefined ? { outcome: 'passed' } : notAwaited(forgotten));
   }
 

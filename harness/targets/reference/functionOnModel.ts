@@ -56,10 +56,17 @@ function reachIn({ cluster }: Simulation, { model }: SimulationSetup): Reach {
     send(node, request) {
       const wire = wireRequestOf(request);
       const { method, path, requestId } = wire;
-      const parsed = api.parseRequest({ method, path, requestId, body: request.body?.bytes.toString() ?? '' });
-      if (parsed === null && hostRouteOf(model, wire) === null) machine.unsupported(message('function.model-route', { path }).text);
+      const parsed = api.parseRequest({
+        method,
+        path,
+        requestId,
+        body: request.body?.bytes.toString() ?? '',
+      });
+      if (parsed === null && hostRouteOf(model, wire) === null)
+        machine.unsupported(message('function.model-route', { path }).text);
       return new Promise((resolve) => {
-        const done = (outcome: WireOutcome): void => machine.schedule(0, () => resolve(outcomeOfWire(outcome)));
+        const done = (outcome: WireOutcome): void =>
+          machine.schedule(0, () => resolve(outcomeOfWire(outcome)));
         if (parsed !== null && 'response' in parsed) done({ kind: 'answer', ...parsed.response });
         else cluster.ask(node, wire, request.timeoutMs, done);
       });

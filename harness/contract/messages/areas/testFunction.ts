@@ -81,9 +81,9 @@ const steps = {
     es: ({ test }) => `No supera la prueba ${test}`,
   }),
   'function.step': entry<{ number: number }>({
- en: ({ number }) => `Step ${number}`,
- es: ({ number }) => `Paso ${number}`,
- }),
+    en: ({ number }) => `Step ${number}`,
+    es: ({ number }) => `Paso ${number}`,
+  }),
   'function.start-kill': entry<Texts<'nodes'>>({
     en: ({ nodes }) => `kill ${nodes}`,
     es: ({ nodes }) => `mata a ${nodes}`,
@@ -177,9 +177,10 @@ const usage = {
     es: () => 'variables que cambian qué programa ejecuta un nodo',
   }),
   'function.model-route': entry<Texts<'path'>>({
- en: ({ path }) => `a request to ${path}, which is not in the client API of this reference model`,
- es: ({ path }) => `una solicitud a ${path}, que no está en la API de cliente de este modelo de referencia`,
- }),
+    en: ({ path }) => `a request to ${path}, which is not in the client API of this reference model`,
+    es: ({ path }) =>
+      `una solicitud a ${path}, que no está en la API de cliente de este modelo de referencia`,
+  }),
   'function.model-sockets': entry({
     en: () => "a test's own connections to a reference model",
     es: () => 'conexiones propias de una prueba a un modelo de referencia',

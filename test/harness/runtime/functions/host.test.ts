@@ -144,6 +144,13 @@ describe('the ending of a test function', () => {
     assert.deepEqual([results.valid, results.warnings], [true, []]);
   });
 
+  it('comes after the calls that lost a race', async () => {
+    const { results, steps } = await play((t) =>
+      Promise.race([t.sleep(1), t.sleep(50).then(() => t.sleep(7))]),
+    );
+    assert.deepEqual([results.valid, steps.at(-1)], [true, 'wait 7 ms']);
+  });
+
   it('needs only the faults that it calls for', async () => {
     assert.equal((await play((t) => t.nodes[0].kill(), ['x'])).results.valid, true);
     const { results, actions } = await play((t) => t.partition([t.nodes[0]]), ['x']);
