@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 /** The modules whose package has another name. */
-const packageOf = { grpc: 'grpcio', grpc_tools: 'grpcio-tools' };
+const packageOf: Record<string, string> = { grpc: 'grpcio', grpc_tools: 'grpcio-tools' };
 const generatedByProtoc = /_pb2(_grpc)?$/;
 
 describe('the packages of a unit', () => {
