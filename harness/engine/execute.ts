@@ -73,7 +73,6 @@ export async function execute(
     const run = runnerOf(withCatchUp(plan, isGraded), onRealProcesses);
     const preflight = plan.testFunction ? undefined : target.preflight?.(run, plan, folder.paths);
     const earlyEnd = isGraded ? undefined : new EarlyEnd(plan, () => soFar(run, history), invariantCheck);
-    let nextViewNs = 0;
     const driven = await driveRun({
       run: preflight?.run ?? run,
       cluster,
@@ -87,15 +86,13 @@ export async function execute(
         writes.attempt(() => writer.append(op));
         observer.onRecord(op);
       },
-      onReport: (_, nowNs) => {
-        if (nowNs < nextViewNs) return;
-        nextViewNs = nowNs + viewIntervalMs * nsPerMs;
+      onReport: atMostEvery(viewIntervalMs, (nowNs) => {
         const view = run.view(nowNs);
         observer.onView(view);
         output.note(nowNs);
         abandoned ??= earlyEnd?.reasonAt(view);
         if (abandoned !== undefined) stop();
-      },
+      }),
     });
     const { durationMs, startedNs } = driven;
     const interrupted = driven.interrupted && abandoned === undefined;
@@ -114,6 +111,18 @@ export async function execute(
     await linkWatch?.stop();
     await system.close();
   }
+}
+
+function atMostEvery(
+  intervalMs: number,
+  act: (nowNs: number) => void,
+): NonNullable<DriverOptions['onReport']> {
+  let nextNs = 0;
+  return (_, nowNs) => {
+    if (nowNs < nextNs) return;
+    nextNs = nowNs + intervalMs * nsPerMs;
+    act(nowNs);
+  };
 }
 
 function functionHostOf(

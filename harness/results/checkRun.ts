@@ -106,8 +106,6 @@ export function judgeHistory(input: CheckRunInput): Judgement {
   const failover = failoverReport(input, events);
   const mismatches = input.history.filter(foundAnotherValue).length;
   const situations = situationReports(config, events, plan.ledger);
-  // A function may mean to ask a dead node, or to send nothing during a fault.
-  const isDeliberate = workload.isTestFunction === true;
   const testEnding = endingIn(input.history.at(-1));
   const results: Results = withCoded({
     valid,
@@ -150,15 +148,28 @@ export function judgeHistory(input: CheckRunInput): Judgement {
       ...conflictWarnings(checkers.get('no-lost-writes'), claim.writeOrder),
       ...rejectionWarnings(checkers.get('stats')),
       ...discardWarnings(input.history, plan.observers),
-      ...(isDeliberate ? [] : silenceWarnings(history, input.observed?.lastResponses)),
-      ...unclaimedFaultWarnings(input),
-      ...faultWarnings(input.history, isDeliberate ? {} : faults, leaderAimOf(config, input.model)),
+      ...warningsOfFaults(input, history, faults),
       ...linkWarnings(input, events, plan.ledger),
       ...diskAssumptions(events),
     ]),
     repro: reproLine(config, input.model, input.observed),
   });
   return { results, outcome };
+}
+
+function warningsOfFaults(
+  input: CheckRunInput,
+  history: History,
+  faults: Results['faults'],
+): readonly Phrase[] {
+  const aim = leaderAimOf(input.config, input.model);
+  // A function may mean to ask a dead node, or to send nothing during a fault.
+  if (input.workload.isTestFunction) return faultWarnings(input.history, {}, aim);
+  return [
+    ...silenceWarnings(history, input.observed?.lastResponses),
+    ...unclaimedFaultWarnings(input),
+    ...faultWarnings(input.history, faults, aim),
+  ];
 }
 
 /** A history shows only what was attempted, so a fault is effective only if the ledger agrees. */

@@ -164,6 +164,7 @@ export class LoadRun implements Run {
       case 'message':
       case 'trap':
       case 'state':
+      case 'from-function':
         return;
       case 'exited':
         throw new HarnessError(message('bench-exited-under-load', { node: report.node, why: report.why }));

@@ -96,6 +96,7 @@ export class ToyRuntime {
   private execute(command: Command): void {
     switch (command.kind) {
       case 'ready-clock':
+      case 'to-function':
         return;
       case 'traps':
       case 'breakpoint':

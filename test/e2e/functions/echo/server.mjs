@@ -23,7 +23,8 @@ const routes = {
 };
 
 createServer((request, response) => {
-  const route = routes[String(request.url).split('?')[0]];
+  const [path = ''] = String(request.url).split('?');
+  const route = routes[path];
   void text(request)
     .then((body) => route?.(request, body))
     .then((body) => response.writeHead(route ? 200 : 404, { 'X-Node': ['a', 'b'] }).end(body));
