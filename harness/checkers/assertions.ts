@@ -37,9 +37,10 @@ function whyUnknown(ending: TestEnding | undefined): Phrase | undefined {
 
 function describeFailure({ message: sentence, comparison, place }: FailedAssertion): Phrase {
   const what = sentence?.replace(/[.:]$/, '') ?? message('function.assertion');
-  if (comparison === undefined) return phrase`${what} (${place})`;
+  if (comparison === undefined) return message('function.at', { what, place });
   const { relation, ...values } = comparison;
-  return phrase`${what}: ${message(`function.${relation}`, values)} (${place})`;
+  const compared = message(`function.${relation}`, values);
+  return message('function.at', { what: phrase`${what}: ${compared}`, place });
 }
 
 /** Their invocations, without the repetitions of polling. Which of them the assertion was about is not known. */

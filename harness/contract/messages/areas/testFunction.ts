@@ -13,6 +13,11 @@ const endings = {
     en: () => 'an assertion failed',
     es: () => 'falló una aserción',
   }),
+  // Without a message, an anomaly would be described by its kind, and lose the test's sentence.
+  'function.at': entry<Texts<'what' | 'place'>>({
+    en: ({ what, place }) => `${what} (${place})`,
+    es: ({ what, place }) => `${what} (en ${place})`,
+  }),
   'function.equal': entry<Compared>({
     en: ({ expected, actual }) => `expected ${expected}, but got ${actual}`,
     es: ({ expected, actual }) => `se esperaba ${expected}, pero se obtuvo ${actual}`,

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
 import { endingIn } from '../../../../harness/contract/functionEvents.ts';
+import { localized } from '../../../../harness/contract/messages/index.ts';
 import type { ClusterAction, Report } from '../../../../harness/contract/runtime.ts';
 import type { TestFunction } from '../../../../harness/contract/testFunction.ts';
 import { planDirected } from '../../../../harness/engine/directedPlan.ts';
@@ -93,6 +94,11 @@ describe('the ending of a test function', () => {
       assert.equal(results.valid, false);
       assert.match(results.reasons[0], reason);
     });
+
+  it("keeps the test's sentence in another language", async () => {
+    const { results } = await play(() => assert.fail('un solo dueño'));
+    assert.match(localized(results, 'es').reasons[0], /un solo dueño \(en t\.ts:\d+\)/);
+  });
 
   const mistakes: Record<string, [cause: string, test: TestFunction]> = {
     'a TypeError': ['threw', (t) => t.nodes[7].kill()],

@@ -10,7 +10,6 @@ import { diskGap } from '../../../../harness/results/evidence/disks.ts';
 import { launchOf } from '../../../../harness/guests/languages.ts';
 import { Unsupported } from '../../../../harness/guests/machine.ts';
 import { closeForkServers } from '../../../../harness/guests/python/language.ts';
-import type { GuestTransport } from '../../../../harness/guests/transport.ts';
 import { Turns } from '../../../../harness/guests/turns.ts';
 import { dataDirectory, VirtualProcess } from '../../../../harness/guests/virtualProcess.ts';
 import { Disks } from '../../../../harness/runtime/power/disks.ts';
@@ -75,7 +74,7 @@ async function simulatedFate(folder: string, script: string, env: Record<string,
     losesPower: true,
     prng: createPrng(1),
     simulation: { scheduler, hash: new TraceHash(), steps: 0, fail: ignore } as unknown as Simulation,
-    transport: { started: ignore, ended: ignore, stdout } as unknown as GuestTransport,
+    transport: { started: ignore, ended: ignore, stdout },
     turns,
     trace: undefined,
     excusesExit: () => false,
