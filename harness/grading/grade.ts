@@ -216,7 +216,7 @@ async function checkSolution(
   const prepared = await prepareSubmission(source, rubric, out, networkOf(isolation), [], teacher);
   const solution = toolchain.equip({ ...prepared, rubric: rubricOfFunctions(rubric), teacher }, machine);
   // A stored failure on real processes may have been bad luck, which must not stop every later grading.
-  const settings = { ...options, rerunFailed: true, untilLoss: false, onProgress: undefined };
+  const settings = { ...options, rerunFailed: true, untilLoss: false };
   const [graded] = await keepingSecret(teacher.secrets, () =>
     gradeAll([solution], { ...context, out }, isolation, settings),
   );

@@ -2,8 +2,9 @@
 import { studentPackageName } from '../../build/teacherOnly.ts';
 import { textIn, toolLabel, type Rubric, type ToolVersion } from '../../contract/grading.ts';
 import { commandIn } from '../../text/commandIn.ts';
+import { fileOf } from '../rubrics/rubricFiles.ts';
 import { programsOf } from '../trials/plan.ts';
-import { fileOf, functionsOf } from '../rubrics/functions.ts';
+import { functionsOf } from '../rubrics/functions.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 
 export interface Assignment {

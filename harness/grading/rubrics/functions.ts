@@ -1,5 +1,4 @@
 /** The tests of a rubric that are the teacher's own functions, named as `FILE:NAME`. Pure. */
-import { normalize } from 'node:path';
 import { functionNamed } from '../../contract/functionName.ts';
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 
@@ -26,9 +25,4 @@ export function publicFunctions({ items }: Items): readonly string[] {
 export function hiddenFunctions(rubric: Items): readonly string[] {
   const published = publicFunctions(rubric);
   return functionsOf(rubric).filter((test) => !published.includes(test));
-}
-
-/** Relative to the rubric. */
-export function fileOf(test: string): string {
-  return normalize(functionNamed(test)!.file);
 }

@@ -2,17 +2,19 @@
  * Reads the files that a rubric refers to, and keeps those that students get apart from those that they must not see:
  * the hidden functions, what only they import, and the solution.
  */
-import { realpathSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join, normalize, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
+import { functionNamed } from '../../contract/functionName.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
 import { readOverlay, type FileCopies } from '../../targets/submission/overlay.ts';
 import { isFolder } from '../submissions/folders.ts';
+import { isSource } from '../submissions/sourceFiles.ts';
 import { programsOf } from '../trials/plan.ts';
-import { fileOf, functionsOf, hiddenFunctions, publicFunctions } from './functions.ts';
+import { functionsOf, hiddenFunctions, publicFunctions } from './functions.ts';
 import { followImports, requireInside, type Imports } from './imports.ts';
 
 export interface RubricFiles {
@@ -51,6 +53,7 @@ export function readRubricFiles(rubric: Rubric, folder: string): RubricFiles {
   const secrets = solution === undefined ? hiddenPaths : [...hiddenPaths, solution];
   const overlay = overlayOf(rubric, folder, secrets);
   requireNoCopy(overlay, rubric, hidden.files);
+  if (solution !== undefined) requireUnsolved(overlay, rubric, solution);
   return { published, hidden, overlay, solution, secrets };
 }
 
@@ -103,7 +106,28 @@ function requireNoCopy(overlay: FileCopies, rubric: Rubric, hidden: FileCopies):
       throw new UsageError(message('rubric.secret-handed-out', { file: join(rubric.overlay!, path) }));
 }
 
+/** A solution may share some files with the overlay, such as the course's library, but not all of its code. */
+function requireUnsolved(overlay: FileCopies, rubric: Rubric, solution: string): void {
+  if (overlay.size === 0) return;
+  const sources = readdirSync(solution, { recursive: true, encoding: 'utf8' })
+    .map((path) => join(solution, path))
+    .filter((file) => isSource(file) && isFile(file));
+  let copy: string | undefined;
+  for (const source of sources) {
+    const code = readFileSync(source);
+    copy = [...overlay.keys()].find((path) => overlay.get(path)!.content.equals(code));
+    if (copy === undefined) return;
+  }
+  if (copy !== undefined)
+    throw new UsageError(message('rubric.secret-handed-out', { file: join(rubric.overlay!, copy) }));
+}
+
 function realFolder(field: keyof Rubric, folder: string): string {
   if (!isFolder(folder)) throw new UsageError(message('rubric.no-folder', { field, folder }));
   return realpathSync(folder);
+}
+
+/** A function's file, relative to the rubric. */
+export function fileOf(test: string): string {
+  return normalize(functionNamed(test)!.file);
 }

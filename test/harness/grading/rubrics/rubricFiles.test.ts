@@ -112,6 +112,12 @@ describe("a rubric's files", () => {
       /would get .*a\.py/,
     ],
     [
+      'a copy of the solution in the overlay',
+      {},
+      { 'overlay/mine.py': '# secret' },
+      /would get overlay.mine/,
+    ],
+    [
       'the solution in the starter',
       { solution: 'starter/mine' },
       { 'starter/mine/a.py': '' },

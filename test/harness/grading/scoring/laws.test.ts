@@ -162,7 +162,7 @@ describe('the marker', () => {
       ))
         if (path.startsWith('.')) reached.add(join(dirname(file), path));
         else if (path.startsWith('node:')) builtIn.add(path);
-    assert.deepEqual(builtIn, new Set(['node:path', 'node:util']));
+    assert.deepEqual(builtIn, new Set(['node:util']));
   });
 
   it('gives the same answer for any order of the trials, and changes none', () => {
