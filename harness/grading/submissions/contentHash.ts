@@ -16,9 +16,10 @@ import { message } from '../../contract/messages/index.ts';
 import { isSystemPath } from '../../runtime/sandbox/bubblewrap.ts';
 import { contains, toolFolders } from '../../runtime/sandbox/toolFolders.ts';
 import { secretPaths } from '../../runtime/sandbox/secretPaths.ts';
+import { overlaidName } from './overlaid.ts';
 
 /** Names that are not needed to run a program, or that running it leaves behind. */
-const ignored = new Set(['.git', '__pycache__', 'runs', '.DS_Store']);
+const ignored = new Set(['.git', '__pycache__', 'runs', overlaidName, '.DS_Store']);
 const filesMax = 100_000;
 
 /** SHA-256 of names and contents, in name order. Throws UsageError for a link to a private file outside the folder. */

@@ -10,6 +10,9 @@ import { keepPackageScope } from '../../targets/submission/packageScope.ts';
 import { copyFolder } from '../../targets/submission/workingCopies.ts';
 import type { RubricFiles } from '../rubrics/rubricFiles.ts';
 
+/** The folder around a copy. When students grade their own folder, it lies in the submission. */
+export const overlaidName = '.overlaid';
+
 export interface LocatedSubmission {
   readonly folder: string;
   /** The folders of the programs that it has, by their names in the rubric. */
@@ -39,7 +42,7 @@ export function overlaid(
   const touchesSecret = secrets.some((secret) => contains(original, secret) || contains(secret, original));
   if (overlay.size === 0 && !touchesSecret) return submission;
 
-  const folder = join(out, 'submissions', name, 'overlaid', name);
+  const folder = join(out, 'submissions', name, overlaidName, name);
   // The teacher may be grading the copy that an earlier grading made.
   if (!contains(folder, submission.folder)) {
     rmSync(dirname(folder), { recursive: true, force: true, maxRetries: 5 });

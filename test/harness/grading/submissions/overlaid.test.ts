@@ -20,8 +20,12 @@ describe('the copy of a submission that is graded', () => {
   const listing = (path: string): string => [...readOverlay(path).keys()].join(' ');
 
   /** By submission, the files of each program. */
-  async function prepared(rubric: Rubric, path = 'class'): Promise<Record<string, readonly string[]>> {
-    const out = filesIn(at('out'), {});
+  async function prepared(
+    rubric: Rubric,
+    path = 'class',
+    output = 'out',
+  ): Promise<Record<string, readonly string[]>> {
+    const out = filesIn(at(output), {});
     const options = { submissions: [at(path)], rubric: at('rubric.yaml'), unsafeNoSandbox: true };
     const survey = await surveyClass({ out, scratch: out }, rubric, options);
     const { pending } = await prepareClass(survey, out, rubric, {}, options);
@@ -83,6 +87,12 @@ describe('the copy of a submission that is graded', () => {
   it('lacks a solution and an output folder that lie in the submission', async () => {
     create('start.js', 'solution/start.js');
     assert.deepEqual(Object.values(await prepared({ ...plain, solution: 'solution' }, '.')), [['start.js']]);
+  });
+
+  it('can be made again in the submission itself, below installed packages', async () => {
+    create('overlay/start.js', 'node_modules/net/index.js', 'ana/a.js');
+    await prepared(launched, 'ana', 'ana/grades');
+    assert.deepEqual(await prepared(launched, 'ana', 'ana/grades'), { ana: ['a.js start.js'] });
   });
 
   it("is not made of the teacher's folders among a class", async () => {
