@@ -15,12 +15,13 @@ import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, nemesisEventsOf, type HistoryData } from '../data/view.ts';
-import { stepRows } from './assertion.ts';
+import { printedRows, stepRows } from './assertion.ts';
 import { checkName } from './checkNames.ts';
 import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import type { Printed } from './exception.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
@@ -54,7 +55,7 @@ export function explainRun(
 }
 
 /** What the run recorded besides its operations, if that is known. */
-interface Surroundings extends Setting, Pick<HistoryData, 'operations' | 'bands'> {
+interface Surroundings extends Setting, Printed, Pick<HistoryData, 'operations' | 'bands'> {
   readonly history?: OpList;
   readonly brokenInvariant?: InternalFailure | undefined;
 }
@@ -78,7 +79,10 @@ export function explainFirst(
       checkers,
       others: 0,
       what: `${visible(localized(anomaly, language).explanation, 3000).replace(/^(?!n\d)./, capitalised)}.`,
-      rows: stepRows(run.history ?? [], language),
+      rows: [
+        ...stepRows(run.history ?? [], language),
+        ...printedRows(observationsOf(diagnosis.witness), run, language),
+      ],
     };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
