@@ -14,8 +14,9 @@ import { standardAssignment } from '../rubrics/adapt.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { estimatedWallSeconds } from '../rubrics/budget.ts';
 import { loadRubric, rubricFolder } from '../rubrics/select.ts';
-import { stageTeacherFiles } from '../rubrics/teacherFiles.ts';
+import { stageTeacherFiles, type TeacherFiles } from '../rubrics/teacherFiles.ts';
 import { hashFolder } from '../submissions/contentHash.ts';
+import { prepareSubmission } from '../submissions/prepare.ts';
 import { Journal } from '../trials/journal.ts';
 import { rulesFor, trialsOf } from '../trials/plan.ts';
 import { runItems } from '../trials/runItems.ts';
@@ -61,12 +62,11 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
   const selected = selectStyles(model.name, options.styles);
   const ownPrograms = programsOfUnit(options.rubric);
   const out = makeGradeFolder(options.out);
-  const reference = options.reference === undefined ? undefined : resolve(options.reference);
-  const hash = reference === undefined ? '' : hashFolder(reference);
   const teacher =
     options.rubric === undefined
       ? undefined
       : await stageTeacherFiles(rubric, rubricFolder(options.rubric), out);
+  const { reference, hash } = await referenceOf(options, rubric, teacher, out);
   // A unit asks for only a part of its model, so its own mistakes take the place of the planted bugs.
   const programs = knownPrograms({ model, rubric, reference, teacher, runs }).filter(
     ({ bug }) => bug === null || ownPrograms === undefined,
@@ -125,6 +125,21 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
     styles,
     ...(unit && { unit }),
   };
+}
+
+/** The folder of `--reference` with the rubric's overlay, and the hash of its own files. */
+async function referenceOf(
+  options: CalibrateOptions,
+  rubric: Rubric,
+  teacher: TeacherFiles | undefined,
+  out: string,
+): Promise<{ reference: string | undefined; hash: string }> {
+  if (options.reference === undefined) return { reference: undefined, hash: '' };
+  const path = resolve(options.reference);
+  if (rubric.overlay === undefined) return { reference: path, hash: hashFolder(path) };
+  const source = { name: 'reference', path, isArchive: false };
+  const { folder, hash } = await prepareSubmission(source, rubric, out, 'links', [], teacher);
+  return { reference: folder, hash };
 }
 
 interface KnownGrade {

@@ -10,7 +10,7 @@ import { implies } from '../../verdict/levels.ts';
 import type { Family } from '../catalogue/family.ts';
 import { variantManifest } from '../catalogue/variant.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
-import { filterTests } from '../rubrics/omissions.ts';
+import { filterTests, withoutFunctions } from '../rubrics/omissions.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { inEveryLanguage, message, type Phrase } from '../../contract/messages/index.ts';
 
@@ -60,9 +60,10 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
       continue;
     }
     // The programs run on any number of nodes, and each test sets the number that it needs.
-    const filtered = filterTests(item, (test) =>
+    const applicable = filterTests(item, (test) =>
       unmetNeeds(test, program).find(({ kind }) => kind !== 'nodes'),
     );
+    const filtered = withoutFunctions(applicable);
     for (const test of filtered.omission.tests)
       untested.push({ item: item.id, test: test.name, why: test.why });
     if (filtered.isEmpty) continue;
@@ -74,7 +75,7 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
 }
 
 function withItems(rubric: Rubric, items: readonly RubricItem[]): Rubric {
-  const { programs = {}, ...common } = withOwnInterface(rubric);
+  const { programs = {}, overlay: _, solution: __, ...common } = withOwnInterface(rubric);
   const tested = Object.entries(programs)
     .filter(([name]) => items.some(({ program }) => program === name))
     .map(([name, rules]) => [name, withOwnInterface(rules)] as const);

@@ -10,6 +10,7 @@ import { directedTests } from '../../directed/index.ts';
 import { rubrics } from '../rubrics/builtin/index.ts';
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adaptRubric } from '../rubrics/adapt.ts';
+import { withoutFunctions } from '../rubrics/omissions.ts';
 import { supportedTests, withoutCrashes } from '../rubrics/requirements.ts';
 import { defaultRubric } from '../rubrics/select.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
@@ -133,6 +134,6 @@ function itemsFor(
   const program = { model, options, nodes, profile, offered, faults: survivedBy(model, options) };
   if (rubric === rubrics[model.name]) return adaptRubric(rubric, program).rubric.items;
   return rubric.items
-    .map((item) => supportedTests(item, program))
+    .map((item) => withoutFunctions(supportedTests(item, program)))
     .flatMap(({ item, isEmpty }) => (isEmpty ? [] : [item]));
 }

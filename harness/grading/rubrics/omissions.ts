@@ -2,6 +2,7 @@
 import type { Omission, RubricItem, Text } from '../../contract/grading.ts';
 import { directedTestNamed, type DirectedTest } from '../../directed/index.ts';
 import type { Mismatch } from '../../directed/applicable.ts';
+import { isFunction } from './functions.ts';
 
 export interface FilteredItem {
   readonly item: RubricItem;
@@ -35,6 +36,20 @@ export function filterTests(
     lacks: [
       ...new Set(omitted.flatMap(({ mismatch }) => (mismatch.kind === 'operation' ? [mismatch.name] : []))),
     ],
+  };
+}
+
+/** For a program with another API than the teacher's, which the functions are written for. */
+export function withoutFunctions(filtered: FilteredItem): FilteredItem {
+  const { tests = [], ...item } = filtered.item;
+  const kept = tests.filter((test) => !isFunction(test));
+  const why = { en: "is written for the assignment's API", es: 'está escrita para la API de la práctica' };
+  const omitted = tests.filter(isFunction).map((name) => ({ name, why }));
+  return {
+    ...filtered,
+    item: kept.length === 0 ? item : { ...item, tests: kept },
+    isEmpty: kept.length === 0 && item.random === undefined,
+    omission: { ...filtered.omission, tests: [...filtered.omission.tests, ...omitted] },
   };
 }
 

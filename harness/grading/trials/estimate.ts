@@ -1,6 +1,7 @@
 /** Estimates the wall time of trials. The figures were measured on the example submissions, on an idle laptop-class core. */
 import type { Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
+import { isFunction } from '../rubrics/functions.ts';
 import { hasOwnGuest, type SimulatedLanguage } from '../simulation/language.ts';
 import { trialsOf, type PlannedTrial } from './plan.ts';
 
@@ -33,7 +34,9 @@ export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Simula
   const costs = simulatedSeconds[language];
   const steps = directedTestNamed(trial.name)?.steps ?? [];
   const isSweep = steps.some((step) => 'sweep' in step);
-  const testSeconds = isSweep ? costs.sweep : costs.test * Math.max(1, steps.length / stepsPerTest);
+  // A function's length is not known. Those of real assignments restart nodes and poll, as a sweep does.
+  const isLong = isSweep || isFunction(trial.name);
+  const testSeconds = isLong ? costs.sweep : costs.test * Math.max(1, steps.length / stepsPerTest);
   const cpuSeconds = seeds === undefined ? testSeconds : seeds.count * costs.seed;
   const realSeconds = seconds * (hasOwnGuest(language) ? realShare.light : realShare.fullRate);
   return cpuSeconds / workers + (needsBoth ? realSeconds : 0);
