@@ -6,6 +6,7 @@ import type { WireOutcome } from '../../contract/runtime.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { ResponseParser, type Parsed } from '../../wire/responseParser.ts';
 import type { Endpoint, GrpcService } from '../process/nodeClient.ts';
+import { wrongArgument } from './arguments.ts';
 import type { Outcome, Request } from './world.ts';
 
 export interface Means {
@@ -15,11 +16,23 @@ export interface Means {
   readonly grpc: GrpcService | undefined;
 }
 
-/** A path that names a gRPC method is a call of that method. */
+/** A path that names a gRPC method is a call of that method. Rejects if the call does not fit the `proto`. */
 export async function send(to: Endpoint, request: Request, means: Means): Promise<Outcome> {
   const { grpc } = means;
-  if (grpc?.methods.includes(request.path) !== true) return sendHttp(to, request, means);
-  return outcomeOfWire(await grpc.client.send(to, wireRequestOf(request), request.timeoutMs));
+  const { path, headers, timeoutMs } = request;
+  if (grpc === undefined || !grpc.methods.some((method) => resembles(path, method)))
+    return sendHttp(to, request, means);
+  if (!grpc.methods.includes(path))
+    throw wrongArgument('the gRPC method', `one of ${grpc.methods.join(', ')}`, path);
+  const unsent = Object.keys(headers).find((name) => name.toLowerCase() !== 'request-id');
+  if (unsent !== undefined) throw wrongArgument('a header of a gRPC call', 'request-id', unsent);
+  return outcomeOfWire(await grpc.client.send(to, wireRequestOf(request), timeoutMs));
+}
+
+/** Whether a path has the service or the name of `/package.Service/Name`. As HTTP, a misspelt method would look like a silent node. */
+function resembles(path: string, method: string): boolean {
+  const [, service, name] = method.split('/');
+  return path.startsWith(`/${service}/`) || path.endsWith(`/${name}`);
 }
 
 export function wireRequestOf({ method, path, headers, body }: Request): WireRequest {

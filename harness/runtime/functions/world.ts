@@ -15,7 +15,7 @@ export type Outcome = Omit<NodeResponse, 'body'> | NoResponse;
 
 export interface World {
   addressOf(node: NodeId): Pick<ClusterNode, 'address' | 'port' | 'peerAddress'>;
-  /** Never rejects. */
+  /** Rejects only if the request cannot be sent as it is written. */
   send(node: NodeId, request: Request): Promise<Outcome>;
   /** That of the function's realm. `assert.deepEqual` tells equal objects of different realms apart. */
   readonly json: JSON;

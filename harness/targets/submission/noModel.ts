@@ -2,6 +2,7 @@
 import { modelNamed } from '../../../nodes/index.ts';
 import { noModelName } from '../../contract/submission.ts';
 import type { System } from '../../contract/system.ts';
+import { transportOption } from '../../contract/transport.ts';
 
 export const noModel: System = {
   name: noModelName,
@@ -10,7 +11,7 @@ export const noModel: System = {
   api: 'operations',
   routes: [],
   workloads: [],
-  options: [],
+  options: [transportOption],
   bugs: [],
   leaderless: true,
   deduplicates: false,
