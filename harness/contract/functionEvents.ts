@@ -8,8 +8,9 @@ export const functionEvents = { request: 'request', sleep: 'test-slept', end: 't
 /** The kind of anomaly of a failed assertion. */
 export const assertionKind = 'assertion';
 
-export function isAssertion({ kind }: Pick<Anomaly, 'kind'>): boolean {
-  return kind === assertionKind;
+/** A user's checker may have the same name, but its anomalies always have a `minimal`. */
+export function isAssertion({ kind, minimal }: Pick<Anomaly, 'kind' | 'minimal'>): boolean {
+  return kind === assertionKind && minimal === undefined;
 }
 
 /** The value of a request's invocation. Long texts are shortened. */

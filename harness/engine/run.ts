@@ -115,7 +115,9 @@ function withWarning<Outcome extends Recorded>(outcome: Outcome, warning: Phrase
   return warning === undefined ? outcome : { ...outcome, warnings: [warning, ...(outcome.warnings ?? [])] };
 }
 
-function withUntried(results: Results, { target, config }: Plan): Results {
+function withUntried(results: Results, { target, config, testFunction }: Plan): Results {
+  // A function takes no --faults.
+  if (testFunction !== undefined) return results;
   if (results.valid !== true || config.system === undefined) return results;
   const tried = config.faults.filter((fault) => (results.faults[fault]?.injected ?? 0) > 0);
   return { ...results, untriedFaults: untriedFaults(target, config, processRuntime, tried) };

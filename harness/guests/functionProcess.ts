@@ -60,7 +60,7 @@ export class FunctionProcess {
   private guestOn(machine: Machine): Guest {
     const { test, simulation } = this;
     // The end of this process must not count as the crash of a node.
-    const exit: Machine['exit'] = (why) => host.onUncaught(new Error(`the test ${why}`));
+    const exit: Machine['exit'] = (why) => host.onExit(new Error(`the test ${why}`));
     const library = test.create({ ...machine, exit });
     const { environment, exported, framesIn } = library;
     const frameIn: World['frameIn'] = (stack) => {

@@ -37,7 +37,14 @@ describe('a test function', function () {
 
       it('does the same to a defineTest system', async function () {
         if (command === 'jepsen') needsNamespaces(this);
-        await run(0, command, 'echo.ordeal.ts:everything', '--system', `${here}/echo.ordeal.ts`);
+        const output = await run(
+          0,
+          command,
+          'echo.ordeal.ts:everything',
+          '--system',
+          `${here}/echo.ordeal.ts`,
+        );
+        assert.doesNotMatch(output, /--faults/);
       });
 
       it('knows the nodes by the addresses that they use', async function () {
@@ -63,6 +70,10 @@ describe('a test function', function () {
       });
     });
 
+  it('gives no verdict for an assertion after a fetch that nothing awaits', async () => {
+    assertSays(await run(2, 'sim', 'wrong.mjs:ownClient', echo), placeOf('ownClient'));
+  });
+
   it('replays with the same hash', async () => {
     const first = JSON.parse(await run(1, 'sim', 'wrong.mjs:forgets', echo, '--json')) as SimResult;
     const { stdout } = await runCommand([
@@ -82,6 +93,10 @@ describe('a test function', function () {
     it(`blames no node if it ${name} in the simulator`, async () => {
       assertSays(await run(2, 'sim', `wrong.mjs:${name}`, echo), placeOf(name));
     });
+
+  it('names the line at which it exits beside real processes', async () => {
+    assertSays(await run(2, 'jepsen', 'wrong.mjs:exits', echo, '--nodes', '1'), placeOf('exits'));
+  });
 
   it('starts a node that has exited, and warns without namespaces', async () => {
     const output = await run(0, 'jepsen', 'right.ts:startsAfterExit', echo, '--network', 'links');

@@ -18,8 +18,12 @@ interface Call {
 }
 
 const drainPollMs = 10;
+/** How long a client of the function's own gets to fail an assertion in the background. */
+const ownClientMs = 1000;
 
 export class Calls {
+  /** `FILE:LINE` of the latest call. */
+  lastPlace: string;
   private readonly file: string;
   /** Stack traces have the real paths of files. */
   private readonly realPath: string;
@@ -28,10 +32,10 @@ export class Calls {
   /** Those that may still turn out to lack an `await`. */
   private readonly unfinished = new Set<Call>();
   private readonly waiting = new Map<number, (nowMs: number) => void>();
-  private lastPlace: string;
   private count = 0;
   private ended = 0;
   private ids = 0;
+  private hasOwnClient = false;
   private isOver = false;
 
   constructor(test: LocatedFunction, world: Pick<World, 'frameIn'>, report: (message: FromFunction) => void) {
@@ -72,6 +76,11 @@ export class Calls {
     }
   }
 
+  /** The function may now send requests that are not calls, so whether it awaits them cannot be seen. */
+  expectOwnClient(): void {
+    this.hasOwnClient = true;
+  }
+
   nextId(): number {
     return this.ids++;
   }
@@ -94,10 +103,12 @@ export class Calls {
 
   /**
    * A call may still be open because it lost a race, as in `Promise.any`. It is waited for, since an assertion may follow it. If no
-   * other call has ended since it began, the function cannot have waited for it at all.
+   * other call has ended since it began, the function cannot have waited for it at all, unless its own client won the race.
    */
   async onReturn(): Promise<void> {
-    let forgotten = [...this.unfinished].find(({ endedBefore }) => endedBefore === this.ended);
+    let forgotten: Call | undefined;
+    if (this.hasOwnClient) await this.askRun({ kind: 'quiet', ms: ownClientMs });
+    else forgotten = [...this.unfinished].find(({ endedBefore }) => endedBefore === this.ended);
     let isDraining = true;
     while (forgotten === undefined && isDraining) {
       const { ended } = this;
@@ -119,8 +130,8 @@ export class Calls {
     this.end(forgotten === undefined ? failureOf(assertion, this.placeOf(assertion)) : notAwaited(forgotten));
   }
 
-  endWith(cause: ErrorCause, error: unknown): void {
-    this.end(testError(cause, this.placeOf(error), summaryOf(error)));
+  endWith(cause: ErrorCause, error: unknown, place = this.placeOf(error)): void {
+    this.end(testError(cause, place, summaryOf(error)));
   }
 
   stop(): void {

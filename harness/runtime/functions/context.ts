@@ -52,8 +52,14 @@ function nodeOf({ name: node, role }: Participant, parts: Parts): ClusterNode {
     name: node,
     role,
     address,
-    port,
-    url: `http://${address}:${port}`,
+    get port() {
+      calls.expectOwnClient();
+      return port;
+    },
+    get url() {
+      calls.expectOwnClient();
+      return `http://${address}:${port}`;
+    },
     peerAddress,
     request: (...args) =>
       calls.make('request', () => exchange(node, requestOf(args, requestTimeoutMs), parts)),
@@ -82,7 +88,11 @@ async function exchange<Body>(
 ): Promise<NodeResponse<Body>> {
   const id = calls.nextId();
   calls.tell({ kind: 'sent', id, node, request: recorded(request) });
-  const outcome = await world.send(node, request);
+  const place = calls.lastPlace;
+  const outcome = await world.send(node, request).catch((error: unknown) => {
+    calls.endWith('threw', error, place);
+    throw error;
+  });
   const hasResponse = 'status' in outcome;
   const { status, text, headers } = hasResponse ? outcome : { status: 0, text: '', headers: {} };
   calls.tell({ kind: 'received', id, response: hasResponse ? { status, body: shortened(text) } : outcome });

@@ -1,4 +1,5 @@
 /** Runs a test function, and passes the messages of its run on to it. */
+import { types } from 'node:util';
 import type { FromFunction, ToFunction } from '../../contract/functionCalls.ts';
 import type { LocatedFunction } from '../../contract/functionName.ts';
 import type { TestContext, TestFunction } from '../../contract/testFunction.ts';
@@ -41,6 +42,11 @@ export class FunctionHost {
     this.calls.endWith('uncaught', error);
   }
 
+  /** The function has tried to end its process. */
+  onExit(error: Error): void {
+    this.calls.endWith('threw', error);
+  }
+
   /** `FILE:LINE` of the function's code that is running now. */
   get place(): string {
     return this.calls.placeOf(new Error());
@@ -51,10 +57,17 @@ export class FunctionHost {
     const test = await this.options.load().catch((error: unknown) => calls.endWith('threw', error));
     if (test === undefined) return;
     try {
-      await test(context);
+      checkResult(await test(context));
     } catch (error) {
       return calls.onThrow(error);
     }
     await calls.onReturn();
   }
+}
+
+/** Throws TypeError if the result shows that the function would pass every program. */
+function checkResult(result: unknown): void {
+  if (result === false) throw new TypeError('the test returned false: let it assert instead');
+  if (typeof result === 'function' || types.isGeneratorObject(result))
+    throw new TypeError('the test returned a function or a generator, which nothing runs');
 }

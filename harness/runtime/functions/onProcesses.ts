@@ -5,7 +5,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { FromFunction, FunctionPort } from '../../contract/functionCalls.ts';
 import type { LocatedFunction } from '../../contract/functionName.ts';
 import type { Endpoint, GrpcService } from '../process/nodeClient.ts';
-import { onUncaughtOf, runAsUser } from '../userCode.ts';
+import { isInUserCode, onUncaughtOf, runAsUser } from '../userCode.ts';
 import { originOfFile } from '../userModule.ts';
 import { userFrameIn } from '../watch/userPlace.ts';
 import { FunctionHost } from './host.ts';
@@ -36,8 +36,24 @@ export function functionOnProcesses(
   });
   // The file's own top-level code may have started the work that failed.
   for (const own of [origin, originOfFile(test.path)]) onUncaughtOf(own, (error) => host.onUncaught(error));
-  // Through the event loop, so that a function which only makes calls cannot starve the run.
-  return (message) => void setImmediate(() => runAsUser(origin, () => host.on(message)));
+  const restoreExit = interceptExit((error) => host.onExit(error));
+  return (message) => {
+    if (message.kind === 'stop') restoreExit();
+    // Through the event loop, so that a function which only makes calls cannot starve the run.
+    setImmediate(() => runAsUser(origin, () => host.on(message)));
+  };
+}
+
+/** Makes `process.exit` throw in a user's code, where it would end the run without a word. Returns what undoes that. */
+function interceptExit(onExit: (error: Error) => void): () => void {
+  const exit = process.exit.bind(process);
+  process.exit = (code) => {
+    if (!isInUserCode()) return exit(code);
+    const error = new Error('the test called process.exit()');
+    onExit(error);
+    throw error;
+  };
+  return () => void (process.exit = exit);
 }
 
 function worldOf({ endpoint, knownAs, grpc }: ReachedCluster): World {

@@ -46,6 +46,8 @@ export interface WatchedHook extends Report {
 const heartbeatMs = 100;
 const sweepMs = 3_000;
 const shared = new Int32Array(new SharedArrayBuffer(12));
+/** A test function gets another `process.exit` (functions/onProcesses.ts). */
+const exit = process.exit.bind(process);
 const hooks: WatchedHook[] = [];
 let thread: Worker | undefined;
 let parentPipe: number | undefined;
@@ -130,7 +132,7 @@ function exitBlocked(hook: number): never {
   );
   // Node would add "Waiting for the debugger to disconnect".
   process.once('exit', () => closeSync(2));
-  process.exit(exitCodes.usage);
+  return exit(exitCodes.usage);
 }
 
 /**

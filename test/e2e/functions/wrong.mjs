@@ -28,6 +28,10 @@ const tests = {
     for (const { name } of t.nodes) void Promise.resolve().then(() => assert.equal(name, 'n1')); // background
   },
 
+  ownClient(t) {
+    void fetch(t.nodes[0].url).then(() => setTimeout(() => assert.fail('late'), 100)); // ownClient
+  },
+
   async hangs(t) {
     t.timeout(300);
     await t.sleep(1); // hangs

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
-import { endingIn } from '../../../../harness/contract/functionEvents.ts';
+import { endingIn, isAssertion } from '../../../../harness/contract/functionEvents.ts';
 import { localized } from '../../../../harness/contract/messages/index.ts';
 import type { ClusterAction, Report } from '../../../../harness/contract/runtime.ts';
 import type { TestFunction } from '../../../../harness/contract/testFunction.ts';
@@ -35,13 +35,15 @@ async function play(test: TestFunction, command = ['x', '{peers}']) {
       frameIn: userFrameIn,
       addressOf: (address) => ({ address, port: 1, peerAddress: address }),
       send: (_, { path }) =>
-        new Promise((resolve) =>
-          scheduler.after(
-            10_000,
-            resolve,
-            path === '/late' ? { kind: 'timeout' } : { status: 200, text: 'hi', headers: {} },
-          ),
-        ),
+        path === '/unfit'
+          ? Promise.reject(new Error('no such field'))
+          : new Promise((resolve) =>
+              scheduler.after(
+                10_000,
+                resolve,
+                path === '/late' ? { kind: 'timeout' } : { status: 200, text: 'hi', headers: {} },
+              ),
+            ),
     },
   });
   function report(what: Report) {
@@ -103,6 +105,12 @@ describe('the ending of a test function', () => {
   const mistakes: Record<string, [cause: string, test: TestFunction]> = {
     'a TypeError': ['threw', (t) => t.nodes[7].kill()],
     'a check that returns false': ['threw', (t) => t.eventually(() => false)],
+    'a result of false': ['threw', () => false],
+    'a function that only makes a test': ['threw', () => () => assert.fail('never runs')],
+    'a request that cannot be sent, even if that is caught': [
+      'threw',
+      (t) => t.nodes[0].request('GET', '/unfit').catch(() => assert.fail('no response')),
+    ],
     'a misspelt option': ['threw', (t) => t.eventually(() => 1, { within: 5 } as object)],
     'a wrong argument that is caught': ['threw', (t) => assert.throws(() => t.sleep(NaN))],
     'a header with a line break': [
@@ -155,6 +163,16 @@ describe('the ending of a test function', () => {
       Promise.race([t.sleep(1), t.sleep(50).then(() => t.sleep(7))]),
     );
     assert.deepEqual([results.valid, steps.at(-1)], [true, 'wait 7 ms']);
+  });
+
+  it('is a pass if a client of its own wins a race against a sleep', async () => {
+    const { results } = await play((t) => Promise.race([Promise.resolve(t.nodes[0].url), t.sleep(2000)]));
+    assert.equal(results.valid, true);
+  });
+
+  it("is told apart from what a user's checker named 'assertion' finds", async () => {
+    const [anomaly] = (await play(() => assert.fail())).results.checkers.test.anomalies;
+    assert.deepEqual([anomaly, { ...anomaly, minimal: [] }].map(isAssertion), [true, false]);
   });
 
   it('needs only the faults that it calls for', async () => {
