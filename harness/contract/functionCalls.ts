@@ -4,7 +4,8 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import type { RecordedRequest, RecordedResponse, TestEnding } from './functionEvents.ts';
-import type { PartitionOptions, StartOptions } from './testFunction.ts';
+import type { PartitionOptions } from './testFunction.ts';
+import type { Variables } from './variables.ts';
 
 export const functionLimits = {
   timeoutDefaultMs: 120_000,
@@ -13,9 +14,14 @@ export const functionLimits = {
   calls: 20_000,
 } as const;
 
+export interface Start {
+  readonly env?: Variables;
+  readonly emptyDisk: boolean;
+}
+
 export type NodeCall =
   | { readonly kind: 'kill' | 'pause' | 'resume'; readonly node: NodeId }
-  | ({ readonly kind: 'start'; readonly node: NodeId } & StartOptions);
+  | ({ readonly kind: 'start'; readonly node: NodeId } & Start);
 
 export type LinkCall =
   | ({ readonly kind: 'partition'; readonly nodes: readonly NodeId[] } & Required<PartitionOptions>)

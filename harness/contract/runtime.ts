@@ -6,6 +6,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { RunObservations } from './evidence.ts';
 import type { FromFunction, ToFunction } from './functionCalls.ts';
+import type { Variables } from './variables.ts';
 import type { WireResponse, WireRequest } from './wire.ts';
 import type { Breakpoint, ObservedMessage } from './breakpoint.ts';
 import type { Op } from './event.ts';
@@ -78,8 +79,6 @@ export interface DiskWrites {
   readonly readBack: readonly string[];
 }
 
-export type Variables = Readonly<Record<string, string>>;
-
 /** A primitive action on a cluster. Faults are translated into these; to add a primitive, add a variant. */
 export type ClusterAction =
   /**
@@ -89,7 +88,7 @@ export type ClusterAction =
   | { readonly kind: 'kill'; readonly node: NodeId; readonly damage?: Damage; readonly erases?: true }
   /** Sends SIGTERM, then SIGKILL to any remaining processes. */
   | { readonly kind: 'stop'; readonly node: NodeId }
-  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. `env` adds to its variables until it ends. */
+  /** Restarts a node on its existing data, and completes when it is ready. Does nothing if the node is up. `env` changes its variables until it ends. */
   | { readonly kind: 'start'; readonly node: NodeId; readonly env?: Variables }
   /** Starts a new node with an empty disk and links to and from all others. It is not yet a cluster member. */
   | { readonly kind: 'create'; readonly node: NodeId }

@@ -68,8 +68,8 @@ export interface NodeResponse<Body = Readonly<Record<string, Json>>> {
 }
 
 export interface StartOptions {
-  /** Variables that add to or replace the usual ones, for this start only. */
-  readonly env?: Readonly<Record<string, string>>;
+  /** Variables that add to or replace the usual ones, for this start only. `undefined` removes one. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
   /** The node loses all that it has stored. */
   readonly emptyDisk?: boolean;
 }

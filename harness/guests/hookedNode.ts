@@ -1,5 +1,6 @@
 /** A node whose every start is preceded and followed by a hook, which runs in the client's process. */
-import type { Damage, Variables } from '../contract/runtime.ts';
+import type { Damage } from '../contract/runtime.ts';
+import type { Variables } from '../contract/variables.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import { message } from '../contract/messages/index.ts';
 import type { ClientProcess } from './clientProcess.ts';

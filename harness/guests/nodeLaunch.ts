@@ -2,7 +2,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { message } from '../contract/messages/index.ts';
-import type { Variables } from '../contract/runtime.ts';
+import { withVariables, type Variables } from '../contract/variables.ts';
 import { launchOf } from './languages.ts';
 import { Unsupported, UnsupportedInLanguage, type Language, type Launch, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
@@ -24,11 +24,11 @@ export function nodeLaunchOf(
   program: VirtualProgram,
   node: NodeId,
   config: RunConfig,
-  added: Variables = {},
+  changes: Variables = {},
 ): NodeLaunch {
   const { folder, isFolderGuessed, runsInPlace, isNative } = program;
   const { command, env = {}, stdin, workingDirectory = dataDirectory } = program.programOf(node, config);
-  const given = { command, folder, isFolderGuessed, runsInPlace, isNative, env: { ...env, ...added } };
+  const given = { command, folder, isFolderGuessed, runsInPlace, isNative, env: withVariables(env, changes) };
   // A database starts in its data folder. The other guests can start only in the program's.
   const startsElsewhere = runsInPlace === true && workingDirectory !== folder;
   const origin = startsElsewhere

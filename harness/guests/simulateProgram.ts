@@ -161,7 +161,7 @@ export class ProgramSimulator {
     return launches.map((launch, at) => ({
       ...launch,
       ...servers[at],
-      launchWith: (added) => changedLaunch(launch, nodeLaunchOf(this.program, launch.node, config, added)),
+      launchWith: (env) => changedLaunch(launch, nodeLaunchOf(this.program, launch.node, config, env)),
       create: creators[at] as LoadedNode['create'],
     }));
   }

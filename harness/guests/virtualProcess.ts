@@ -3,7 +3,8 @@ import type { NodeId } from '../base/ids.ts';
 import { seedOf, type Prng } from '../base/prng.ts';
 import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
-import type { Damage, Variables } from '../contract/runtime.ts';
+import type { Damage } from '../contract/runtime.ts';
+import type { Variables } from '../contract/variables.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
@@ -28,8 +29,8 @@ export interface ProcessSetup
   readonly create: (machine: Machine) => Guest;
   /** Whether the native guest could take over if its own refuses it. */
   readonly hasFallback?: boolean;
-  /** How it starts if these variables are added. Throws Unsupported. */
-  readonly launchWith?: (added: Variables) => Pick<Machine, 'args' | 'env'>;
+  /** How it starts with these changes to its variables. Throws Unsupported. */
+  readonly launchWith?: (changes: Variables) => Pick<Machine, 'args' | 'env'>;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
   /** As in `Personality`. */

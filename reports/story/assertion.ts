@@ -14,6 +14,7 @@ import {
 } from '../../harness/contract/messages/index.ts';
 import { storedPhrase } from '../../harness/contract/messages/stored.ts';
 import type { Row } from '../../harness/contract/explanation.ts';
+import type { Variables } from '../../harness/contract/variables.ts';
 import { describeExchange } from '../data/requests.ts';
 import { visible, visibleJson } from '../data/text.ts';
 import { exceptionAt, type Printed } from './exception.ts';
@@ -24,6 +25,7 @@ interface Step {
   readonly index: number;
   /** The event with which it ended. */
   readonly endIndex: number;
+  readonly isFault?: boolean;
 }
 
 /** The fields of the nemesis's events that harness/directed/functions records. */
@@ -32,37 +34,46 @@ interface FaultFields {
   readonly nodes?: readonly string[];
   readonly ms?: number;
   readonly why?: string;
-  readonly env?: Readonly<Record<string, string>>;
+  readonly env?: Variables;
   readonly emptyDisk?: true;
   readonly isKilled?: true;
 }
 
 const firstShown = 8;
 const lastShown = 16;
+const faultsShown = 16;
 const bodyLengthMax = 160;
 
-/** One numbered row for each request, fault and sleep. Repetitions are folded, and so is the middle of a long test. */
+/** One numbered row for each request, fault and sleep. Repetitions are folded, and the middle of a long test keeps only its faults. */
 export function stepRows(history: OpList, language: Language): readonly Row[] {
-  const steps = stepsIn([...history]);
-  const texts = steps.map(({ text, endIndex }, at) =>
-    endIndex > (steps[at + 1]?.index ?? Infinity) ? message('function.overlapping', { text }) : text,
-  );
-  const folded = foldRepeats(texts, inEnglish).flatMap(({ items, times }) =>
-    items.map((text, at) =>
-      times > 1 && at === items.length - 1
-        ? message('function.repeated', { text, times, steps: items.length })
-        : text,
-    ),
-  );
-  const rows = folded.map((text, at) => ({
-    label: phraseIn(message('function.step', { number: at + 1 }), language),
-    text: phraseIn(text, language),
-  }));
-  const count = rows.length - firstShown - lastShown;
-  if (count < 2) return rows;
-  return rows.toSpliced(firstShown, count, {
-    label: '…',
-    text: phraseIn(message('function.more-steps', { count }), language),
+  const steps = folded(withOverlaps(stepsIn([...history])));
+  const faults = steps.filter(({ isFault }) => isFault).slice(-faultsShown);
+  const shown = new Set([...steps.slice(0, firstShown), ...faults, ...steps.slice(-lastShown)]);
+  const rows: [label: Phrase, text: Phrase][] = [];
+  let previous = -1;
+  for (const [at, step] of steps.entries()) {
+    if (!shown.has(step)) continue;
+    const count = at - previous - 1;
+    if (count > 0) rows.push(['…', message('function.more-steps', { count })]);
+    rows.push([message('function.step', { number: at + 1 }), step.text]);
+    previous = at;
+  }
+  return rows.map(([label, text]) => ({ label: phraseIn(label, language), text: phraseIn(text, language) }));
+}
+
+function withOverlaps(steps: readonly Step[]): readonly Step[] {
+  return steps.map((step, at) => {
+    const overlaps = step.endIndex > (steps[at + 1]?.index ?? Infinity);
+    return overlaps ? { ...step, text: message('function.overlapping', { text: step.text }) } : step;
+  });
+}
+
+function folded(steps: readonly Step[]): readonly Step[] {
+  return foldRepeats(steps, ({ text }) => inEnglish(text)).flatMap(({ items, times }) => {
+    if (times === 1) return items;
+    const last = items.at(-1)!;
+    const text = message('function.repeated', { text: last.text, times, steps: items.length });
+    return items.with(-1, { ...last, text });
   });
 }
 
@@ -89,7 +100,9 @@ function stepsIn(history: readonly Op[]): readonly Step[] {
   }));
   const faults = history.flatMap((op) => {
     const text = op.process === 'nemesis' ? faultText(op) : undefined;
-    return text === undefined ? [] : [{ text, index: op.index, endIndex: op.index }];
+    return text === undefined
+      ? []
+      : [{ text, index: op.index, endIndex: op.index, isFault: op.f !== functionEvents.sleep }];
   });
   return [...requests, ...faults].sort((one, other) => one.index - other.index);
 }

@@ -78,7 +78,7 @@ export function explainFirst(
       headline: phraseIn(message('function.failed', { test }), language),
       checkers,
       others: 0,
-      what: `${visible(localized(anomaly, language).explanation, 3000).replace(/^(?!n\d)./, capitalised)}.`,
+      what: `${visible(localized(anomaly, language).explanation, 3000).replace(/^\p{L}+ /u, capitalised)}.`,
       rows: [
         ...stepRows(run.history ?? [], language),
         ...printedRows(observationsOf(diagnosis.witness), run, language),

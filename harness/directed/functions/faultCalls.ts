@@ -6,12 +6,11 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { NemesisEvent } from '../../contract/event.ts';
-import type { LinkCall, NodeCall } from '../../contract/functionCalls.ts';
+import type { LinkCall, NodeCall, Start } from '../../contract/functionCalls.ts';
 import type { TestEnding, TestError } from '../../contract/functionEvents.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction, Report } from '../../contract/runtime.ts';
 import type { ActiveFault } from '../../contract/runView.ts';
-import type { StartOptions } from '../../contract/testFunction.ts';
 import { healthy, transition, unionOf, type ClusterState } from '../../faults/clusterState.ts';
 import { FailedStarts, withFailures } from '../../faults/failedStarts.ts';
 import type { FaultEffect } from '../../faults/fault.ts';
@@ -102,7 +101,7 @@ export class FaultCalls {
     return obstacle;
   }
 
-  private *start(node: NodeId, { env, emptyDisk = false }: StartOptions): Step {
+  private *start(node: NodeId, { env, emptyDisk }: Start): Step {
     if (!this.down.has(node)) {
       if (env === undefined && !emptyDisk) return undefined;
       const detail = `${node} is running: kill it before you start it with options`;

@@ -4,8 +4,8 @@
  */
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { inspect, types } from 'node:util';
-import { functionLimits } from '../../contract/functionCalls.ts';
-import type { PartitionOptions, StartOptions } from '../../contract/testFunction.ts';
+import { functionLimits, type Start } from '../../contract/functionCalls.ts';
+import type { PartitionOptions } from '../../contract/testFunction.ts';
 import { markVariable, nodeVariable } from '../process/supervisor/marked.ts';
 import type { Request } from './world.ts';
 
@@ -41,7 +41,7 @@ export function requestOf(
   if (typeof path !== 'string' || !path.startsWith('/'))
     throw wrongArgument('the path', "a string that starts with '/'", path);
   const { headers: given = {}, timeoutMs = usualTimeoutMs } = optionsOf(options, ['timeoutMs', 'headers']);
-  const headers = textsOf('headers', given);
+  const headers = recordOf('headers', given, textOf);
   for (const [name, value] of Object.entries(headers)) {
     validateHeaderName(name);
     validateHeaderValue(name, value);
@@ -67,14 +67,14 @@ function bodyOf(body: unknown): Request['body'] {
   return { type: 'application/json', bytes: Buffer.from(JSON.stringify(body)) };
 }
 
-export function startOptionsOf(options: unknown): StartOptions {
+export function startOptionsOf(options: unknown): Start {
   const { env: given, emptyDisk = false } = optionsOf(options, ['env', 'emptyDisk']);
   if (typeof emptyDisk !== 'boolean') throw wrongArgument('emptyDisk', 'true or false', emptyDisk);
   if (given === undefined) return { emptyDisk };
-  const env = textsOf('env', given);
+  const env = recordOf('env', given, (name, value) => (value === undefined ? null : textOf(name, value)));
   for (const [name, value] of Object.entries(env)) {
     const isReserved = name === markVariable || name === nodeVariable;
-    if (isReserved || !/^[^=\0]+$/.test(name) || value.includes('\0'))
+    if (isReserved || !/^[^=\0]+$/.test(name) || value?.includes('\0'))
       throw new TypeError(`env cannot set ${inspect(name)} to ${inspect(value)}`);
   }
   return { env, emptyDisk };
@@ -86,14 +86,20 @@ export function modeOf(options: unknown): Required<PartitionOptions>['mode'] {
   throw wrongArgument('mode', "'drop', 'hold' or 'reset'", mode);
 }
 
-function textsOf(name: string, given: unknown): Readonly<Record<string, string>> {
+function recordOf<Value>(
+  name: string,
+  given: unknown,
+  valueOf: (name: string, value: unknown) => Value,
+): Readonly<Record<string, Value>> {
   if (!isRecord(given)) throw wrongArgument(name, 'a plain object', given);
-  const entries = Object.entries(given).map(([key, value]: [string, unknown]) => {
-    if (typeof value !== 'string' && typeof value !== 'number')
-      throw wrongArgument(`${name}.${key}`, 'a string', value);
-    return [key, String(value)] as const;
-  });
-  return Object.fromEntries(entries);
+  return Object.fromEntries(
+    Object.entries(given).map(([key, value]) => [key, valueOf(`${name}.${key}`, value)]),
+  );
+}
+
+function textOf(name: string, value: unknown): string {
+  if (typeof value === 'string' || typeof value === 'number') return String(value);
+  throw wrongArgument(name, 'a string', value);
 }
 
 function isRecord(value: unknown): value is object {

@@ -10,7 +10,8 @@ import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { joined, message } from '../../contract/messages/index.ts';
 import type { ProcessFailure } from '../../contract/processFailure.ts';
-import type { Damage, PowerLoss, Variables } from '../../contract/runtime.ts';
+import type { Damage, PowerLoss } from '../../contract/runtime.ts';
+import { withVariables, type Variables } from '../../contract/variables.ts';
 import { errorLineIn, lastComplaintIn, mentionsError } from '../../text/errorLine.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import type { Disks } from '../power/disks.ts';
@@ -82,8 +83,8 @@ export class NodeSlot {
   private readonly clock: NodeClock;
   private readonly disk: NodeDisk;
   private currentPlace: NodePlace;
-  /** The variables that the last start added to the program's own. */
-  private addedEnv: Variables = {};
+  /** How the last start changed the program's own variables. */
+  private changedEnv: Variables = {};
   private wasReady = false;
   private isUp = false;
   private isPaused = false;
@@ -124,7 +125,7 @@ export class NodeSlot {
   start(signal?: AbortSignal, env: Variables = {}): Promise<void> {
     return this.enqueue(async () => {
       if (this.isUp) return;
-      this.addedEnv = env;
+      this.changedEnv = env;
       if (this.options.handshake === undefined) return this.startOnFreePort(signal);
       const failure = await this.launchOnce(signal);
       if (failure !== null) throw failure;
@@ -407,7 +408,7 @@ export class NodeSlot {
     const { node, number, port, dataDirectory } = this.place;
     const { sandbox, folder, disks } = this.options;
     const { command, workingDirectory = dataDirectory, reads = [] } = program;
-    const env = { ...program.env, ...this.addedEnv };
+    const env = withVariables(program.env ?? {}, this.changedEnv);
     const { temporary, disk } = this;
     const writable = sandbox === undefined ? [] : disk.gather([dataDirectory, workingDirectory]);
     const clockEnv = this.clock.environment(program);

@@ -26,6 +26,9 @@ async function restarts({ nodes: [a] }: TestContext) {
   assert.deepEqual([await textOf('/load'), await textOf('/colour')], ['kept', 'blue']);
   await Promise.all([a.pause(), a.kill(), a.start({ emptyDisk: true })]);
   assert.deepEqual([await textOf('/load'), await textOf('/colour')], ['nothing', 'red']);
+  await a.kill();
+  await a.start({ env: { COLOUR: undefined } });
+  assert.equal(await textOf('/colour'), '');
 }
 
 async function pauses({ nodes: [, b] }: TestContext) {

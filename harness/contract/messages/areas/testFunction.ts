@@ -141,8 +141,8 @@ const steps = {
     es: ({ node }) => `${node} imprimió`,
   }),
   'function.more-steps': entry<{ count: number }>({
-    en: ({ count }) => `${count} more steps`,
-    es: ({ count }) => `${count} pasos más`,
+    en: ({ count }) => (count === 1 ? '1 more step' : `${count} more steps`),
+    es: ({ count }) => (count === 1 ? '1 paso más' : `${count} pasos más`),
   }),
 };
 

@@ -215,6 +215,13 @@ describe('the calls of a test function', () => {
     );
   });
 
+  it('keep their faults among the steps of a long test', async () => {
+    const { steps } = await play(async (t) => {
+      for (let ms = 0; ms < 60; ms++) await (ms === 30 ? t.nodes[0].kill() : t.sleep(ms));
+    });
+    assert.deepEqual(steps.slice(8, 11), ['22 more steps', 'kill n1', '13 more steps']);
+  });
+
   it('leave a well-formed history, whose steps fold polling', async () => {
     const { history, steps } = await play(async ({ nodes: [a, b] }) => {
       for (let poll = 0; poll < 3; poll++)
