@@ -57,7 +57,8 @@ function studentsCommand(): Command {
   return new Command('students')
     .description('Write a package of Ordeal for students, without solutions or solved examples')
     .addOption(flag('out', { value: 'file', help: 'output file' }).default(studentPackageName()))
-    .action(async ({ out }: { readonly out: string }) => {
+    .action(async ({ out, language }: { readonly out: string; readonly language: Language }) => {
+      printNote(phraseIn(message('export.packing'), language));
       process.stdout.write(`${await exportStudentPackage(out)}\n`);
     });
 }

@@ -36,6 +36,10 @@ export const autograderMessages = {
     es: ({ names }) =>
       `Gradescope no tiene sandbox, así que una entrega podría leer estas funciones de prueba ocultas: ${names}. Califica en tu máquina si deben seguir siendo secretas.`,
   }),
+  'export.packing': entry({
+    en: () => 'Packing Ordeal. In a clone, that takes a minute or two.',
+    es: () => 'Empaquetando Ordeal. En un clon, tarda uno o dos minutos.',
+  }),
   'export.container': entry<Texts<'size'>>({
     en: ({ size }) => `In Gradescope's Autograder Settings, choose “${size}”.`,
     es: ({ size }) => `En Autograder Settings de Gradescope, elige «${size}».`,
