@@ -37,10 +37,12 @@ export function stepsTo(
   const hasRounds = breakpoints.length > 0 || earlier.length > faultsMax;
   const faults = hasRounds && overlapping.length > 0 ? overlapping : earlier;
   const hidden = faults.flatMap((band) => otherUpdateDuring(band, onKey, operations, endNs));
+  const links =
+    witness.kind === 'stale' && witness.order === 'causal' ? otherKeysSince(onKey, operations, endNs) : [];
   const timed: (readonly [number, TestStep])[] = [
     ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
     ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),
-    ...[...new Set(hidden)].map((each) => [each.startNs, stepOnOtherKey(each)] as const),
+    ...[...new Set([...hidden, ...links])].map((each) => [each.startNs, stepOnOtherKey(each)] as const),
     ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
   ];
   const steps = withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step));
@@ -64,6 +66,18 @@ function otherUpdateDuring(
   if (toNs >= endNs || onKey.some(isDuring)) return [];
   const update = operations.find((each) => isDuring(each) && each.outcome === 'ok' && !isRead(each));
   return update === undefined ? [] : [update];
+}
+
+/** A causal chain may lead through any of these. */
+function otherKeysSince(
+  onKey: readonly TimedOperation[],
+  operations: readonly TimedOperation[],
+  endNs: number,
+): readonly TimedOperation[] {
+  const { startNs, operation } = onKey[0]!;
+  return operations
+    .filter((each) => each.outcome === 'ok' && each.startNs > startNs && each.endNs < endNs)
+    .filter((each) => each.operation.invocation.key !== operation.invocation.key);
 }
 
 function stepOnOtherKey(update: TimedOperation): TestStep {
@@ -98,12 +112,14 @@ function failsAgain(attempt: TimedOperation, next: TimedOperation | undefined): 
   return attempt.operation.invocation.f === next.operation.invocation.f;
 }
 
-/** Of consecutive reads, keeps the last at each node. */
+/** Of consecutive reads, keeps the last of each key at each node. */
 function withoutPolls(steps: readonly TestStep[]): readonly TestStep[] {
-  const readAt = new Set<string | undefined>();
+  const readAt = new Set<string>();
   const isKept = (step: TestStep): boolean => {
-    if (step.kind === 'operation' && isRead(step.observation.operation))
-      return !readAt.has(step.observation.node) && Boolean(readAt.add(step.observation.node));
+    if (step.kind === 'operation' && isRead(step.observation.operation)) {
+      const place = JSON.stringify([step.observation.node, step.otherKey]);
+      return !readAt.has(place) && Boolean(readAt.add(place));
+    }
     readAt.clear();
     return true;
   };
