@@ -383,6 +383,16 @@ describe('an explanation', () => {
     );
   });
 
+  it('lists the operations on other keys that a causal violation needs', () => {
+    const drawing = `
+      p0@n2  |- x: write 7 -|  |- y: write 45 -|
+      p1@n3                                       |- y: read -> 45 -|  |- x: read -> null -|
+    `;
+    const config = { test: 'effect-before-cause' };
+    const { rows } = explain(drawing, { kind: 'WriteCOInitRead', level: 'ccv', model: 'causal', config });
+    assert.match(rows[0].text, /write 45 on key y at n2; read → 45 on key y at n3; read → null at n3$/);
+  });
+
   it('lists a refusal during a fault, although the same read follows it', () => {
     const drawing = `
       p0@n5  |- write 2 -|
