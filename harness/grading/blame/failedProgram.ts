@@ -6,7 +6,7 @@ import type { Commands } from '../submissions/missingPackages.ts';
 import { isTestFile } from '../submissions/namedPackages.ts';
 import { ownFilesIn, ownText } from '../submissions/ownFiles.ts';
 import type { TrialOptions } from '../trials/trialOptions.ts';
-import  { noModelName } from '../../contract/submission.ts';
+import { noModelName } from '../../contract/submission.ts';
 
 const sourceFile =
   /\.(py|[cm]?[jt]s|sh|c|cc|cpp|h|hpp|go|rs|java|kt|cs|rb|php|exs?)$|(^|\/)([Mm]akefile|package\.json)$/;
