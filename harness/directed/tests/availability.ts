@@ -80,7 +80,7 @@ const besideSilentPeer: readonly Step[] = [
 /** Measures the pace as `one-node-down` does, but restarts no node. It finds no mistake that the tests below miss. */
 export const paceWithoutRestarts: DirectedTest = {
   name: 'one-node-cut-off',
-  mistake: message('mistake-leader-away'),
+  mistake: message('mistake-one-node-cut-off'),
   models: ['raft', 'leader-follower'],
   options: failover,
   workload: 'register',

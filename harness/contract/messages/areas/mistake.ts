@@ -30,6 +30,10 @@ export const mistakeMessages = {
     en: () => 'never replaces a leader that is cut off',
     es: () => 'nunca reemplaza a un líder aislado',
   }),
+  'mistake-one-node-cut-off': entry({
+    en: () => 'never replaces a leader that is cut off',
+    es: () => 'nunca reemplaza a un líder aislado',
+  }),
   'mistake-one-node-down': entry({
     en: () => 'stops serving when one node is killed',
     es: () => 'deja de atender cuando cae un nodo',
