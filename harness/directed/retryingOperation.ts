@@ -64,6 +64,10 @@ export class RetryingOperation {
   private readonly timeoutsMs = new Map<NodeId, number>();
   /** Whether the last attempt was a read that came too early. */
   private isEarly = false;
+  /** When the first attempt was sent, or the one after the last early read. */
+  private waitingSinceNs = 0;
+  /** The longest that the client has waited to be served. An early read was served too. */
+  private longestWaitNs = 0;
 
   constructor(options: RetryingOperationOptions) {
     this.options = options;
@@ -126,6 +130,7 @@ export class RetryingOperation {
     if (this.completion !== undefined && this.isFinished(this.completion, nowNs, deadlineNs))
       return this.end();
     if (nowNs < this.nextNs) return { untilNs: this.nextNs };
+    if (this.startNs === undefined || this.isEarly) this.waitingSinceNs = nowNs;
     this.startNs ??= nowNs;
     this.attempt(nowNs);
     return step.isLeftOpen === true ? 'done' : { untilNs: null };
@@ -157,12 +162,18 @@ export class RetryingOperation {
     else if (invocation?.process === op.process && this.completion === undefined) {
       this.completion = op;
       this.nextNs = op.timeNs + Math.max(this.pauseNs, Math.floor(pauseShare * (op.timeNs - this.startNs!)));
+      if (op.type === 'ok' || this.isEarly) this.endWait(op.timeNs);
       if (op.type === 'ok') this.success = { invocation, completion: op };
       else {
         this.lastFailedAfterNs = invocation.timeNs - this.startNs!;
         this.learnTimeout(invocation.node!, op.timeNs - invocation.timeNs);
       }
     }
+  }
+
+  /** A last timeout is left out: another request might have been served meanwhile. */
+  private endWait(nowNs: number): void {
+    this.longestWaitNs = Math.max(this.longestWaitNs, nowNs - this.waitingSinceNs - this.timedOutNs);
   }
 
   /** Waiting for a value that never comes takes seconds, and each read costs CPU time. */
@@ -221,11 +232,11 @@ export class RetryingOperation {
     return type === 'info' && !this.isRetriable;
   }
 
-  /** From the first attempt to the success. A last timeout is left out: another request might have been served meanwhile. */
+  /** How long it took to succeed, without the time that the test chose to wait for a late write. */
   private get tookMs(): number {
     // Only an attempt that failed shows that no leader had been found when it was sent.
     if (this.step.awaitsFailover === true) return Math.round(this.lastFailedAfterNs / 1e6);
-    return Math.round((this.success!.completion.timeNs - this.startNs! - this.timedOutNs) / 1e6);
+    return Math.round(this.longestWaitNs / 1e6);
   }
 
   /** Whether a step that is about something else got no usable response by its deadline. */
