@@ -31,6 +31,8 @@ export interface Outages {
   readonly fault?: Start;
   /** How long the very first outage lasts. Default: `longOutageMs`. */
   readonly longMs?: number;
+  /** The least time between two updates of a key. Default: `tickMs`. */
+  readonly overwriteGapMs?: number;
   /** The nodes that are killed and restarted between the updates of a first outage. Default: none. */
   readonly restarts?: Group;
   /** Steps before each outage and at its start, such as finding the leader. */
@@ -44,7 +46,7 @@ const longOutageMs = 20_000;
 /** Until no message is in flight that the end of an outage would let through. */
 const briefOutageMs = 300;
 /** Keeps two updates of a key out of the same millisecond, which a timestamp may not resolve. */
-const tick: Step = { wait: 5 };
+const tickMs = 5;
 /** Values fall from here, so that the larger one is the older. They stay below that of the first step (index.ts). */
 const firstValue = 70;
 
@@ -109,12 +111,14 @@ export function outageSteps(outages: Outages): readonly Step[] {
 }
 
 function stepsOfTurn(
-  { writer, look, fault = { start: 'partition', mode: 'reset' }, restarts, before = [] }: Outages,
+  outages: Outages,
   ledger: Ledger,
   node: number,
   turn: number,
   firstOutageMs: number,
 ): readonly Step[] {
+  const { writer, look, restarts, before = [], overwriteGapMs = tickMs } = outages;
+  const { fault = { start: 'partition', mode: 'reset' } } = outages;
   const [known, unknown, overwritten] = [`a${turn}`, `b${turn}`, `c${turn}`];
   const update = (key: string): OperationStep => ({ ...ledger.update(key), ...writer(node) });
   const leaves: Step = { ...fault, nodes: [node], as: 'outage' };
@@ -132,11 +136,11 @@ function stepsOfTurn(
     leaves,
     ...before,
     update(unknown),
-    tick,
+    { wait: overwriteGapMs },
     update(known),
     ...restart,
     update(unknown),
-    { wait: firstOutageMs },
+    { wait: Math.max(firstOutageMs, overwriteGapMs) },
     returns,
     ...look(node, ledger.entries([known, unknown])),
 
@@ -145,7 +149,7 @@ function stepsOfTurn(
     ...before,
     update(known),
     update(overwritten),
-    { wait: briefOutageMs },
+    { wait: Math.max(briefOutageMs, overwriteGapMs) },
     returns,
     // The client of the node that was away has never used this key.
     { ...update(overwritten), by: node },

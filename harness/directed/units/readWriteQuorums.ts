@@ -17,8 +17,11 @@ function read(at: number, key: string): OperationStep {
   return { ask: 'read', key, at, ...served };
 }
 
-/** Until a write has reached the nodes beyond its quorum, or has failed to. The next one then has a later timestamp too. */
+/** Until a write has reached the nodes beyond its quorum, or has failed to. */
 const delivery: Wait = { wait: 300 };
+/** Between two writes of a key, so that timestamps in whole seconds fail only `quickOverwrites`. It includes `delivery`. */
+const overwriteGapMs = 1100;
+const nextSecond: Wait = { wait: overwriteGapMs };
 /** Until a request that was lost has failed. */
 const timeouts: Wait = { wait: 3000 };
 
@@ -68,7 +71,7 @@ function readsWhileOutdated(away: number, demand: Partial<OperationStep>): reado
   );
   return [
     ...olderWrites,
-    delivery,
+    nextSecond,
     isolate(away),
     ...missed.map(({ key, value }) => ({ ...write(writer, key, value), ...demand })),
     delivery,
@@ -78,13 +81,26 @@ function readsWhileOutdated(away: number, demand: Partial<OperationStep>): reado
   ];
 }
 
+/**
+ * Each node overwrites its own write, and that of the node before it. Values and node ids both rise and fall, so neither can stand in
+ * for a timestamp. Each pair has its own key, and the turn of a second separates at most one of them.
+ */
+const quickOverwrites: readonly Step[] = nodes.flatMap((first) =>
+  [first, after(first)].flatMap((second, pair) => {
+    const key = `quick-${first}-${second}`;
+    const older = 70 + 6 * first + 3 * pair;
+    const newer = first === 2 ? older + 1 : older - 1;
+    return [write(first, key, older), { wait: 50 }, write(second, key, newer), read(second, key)];
+  }),
+);
+
 function servesWithout(away: number, fault: Start, round: number): readonly Step[] {
   const others = [after(away), after(after(away))];
   const key = `${fault.start}-${away}`;
   return [
     fault,
     ...others.flatMap((node, at) => [
-      delivery,
+      at === 0 ? delivery : nextSecond,
       write(node, key, 72 + 6 * round + 2 * (away - 1) + at),
       read(others[1 - at]!, key),
       read(node, 'missing'),
@@ -168,6 +184,7 @@ const handoffSteps: readonly Step[] = [
     // Each look has erased a copy.
     copies: [],
     longMs: 65_000,
+    overwriteGapMs,
   }),
   // The delivery fails only after the write was acknowledged.
   isolate(3, 'drop'),
@@ -188,7 +205,7 @@ const handoffSteps: readonly Step[] = [
   // Node 1 never hears of the second write, and hands off the first after it.
   isolate(3),
   write(1, 'late', 5),
-  delivery,
+  nextSecond,
   isolate(1),
   rejoin(3),
   write(2, 'late', 4),
@@ -217,7 +234,7 @@ const tests: readonly DirectedTest[] = [
       ...failsAlone({ call: '/client_write', body: { key: 'probe', value: 1, level: 'QUORUM' } }),
       // A program may take a while to notice that its peers are back.
       write(1, 'early', 11),
-      delivery,
+      nextSecond,
       slow(100),
       { ...write(1, 'early', 12), ...unjudged },
       // Drops the messages that are still in flight.
@@ -235,6 +252,7 @@ const tests: readonly DirectedTest[] = [
     options: majority,
     level: 'regular',
     steps: [
+      ...quickOverwrites,
       ...nodes.flatMap((node) => [...readsWhileOutdated(node, unjudged), heal]),
       ...nodes.flatMap((node) => refusedAlone(node, () => [read(node, 'another'), read(node, 'missing')])),
       ...failsAlone({ call: '/client_read/another?level=QUORUM' }),
@@ -323,9 +341,12 @@ const tests: readonly DirectedTest[] = [
     steps: ifSized([
       isolate(3),
       { ...read(1, 'another'), ...refused },
-      write(3, 'x', 1),
+      // A write that first asks R nodes for a timestamp has to fail here.
+      { ...write(3, 'x', 1), ...unjudged },
       heal,
-      holds(1, 'x', 1),
+      { ...holds(1, 'x', 1), needsSuccess: true },
+      write(3, 'y', 2),
+      holds(1, 'y', 2),
     ]),
   },
   {

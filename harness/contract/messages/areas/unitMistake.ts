@@ -40,8 +40,10 @@ export const unitMistakeMessages = {
     es: () => 'confirma una escritura que han guardado muy pocos nodos, o no la rechaza a tiempo',
   }),
   'mistake-reads-need-quorum': entry({
-    en: () => 'does not return the newest copy of a quorum, or does not refuse a read without one',
-    es: () => 'no devuelve la copia más reciente de un quórum, o no rechaza una lectura sin él',
+    en: () =>
+      'does not give a later write a later timestamp, does not return the newest copy of a quorum, or does not refuse a read without one',
+    es: () =>
+      'no da una marca de tiempo posterior a una escritura posterior, no devuelve la copia más reciente de un quórum, o no rechaza una lectura sin él',
   }),
   'mistake-serves-without-each-node': entry({
     en: () => 'does not replicate, or does not serve in time while one node is away',

@@ -138,6 +138,15 @@
     - replace: time.time_ns()
       with: next(writes)
 
+- name: whole-seconds
+  description:
+    en: has timestamps in whole seconds, and so drops a quick overwrite
+    es: usa marcas de tiempo en segundos enteros, así que descarta una sobrescritura rápida
+  must: [reads]
+  edits:
+    - replace: time.time_ns()
+      with: int(time.time())
+
 - name: ignores-missing-copies
   description:
     en: does not count a 404 as a response

@@ -33,8 +33,8 @@ items:
     tests: [reads-need-quorum]
     requires: [starts]
     hints:
-      - en: The outdated copy may be the node's own or its peer's, and may be missing. Can one node alone know that a key does not exist?
-        es: La copia atrasada puede ser la propia o la de otro nodo, y puede faltar. ¿Puede un nodo saber por sí solo que una clave no existe?
+      - en: Does the later of two writes within one second get a later timestamp? The outdated copy may be the node's own or its peer's, and may be missing. Can one node alone know that a key does not exist?
+        es: De dos escrituras en un mismo segundo, ¿recibe la última una marca de tiempo posterior? La copia atrasada puede ser la propia o la de otro nodo, y puede faltar. ¿Puede un nodo saber por sí solo que una clave no existe?
   - id: available
     title:
       en: Serves requests with one node away
