@@ -70,7 +70,9 @@ export async function programSubject(
   };
 
   if (!isFunction && !working.has(simulator)) {
-    await requireWorking(campaign, (plan, setup) => simulate(plan, { ...setup, callLimit }));
+    await requireWorking(campaign, (plan, setup) =>
+      simulate(plan, { ...setup, callLimit, excessMessagesMax: 0 }),
+    );
     working.add(simulator);
   }
   return {
@@ -138,8 +140,8 @@ async function requireWorking(
   const setup = runSetupOf(plan);
   const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
   const simulated = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
-  const { history, failure, isOverCallLimit } = simulated;
-  if (isOverCallLimit) return;
+  const { history, failure, isOverCallLimit, storm } = simulated;
+  if (isOverCallLimit || storm !== undefined) return;
   if (failure !== null && history.length === 0) throw startError(failure, simulated);
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);

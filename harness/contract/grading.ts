@@ -196,6 +196,7 @@ export interface Cause {
     | 'link'
     | 'path'
     | 'function'
+    | 'storm'
     | 'unserved';
   readonly name?: string;
 }

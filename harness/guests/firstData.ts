@@ -10,7 +10,7 @@ import { createPrng } from '../base/prng.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import { Scheduler } from '../simulator/scheduler.ts';
-import { Unsupported, type Launch, type Machine } from './machine.ts';
+import { threadsMax, Unsupported, type Launch, type Machine } from './machine.ts';
 import { native } from './native/language.ts';
 import type { NativeGuest } from './native/nativeGuest.ts';
 import { copyEntries } from './nodeFiles.ts';
@@ -121,6 +121,7 @@ function loneMachine(
     awaitImmediates: ignore,
     exit: (why) => onEnd(storedPhrase(why)),
     exceeded: (_, why) => onEnd(why),
+    tooManyThreads: () => onEnd(message('thread-limit', { limit: threadsMax })),
     abort(error) {
       throw error;
     },

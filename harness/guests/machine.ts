@@ -91,6 +91,9 @@ export interface Guest {
   uncaught(error: unknown, origin: 'uncaughtException' | 'unhandledRejection'): void;
 }
 
+/** The threads that one node may have at a time. Each is a real thread, with a stack. */
+export const threadsMax = 1000;
+
 export type OutputStream = 'stdout' | 'stderr';
 
 /** Everything that a guest can observe or change. After the process has ended, nothing has an effect. */
@@ -107,6 +110,8 @@ export interface Machine extends Launch {
   readonly losesPower: boolean;
   /** As in `Personality`. */
   readonly syncsDirectWrites?: boolean | undefined;
+  /** As in `Personality`. */
+  readonly hasFreeRetries?: boolean | undefined;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */
   readonly sharedFolder?: object | undefined;
   /** 1 for the node's first start in this run. */
@@ -146,6 +151,8 @@ export interface Machine extends Launch {
   exit(why: string): void;
   /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */
   exceeded(kind: WatchdogReport['kind'], why: Phrase): void;
+  /** Ends the process, which has more than `threadsMax` threads, and abandons the run. */
+  tooManyThreads(): void;
   /** Ends the campaign with an error of Ordeal's own. */
   abort(error: unknown): void;
   /** Ends the campaign, even if the program catches the error that this throws. */

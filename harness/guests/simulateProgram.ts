@@ -20,7 +20,7 @@ import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
 import { changedLaunch, nodeLaunchOf } from './nodeLaunch.ts';
-import { MessageLoop } from './messageLoop.ts';
+import { LimitedRun } from './limitedRun.ts';
 import { SlowDisk } from './slowDisk.ts';
 import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../contract/state.ts';
@@ -30,12 +30,6 @@ import { faultNamed } from '../faults/index.ts';
 import { Executed } from './source/executed.ts';
 import { OwnFiles } from './source/ownFiles.ts';
 import { timePowerLoss } from './fileCallTrap.ts';
-
-/**
- * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
- * bound a message flood, because one step reads every waiting message.
- */
-const eventsPerSecondMax = 50_000;
 
 type LoadedNode = Pick<
   ProcessSetup,
@@ -110,7 +104,16 @@ export class ProgramSimulator {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const onSync = (node: NodeId): void => sampler?.soon(node);
-      const world = { ...rulesOf(personality), losesPower, sharedFolder, executed, excusesExit, onSync };
+      const onTooManyThreads = (node: NodeId): void => limited.storms.onTooManyThreads(node);
+      const world = {
+        ...rulesOf(personality),
+        losesPower,
+        sharedFolder,
+        executed,
+        excusesExit,
+        onSync,
+        onTooManyThreads,
+      };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, ...chanceAt(one.node, sim, setup) }),
       );
@@ -130,23 +133,16 @@ export class ProgramSimulator {
       const plan = { program, config, waves, wait, client, hooks, sampler };
       return clusterOf(processes, transport, sim, { ...setup, ...plan });
     });
-    const { scheduler } = simulation;
-    const loop = new MessageLoop(scheduler, simulation.history, nodes.length);
-    if (transport !== undefined)
-      transport.network.onArrival = (from, to, message) => {
-        loop.onArrival(from, to, message);
-        sampler?.soon(to);
-      };
+    const limited: LimitedRun = new LimitedRun(simulation, config, setup, nodes.length);
+    limited.watchNetwork((to) => sampler?.soon(to));
     const ended = await turns
-      .run(stepperOf(simulation, loop, config, setup))
+      .run(() => limited.step())
       .then(() => resultOf(simulation, transport, wait))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
     const { calls } = simulation;
     const result = { ...withNotes(ended, executed), calls, ...(isNative && { isNative }) };
-    if (simulation.isOver) return withSamples(result, setup);
-    const abandoned = loop.explanation ?? message('too-many-events', { count: scheduler.count });
-    return { ...result, abandoned, ...(exceedsCallLimit(simulation, setup) && { isOverCallLimit: true }) };
+    return simulation.isOver ? withSamples(result, setup) : { ...result, ...limited.whyAbandoned() };
   }
 
   private async load(nodes: readonly NodeId[], config: RunConfig): Promise<LoadedNode[]> {
@@ -252,30 +248,6 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   return { ...result, failure: first, sampled };
 }
 
-/** The function takes one step. It returns false instead once the run is over, or has to be abandoned. */
-function stepperOf(
-  simulation: Simulation,
-  loop: MessageLoop,
-  config: RunConfig,
-  setup: RunSetup,
-): () => boolean {
-  const { scheduler } = simulation;
-  // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
-  const plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
-  const eventsMax = (): number => eventsPerSecondMax * Math.max(8, plannedSeconds, scheduler.nowUs / 1e6);
-  return () => {
-    if (simulation.isOver || loop.explanation !== undefined || scheduler.count > eventsMax()) return false;
-    if (exceedsCallLimit(simulation, setup)) return false;
-    simulation.step();
-    return true;
-  };
-}
-
-function exceedsCallLimit({ calls, scheduler }: Simulation, { callLimit }: RunSetup): boolean {
-  if (callLimit === undefined) return false;
-  return calls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
-}
-
 function isPowerLoss({ fault }: ScheduleEntry): boolean {
   return faultNamed(fault)?.kind === 'disks';
 }
@@ -375,7 +347,7 @@ function clusterOf(
 /** The parts of a personality that act inside a process. */
 function rulesOf(
   personality: Personality,
-): Pick<ProcessSetup, 'preempts' | 'revertsFiles' | 'syncsDirectWrites'> {
-  const { preempts = false, revertsFiles, syncsDirectWrites } = personality;
-  return { preempts, revertsFiles, syncsDirectWrites };
+): Pick<ProcessSetup, 'preempts' | 'revertsFiles' | 'syncsDirectWrites' | 'hasFreeRetries'> {
+  const { preempts = false, revertsFiles, syncsDirectWrites, hasFreeRetries } = personality;
+  return { preempts, revertsFiles, syncsDirectWrites, hasFreeRetries };
 }

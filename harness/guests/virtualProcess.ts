@@ -23,7 +23,13 @@ export interface ProcessSetup
     Launch,
     Pick<
       Machine,
-      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'syncsDirectWrites' | 'sharedFolder'
+      | 'env'
+      | 'workingDirectory'
+      | 'preempts'
+      | 'losesPower'
+      | 'syncsDirectWrites'
+      | 'hasFreeRetries'
+      | 'sharedFolder'
     > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
@@ -38,6 +44,7 @@ export interface ProcessSetup
   readonly slowDisk?: SlowDisk | undefined;
   /** Called when a sync begins on a `slowDisk`. */
   readonly onSync?: (node: NodeId) => void;
+  readonly onTooManyThreads?: (node: NodeId) => void;
   readonly prng: Prng;
   readonly simulation: Simulation;
   readonly transport: Pick<GuestTransport, 'started' | 'ended' | 'stdout' | 'sockets'>;
@@ -263,6 +270,15 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.setup.transport.ended(this);
   }
 
+  private failAtLimit(kind: string, why: Phrase): void {
+    const { node, simulation } = this.setup;
+    this.end();
+    if (simulation.failure !== null) return;
+    // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
+    simulation.fail(kind, node, '');
+    Object.assign(simulation.failure ?? {}, withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }));
+  }
+
   private machineOf(instance: Instance): Machine {
     const { node, script, args, env, workingDirectory, simulation, transport, turns, trace } = this.setup;
     const { scheduler } = simulation;
@@ -289,6 +305,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       tracesLines: trace !== undefined,
       losesPower: this.setup.losesPower,
       syncsDirectWrites: this.setup.syncsDirectWrites,
+      hasFreeRetries: this.setup.hasFreeRetries,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),
@@ -320,15 +337,10 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
         else simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
       }),
-      exceeded: whileAlive((kind, why) => {
+      exceeded: whileAlive((kind, why) => this.failAtLimit(kind, why)),
+      tooManyThreads: whileAlive(() => {
         this.end();
-        if (simulation.failure !== null) return;
-        // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
-        simulation.fail(kind, node, '');
-        Object.assign(
-          simulation.failure ?? {},
-          withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }),
-        );
+        this.setup.onTooManyThreads?.(node);
       }),
       abort: (error) => turns.abort(error),
       unsupported: (feature) => turns.unsupported(feature, this.setup.hasFallback),

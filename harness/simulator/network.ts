@@ -127,7 +127,9 @@ export class SimNetwork {
   /** If set, messages travel through it, so that each can be watched, held or dropped. */
   flights: Flights | undefined;
   /** Called for each message that arrives. */
-  onArrival: Deliver | undefined;
+  onArrival: ((from: NodeId, to: NodeId, message: unknown, sentUs: number) => void) | undefined;
+  /** Called by the sockets on this network, for each connection between nodes that cannot be made. */
+  onFailedConnection: ((from: NodeId, to: NodeId) => void) | undefined;
   watcher: NetworkWatcher | undefined;
   onRule: ((from: NodeId, to: NodeId, rule: LinkRule) => void) | undefined;
 
@@ -244,7 +246,8 @@ export class SimNetwork {
       if (packet.kind !== undefined && !this.passesTraps(packet, packet.kind)) return;
       if (this.gate !== null && isMessage(content))
         this.gate.count(link.from, link.to, { name: nameOf(content) });
-      if (this.onArrival !== undefined && isMessage(content)) this.onArrival(link.from, link.to, content);
+      if (this.onArrival !== undefined && isMessage(content))
+        this.onArrival(link.from, link.to, content, packet.sentUs);
       if (isMessage(content)) this.watcher?.onArrival(link.from, link.to, content);
       this.record('arrived', packet);
       packet.arrive(link.from, link.to, content);

@@ -36,6 +36,8 @@ export interface Personality {
   readonly slowSyncs?: SlowSyncs | undefined;
   /** For scenarios that were stored without the rules of guests/sockets/portRules.ts. */
   readonly hasLenientSockets?: boolean;
+  /** For earlier scenarios: a busy loop of failed connections is not slowed down. */
+  readonly hasFreeRetries?: boolean;
   /** For scenarios that were stored before any program had `hasDurableSetup`. */
   readonly hasVolatileSetup?: boolean;
   /** For scenarios that were stored when a power loss struck on time, and returned each file to its last synced content. */

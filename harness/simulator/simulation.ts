@@ -36,6 +36,8 @@ export interface RunSetup {
   /** Skips invariants and the hash, which latency measurements do not need. */
   readonly isUnmonitored?: true;
   readonly callLimit?: CallLimit | undefined;
+  /** The run is abandoned after this many messages beyond the allowance of ../guests/storm.ts. By default, never. */
+  readonly excessMessagesMax?: number | undefined;
   /** For the run of a test function. It is called once the cluster exists. */
   readonly hostFunction?: ((simulation: Simulation) => FunctionPort | undefined) | undefined;
   /** Gets the time on the run's clock before each event. It must not change the run. */
@@ -74,6 +76,8 @@ export interface Simulated extends Recorded {
   readonly calls?: number;
   /** It was abandoned for its `callLimit`. */
   readonly isOverCallLimit?: true;
+  /** What was seen, if it was abandoned in a storm of requests or threads. */
+  readonly storm?: Phrase;
   /** What the user should know whatever the verdict. */
   readonly caveats?: readonly Phrase[];
   /** When its epilogue began, if it failed or was abandoned after that. */

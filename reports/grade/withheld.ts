@@ -147,6 +147,16 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'El informe indica esa solicitud. Evalúa el criterio leyendo el programa, y pon tú la nota',
     },
   },
+  storm: {
+    because: () => ({
+      en: 'the program caused a storm of requests or threads',
+      es: 'el programa provocó una avalancha de solicitudes o de hilos',
+    }),
+    remedy: {
+      en: 'The report says what was seen. Ask for a corrected program, or read this one and enter the grade yourself',
+      es: 'El informe indica qué se observó. Pide un programa corregido, o lee este y pon tú la nota',
+    },
+  },
   machine: {
     remedy: { en: 'Repair that, and grade again', es: 'Corrígelo y vuelve a calificar' },
   },

@@ -62,6 +62,8 @@ export interface Scenario {
   readonly followsProtocol?: boolean;
   /** Whether a power loss can undo a write with O_DIRECT that was not synced. Absent in scenarios from before it could. */
   readonly losesDirectWrites?: boolean;
+  /** Whether a busy loop of failed connections is slowed down. Absent in scenarios from before it was. */
+  readonly slowsRetries?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
   readonly slowSyncs?: SlowSyncs;
   /** They replace the schedule and the operations. */
@@ -123,6 +125,7 @@ export function recordSeed<Model extends System>(
       hasQuietNetwork: false,
       sparesKeys: true,
       hasStrictSockets: true,
+      slowsRetries: true,
       ...(config.system !== undefined && { hasDurableSetup: true }),
       ...(plan.model.protocol !== undefined && { followsProtocol: true }),
       ...(losesPower(config.faults) && { breaksFiles: true, losesDirectWrites: true }),
@@ -147,6 +150,7 @@ export function planScenario<Model extends System>(
     ...plan.personality,
     hasLenientSockets: scenario.hasStrictSockets !== true,
     hasVolatileSetup: scenario.hasDurableSetup !== true,
+    hasFreeRetries: scenario.slowsRetries !== true,
     revertsFiles: scenario.breaksFiles !== true,
     syncsDirectWrites: scenario.losesDirectWrites !== true,
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,

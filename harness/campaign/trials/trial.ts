@@ -139,6 +139,7 @@ export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): Run
     prng: plan.prng,
     limitMs: deadlineMsOf(plan) + run.followUpsMs,
     callLimit: plan.callLimit,
+    excessMessagesMax: plan.excessMessagesMax,
   };
 }
 

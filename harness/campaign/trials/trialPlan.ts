@@ -50,6 +50,7 @@ export interface SimPlan<Model extends System = System> extends Plan<Model> {
   readonly prng: Prng;
   readonly flaw?: HostFlaw;
   readonly callLimit?: CallLimit | undefined;
+  readonly excessMessagesMax?: number | undefined;
   /** Set if a person's moves drive the run, instead of the workload and the schedule. */
   readonly session?: Session;
 }

@@ -16,6 +16,9 @@ const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
 /** Only the first seeds are weighed. Giving up later would save little. */
 const weighedSeeds = 5;
 
+/** What one run may spend on a storm of requests. In Python that is about half of `runLimit`, so it is reached first. */
+export const excessMessagesMax = 4000;
+
 type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
 
 /** For each run of a trial that has this many. A second opinion counts only if it passes, so its waits earn it nothing either. */

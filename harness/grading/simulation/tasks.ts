@@ -1,6 +1,7 @@
 /** What the grader asks of its simulation workers, and what they answer. */
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
+import type { Phrase } from '../../contract/messages/index.ts';
 import type { CampaignOptions } from '../../campaign/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../campaign/trials/trial.ts';
 import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
@@ -34,6 +35,8 @@ export interface SimFinding
   readonly trial: Trial;
   readonly calls: number;
   readonly isOverCallLimit: boolean;
+  /** What was seen, if a storm ended the run. */
+  readonly storm?: Phrase;
   /** With their defaults, which a command needs to replay the run. */
   readonly options: CampaignOptions;
   /** The run folder, if the task asked for one. */
@@ -52,6 +55,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
     trial: trialOf(plan, simulated, results),
     calls: simulated.calls ?? 0,
     isOverCallLimit: simulated.isOverCallLimit === true,
+    ...(simulated.storm !== undefined && { storm: simulated.storm }),
     ...(results.coded && { coded: results.coded }),
   };
 }

@@ -231,7 +231,8 @@ async function runWithRetry(trial: PlannedTrial, context: ItemContext): Promise<
 
 /** This machine cannot set up the real run, for example because it has no namespaces. */
 function couldNotRun({ outcome, evidence, cause }: GradedTrial): boolean {
-  return outcome === 'undecided' && evidence === undefined && cause?.kind !== 'function';
+  if (cause?.kind === 'function' || cause?.kind === 'storm') return false;
+  return outcome === 'undecided' && evidence === undefined;
 }
 
 function withReason(trial: GradedTrial, notSimulated: NotSimulated | undefined): GradedTrial {

@@ -152,6 +152,7 @@ export class HostedNode {
       awaitImmediates: () => turns.awaitImmediates(),
       exit: (why) => endWith('exit', why),
       exceeded: (kind, why) => endWith('exceeded', kind, inEnglish(why)),
+      tooManyThreads: () => endWith('tooManyThreads'),
       abort: (error) => this.abort(error),
       unsupported,
     };

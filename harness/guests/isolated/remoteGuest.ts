@@ -47,6 +47,10 @@ export class RemoteGuest implements Guest {
         this.hasEnded = true;
         machine.exceeded(kind, why.slice(0, explanationMax));
       },
+      tooManyThreads: () => {
+        this.hasEnded = true;
+        machine.tooManyThreads();
+      },
       unsupported: (feature: string) => machine.unsupported(feature.slice(0, explanationMax)),
     };
     if (this.call(['create', factsOf(machine)]) === true) this.endInput = () => this.call(['endInput']);

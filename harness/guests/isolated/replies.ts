@@ -32,6 +32,7 @@ const commonEffects: EffectDetails = {
   // ../source/executed.ts checks the content, with or without a host.
   note: [Array.isArray],
   exit: [isText],
+  tooManyThreads: [],
   unsupported: [isText],
   address: [],
   lookUp: [isName],

@@ -1,6 +1,6 @@
 /** What this side and the Python side tell each other. The settings mirror those in ordeal_guest/settings.py. */
 import type { Message } from '../effects.ts';
-import type { OutputStream } from '../machine.ts';
+import { threadsMax, type OutputStream } from '../machine.ts';
 import { fileLimits } from '../fileLimits.ts';
 import { guestLimits } from '../watchdog.ts';
 
@@ -11,6 +11,7 @@ export const pythonLimits = {
   /** Below the worker's own limit, which could not name the line. */
   stepWallSeconds: (0.75 * guestLimits.stepWallMs) / 1000,
   memoryBytes: guestLimits.memoryBytes,
+  threads: threadsMax,
   ...fileLimits,
 };
 
@@ -42,6 +43,7 @@ export interface LifeSettings {
   readonly pid: number;
   readonly hostname: string;
   readonly preempts: boolean;
+  readonly slowsRetries: boolean;
   readonly tracesLines: boolean;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;

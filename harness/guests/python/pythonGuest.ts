@@ -62,6 +62,7 @@ export class PythonGuest implements Guest {
       output: (stream: OutputStream, text: string) => this.output(stream, text, paths),
       note: (note: SourceNote) => machine.note(note),
       exit: (why: string) => this.exit(why, paths),
+      tooManyThreads: () => machine.tooManyThreads(),
       unsupported: (feature: string) => machine.unsupported(feature.slice(0, explanationMax)),
     };
     const translate = (text: string): string => withRealData(text, paths.data);
@@ -70,6 +71,7 @@ export class PythonGuest implements Guest {
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
+      slowsRetries: machine.hasFreeRetries !== true,
       tracesLines: machine.tracesLines,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
       hasMessagesOnStdout: machine.hasEndlessInput,

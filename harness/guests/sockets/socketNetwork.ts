@@ -29,6 +29,7 @@ import {
 } from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
 import { PortRules } from './portRules.ts';
+import { RetryDelays } from './retryDelays.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
 import { StreamEnd, type Segment } from './streamEnd.ts';
 
@@ -54,6 +55,7 @@ interface Host extends SocketOwner {
   readonly listeners: Map<number, Binding<(stream: Stream) => StreamEvents>>;
   readonly receivers: Map<number, Binding<(bytes: Buffer, from: SocketAddress) => void>>;
   readonly streams: Set<StreamEnd>;
+  readonly retries: RetryDelays;
 }
 
 interface Connection {
@@ -63,6 +65,7 @@ interface Connection {
   readonly server: StreamEnd;
   /** The process that accepted it. */
   acceptor: Host | undefined;
+  handshakeUs: number;
   readonly decode: Decoder | undefined;
   readonly reassembly: Reassembly | undefined;
 }
@@ -124,7 +127,13 @@ export class SocketNetwork {
   }
 
   open(owner: SocketOwner): OwnedSockets {
-    const host: Host = { ...owner, listeners: new Map(), receivers: new Map(), streams: new Set() };
+    const host: Host = {
+      ...owner,
+      listeners: new Map(),
+      receivers: new Map(),
+      streams: new Set(),
+      retries: new RetryDelays(),
+    };
     const { node, listeners, receivers, streams } = host;
     this.hosts.set(node, host);
     const bind = <Handler>(
@@ -179,6 +188,7 @@ export class SocketNetwork {
     const isRefused = mode === 'refuse' || (mode === 'pass' && this.listenerOf(connection) === undefined);
     if (to !== undefined && (isRefused || mode === 'reset'))
       this.traceFailure(connection, isRefused ? 'refused' : 'reset');
+    if (isRefused || mode === 'reset' || mode === 'drop') this.countFailure(connection);
     if (to === undefined || isRefused) {
       const code = to === undefined ? 'ENETUNREACH' : 'ECONNREFUSED';
       client.fail(code);
@@ -192,6 +202,15 @@ export class SocketNetwork {
       client.send('open');
     }
     return client;
+  }
+
+  private countFailure(connection: Connection): void {
+    const { from, to } = connection;
+    const { simulation, personality } = this.parts;
+    if (!this.addresses.nodes.has(from.node)) return;
+    this.network.onFailedConnection?.(from.node, to);
+    if (personality.hasFreeRetries !== true)
+      connection.handshakeUs += from.retries.onFailure(to, simulation.scheduler.nowUs);
   }
 
   /** Nothing is sent on such a connection, so a diagram would not show that the node tried. */
@@ -210,7 +229,8 @@ export class SocketNetwork {
     const client = new StreamEnd(local, remote, {
       scheduler,
       // Only the handshake is delayed here. Without that, a program that retries a refused connection would stop time.
-      step: (run) => (client.isNew ? scheduler.after(localUs, () => from.step(run)) : from.step(run)),
+      step: (run) =>
+        client.isNew ? scheduler.after(connection.handshakeUs, () => from.step(run)) : from.step(run),
       carry: (segment, number) => this.carry(connection, 'client', segment, number),
       site: () => this.siteOf(from.node),
       closed: () => {
@@ -227,7 +247,16 @@ export class SocketNetwork {
     });
     const decode = isLinked && this.decodes ? decoderOf(this.protocols) : undefined;
     const reassembly = decode && this.parts.trace && new Reassembly();
-    const connection: Connection = { from, to, client, server, acceptor: undefined, decode, reassembly };
+    const connection: Connection = {
+      from,
+      to,
+      client,
+      server,
+      acceptor: undefined,
+      handshakeUs: localUs,
+      decode,
+      reassembly,
+    };
     from.streams.add(client);
     if (isLinked) this.linked.add(connection);
     return connection;

@@ -14,6 +14,10 @@ export const gradingMessages = {
     en: () => 'two runs of one seed differed: the program depends on something that is not simulated',
     es: () => 'dos ejecuciones de una misma semilla difirieron: el programa depende de algo que no se simula',
   }),
+  'stopped-in-storm': entry<Texts<'trial' | 'storm'>>({
+    en: ({ trial, storm }) => `testing stopped at ${trial}, because of ${storm}`,
+    es: ({ trial, storm }) => `las pruebas se detuvieron en ${trial} por ${storm}`,
+  }),
   'run-too-costly': entry<Texts<'limit'>>({
     en: ({ limit }) => `real processes are much faster: a run made over ${limit} calls a second`,
     es: ({ limit }) =>

@@ -87,6 +87,28 @@ export const simulatorMessages = {
     es: () =>
       'Busca nodos que respondan a las respuestas, reenvíen mensajes que ya han visto o reintenten sin pausa',
   }),
+  'request-storm': entry<Texts<'count' | 'example'>>({
+    en: ({ count, example }) =>
+      `a storm of requests: the nodes exchanged ${count} messages within one second${example}. Look for a loop that sends without a pause, or a node that forwards what it has already seen`,
+    es: ({ count, example }) =>
+      `una avalancha de solicitudes: los nodos intercambiaron ${count} mensajes en un segundo${example}. Busca un bucle que envíe sin pausa, o un nodo que reenvíe lo que ya ha visto`,
+  }),
+  'storm-example': entry<Texts<'request'>>({
+    en: ({ request }) => `, such as ${request}`,
+    es: ({ request }) => `, como ${request}`,
+  }),
+  'connection-storm': entry<Texts<'count'>>({
+    en: ({ count }) =>
+      `a storm of requests: ${count} connections between nodes failed within one second. Look for retries without a pause`,
+    es: ({ count }) =>
+      `una avalancha de solicitudes: fallaron ${count} conexiones entre nodos en un segundo. Busca reintentos sin pausa`,
+  }),
+  'thread-storm': entry<Texts<'node' | 'limit'>>({
+    en: ({ node, limit }) =>
+      `a storm of threads: ${node} had more than ${limit} at once. Look for threads that never end, or messages and timers that each cause several more`,
+    es: ({ node, limit }) =>
+      `una avalancha de hilos: ${node} tuvo más de ${limit} a la vez. Busca hilos que nunca terminen, o mensajes y temporizadores que provoquen varios más cada uno`,
+  }),
   'sockets-in-maelstrom': entry({
     en: () => 'sockets in a Maelstrom program',
     es: () => 'sockets en un programa de Maelstrom',

@@ -1,6 +1,5 @@
 /** The state of one incarnation of a node, on which system calls act, and the beginning and end of its processes. */
-import { message } from '../../../contract/messages/index.ts';
-import { Unsupported, type Machine } from '../../machine.ts';
+import type { Machine } from '../../machine.ts';
 import { has, ints, longAt } from '../bytes.ts';
 import type { Disk } from '../disk/disk.ts';
 import { refuseCall } from '../errors.ts';
@@ -22,7 +21,6 @@ export interface KernelEvents {
   readonly onExit: (status: number) => void;
 }
 
-const threadsMax = 2000;
 /** A thread that keeps polling waits longer each time, or a virtual second would take millions of calls. */
 const polling = { free: 8, firstNs: 1000, growth: 1.3, longestNs: 5e6 } as const;
 
@@ -67,8 +65,6 @@ export class Kernel {
     const thread = new Thread(this.nextId++, tracee, process);
     process.threads.push(thread);
     this.threads = [...this.threads, thread];
-    if (this.threads.length > threadsMax)
-      throw new Unsupported(message('thread-limit', { limit: threadsMax }));
     return thread;
   }
 

@@ -1,6 +1,7 @@
 /** Runs the threads of a node, one at a time and in an order that the seed picks, until all of them wait. */
 import { has } from '../bytes.ts';
 import { CallFailure } from '../errors.ts';
+import { threadsMax } from '../../machine.ts';
 import { simulatorUsOf } from './clock.ts';
 import type { Kernel } from './kernel.ts';
 import { deliverableTo, hasPending, SA } from './signals.ts';
@@ -109,7 +110,8 @@ export class ThreadScheduler {
     const { preempts, prng } = kernel.machine;
     kernel.clock.nowNs += callNs;
     thread.process.cpuNs += callNs;
-    if (++this.calls % callsPerMemoryCheck === 0) enforceLimits(kernel, thread.process);
+    if (kernel.threads.length > threadsMax) kernel.machine.tooManyThreads();
+    else if (++this.calls % callsPerMemoryCheck === 0) enforceLimits(kernel, thread.process);
     if (thread.hasEnded) return 'proceed';
     if (++thread.idleCalls > idleCallsMax) return kernel.backOff(thread, this.preempt(thread, 0));
     if (preempts && !this.isObserved && prng.chance(stall.share))

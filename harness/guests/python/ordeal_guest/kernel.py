@@ -64,6 +64,8 @@ class _Carrier:
         if to.is_started:
             to.baton.release()
         else:
+            if _Carrier.count > watchdog.threads_max():
+                host.end_life("tooManyThreads")
             to.is_started = True
             try:
                 _start_real_thread(to.carry, ())
@@ -86,6 +88,8 @@ reading_us = 0
 # For the simulator's own choices. The program's randomness has another source.
 dice = random.Random(0)
 ready: list[Strand] = []
+# False in earlier scenarios.
+slows_retries = True
 
 _idents = itertools.count(1)
 _timer_numbers = itertools.count()
@@ -177,6 +181,12 @@ def polled() -> None:
     """A call that does not wait has found nothing."""
     current.polls += 1
     if current.polls >= POLLS_PER_NAP:
+        nap()
+
+
+def failed_at_once() -> None:
+    """A request has failed before it reached the network. A strand that spins pays for each such attempt."""
+    if slows_retries and current.napped_us >= SPINNING_US:
         nap()
 
 

@@ -48,6 +48,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
     os.chdir(settings["subfolder"])
+    kernel.slows_retries = settings["slowsRetries"]
     preemption.start(settings["preempts"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])

@@ -9,6 +9,7 @@ class Limits(TypedDict):
     stepCpuSeconds: float
     stepWallSeconds: float
     memoryBytes: int
+    threads: int
     fileBytes: int
     diskBytes: int
 
@@ -29,6 +30,7 @@ class LifeSettings(TypedDict):
     pid: int
     hostname: str
     preempts: bool
+    slowsRetries: bool
     tracesLines: bool
     isRead: dict[str, bool]
     hasMessagesOnStdout: bool

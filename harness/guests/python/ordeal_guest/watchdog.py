@@ -65,6 +65,10 @@ def disarm() -> None:
     _shown_step[0] = 0
 
 
+def threads_max() -> int:
+    return _limits["threads"]
+
+
 def count_threads() -> int:
     """The real threads of this process; 0 without /proc."""
     try:

@@ -17,6 +17,7 @@ const refused: Simulate = ({ options }) => {
   });
 };
 const costly: Simulate = (task) => ({ ...correct(task), isOverCallLimit: task.callLimit !== undefined });
+const stormy: Simulate = (task) => ({ ...costly(task), outcome: 'undecided', storm: 'a storm' });
 const staleOnlyOnce: Simulate = (task) => {
   const finding = stale(task);
   return task.storeIn === undefined ? finding : { ...finding, trial: { ...finding.trial, hash: 'another' } };
@@ -81,6 +82,16 @@ describe('the grade of a directed test', () => {
   itGrades({ ...durable, runtime: 'sim' }, [
     ['is withheld after a refusal if it must be simulated', refused, held, 'withheld, sim undecided'],
   ]);
+
+  it('is withheld after a storm, like those of later tests, and earlier points stay', async () => {
+    const items = [starts, durable, item('later', { tests: ['stale-read'] })];
+    const stormsOnce: Simulate = (task) =>
+      task.options.test === 'forgets-after-kill' ? stormy(task) : correct(task);
+    const grades = await gradeWith({ items }, stormsOnce, held);
+    assert.deepEqual(statuses(grades), ['passed', 'withheld', 'withheld']);
+    assert.equal(grades[2]!.why, 'testing stopped at forgets-after-kill, because of a storm');
+    assert.deepEqual(grades[2]!.cause, { kind: 'storm' });
+  });
 
   it('names the native guest in a failure that was found there', async () => {
     const [grade] = await gradeWith({ items: [durable] }, natively(stale));
@@ -153,6 +164,12 @@ describe('the grade of random runs', () => {
     ['can be lost in that run', correct, violated, 'failed, sim held, process violated'],
     ['is lost by seeds in which the program stops working', recorded('stuck'), held, 'vacuous, sim vacuous'],
     ['needs a full real run after a refusal', refused, held, 'passed, process held, process held'],
+    [
+      'and after a storm in a seed',
+      (task) => (task.options.test === undefined ? stormy(task) : correct(task)),
+      held,
+      'passed, process held, process held',
+    ],
     ['and after a fallback', natively(correct), held, 'passed, sim held, process held, process held'],
   ]);
 

@@ -98,6 +98,11 @@ describe('a Linux program in the simulator', () => {
   for (const [body, message] of refusals)
     it(`is refused for ${body}`, () => assert.rejects(outcomeOf(body), { name: 'Unsupported', message }));
 
+  it('is stopped once it has too many threads', async () => {
+    const { storm } = await outcomeOf('for (pthread_t id;;) pthread_create(&id, 0, (void *)pause, 0);');
+    assert.match(storm, /^a storm of threads: n1 /);
+  });
+
   it('goes on after asking for a socket option that is not simulated', async () => {
     const query = 'getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, TCP_MAXSEG, 0, 0)';
     const { stdout } = await outcomeOf(`show("query", ${query}); pause();`);

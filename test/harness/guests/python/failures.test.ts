@@ -33,6 +33,31 @@ describe('a failing Python program', function () {
     assert.equal(await failureOf('raise SystemExit("no port")'), 'crash: n1 exited with code 1\n  no port');
   });
 
+  it('is stopped once it has too many threads at a time', async () => {
+    const [outcome] = await simulatedSource(`import threading, time
+for _ in range(1500):
+    threading.Thread(target=int).start()
+print("ended threads do not count")
+while True:
+    threading.Thread(target=time.sleep, args=(9,)).start()`);
+    assert.equal(outcome?.stdout, 'ended threads do not count\n');
+    assert.match(outcome.storm, /^a storm of threads: n1 had more than 1000 at once/);
+  });
+
+  it('spends virtual time on gRPC calls that it retries without a pause', async function () {
+    needs(this, missingPython('grpc'));
+    const [outcome] = await simulatedSource(`import grpc, time
+call = grpc.insecure_channel("127.0.0.1:9").unary_unary("/Store/Get")
+attempts, end = 0, time.monotonic() + 5
+while time.monotonic() < end:
+    try:
+        call(b"", timeout=1)
+    except grpc.RpcError:
+        attempts += 1
+print(500 < attempts < 5000 or attempts)`);
+    assert.equal(outcome?.stdout, 'True\n');
+  });
+
   it('goes on after an exception in another thread, which is logged', async () => {
     const [outcome] = await simulatedSource(
       'import threading\nthreading.Thread(target=lambda: 1 / 0).start()',

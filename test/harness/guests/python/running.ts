@@ -26,6 +26,8 @@ export interface Outcome {
   readonly stderr: string;
   readonly failure: InternalFailure | null;
   readonly hash: string;
+  /** Empty unless a storm ended the run. */
+  readonly storm: string;
   readonly warnings: readonly string[];
 }
 
@@ -75,6 +77,7 @@ export async function simulated(program: Program, seeds: readonly number[] = [1]
         failure,
         hash,
         warnings = [],
+        storm = '',
       } = await simulator.simulate(config, [node], {
         ...setup,
         prng: createPrng(seed),
@@ -87,6 +90,7 @@ export async function simulated(program: Program, seeds: readonly number[] = [1]
         stderr: textOf('stderr'),
         failure,
         hash,
+        storm: inEnglish(storm),
         warnings: warnings.map(inEnglish),
       });
     }

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import Any
 
+from .. import kernel
 from . import _wire
 from ._calls import BaseChannel, ChannelState, Method, Rpc
 from ._settings import GivenOptions
@@ -172,6 +173,8 @@ class UnaryUnaryMultiCallable:
             if method.channel.is_closed:
                 raise ValueError("Cannot invoke RPC on closed channel!")
             method.start(rpc, message)
+        if rpc.is_done():
+            kernel.failed_at_once()
         return rpc
 
     def _complete(self, rpc: Rpc) -> Rpc:

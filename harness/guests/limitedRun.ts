@@ -1,0 +1,73 @@
+/** Steps through the run of a user's program, and abandons it at a limit on its messages, events, threads or calls. */
+import type { NodeId } from '../base/ids.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { message } from '../contract/messages/index.ts';
+import type { RunSetup, Simulated, Simulation } from '../simulator/simulation.ts';
+import { MessageLoop } from './messageLoop.ts';
+import { StormWatch } from './storm.ts';
+
+/**
+ * The event limit per virtual second: fifty times what a busy five-node cluster schedules. A limit on steps would not
+ * bound a message flood, because one step reads every waiting message.
+ */
+const eventsPerSecondMax = 50_000;
+
+export class LimitedRun {
+  readonly storms: StormWatch;
+  private readonly loop: MessageLoop;
+  private readonly simulation: Simulation;
+  private readonly setup: RunSetup;
+  private readonly plannedSeconds: number;
+
+  constructor(simulation: Simulation, config: RunConfig, setup: RunSetup, nodes: number) {
+    this.simulation = simulation;
+    this.setup = setup;
+    this.storms = new StormWatch(simulation, nodes);
+    this.loop = new MessageLoop(simulation.scheduler, simulation.history, nodes);
+    // The time limit of rounds, which watch the cluster from the start, is far beyond their end.
+    this.plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
+  }
+
+  /** A network has one listener, so each arrival is passed on to `onArrival`. */
+  watchNetwork(onArrival: (to: NodeId) => void): void {
+    const { network } = this.simulation.cluster;
+    network.onFailedConnection = (from, to) => this.storms.onFailedConnection(from, to);
+    network.onArrival = (from, to, content, sentUs) => {
+      this.loop.onArrival(from, to, content);
+      this.storms.onArrival(from, to, content, sentUs);
+      onArrival(to);
+    };
+  }
+
+  /** Takes one step. Returns false instead once the run is over, or has to be abandoned. */
+  step(): boolean {
+    if (this.simulation.isOver || this.loop.explanation !== undefined) return false;
+    if (this.exceedsEventLimit() || this.exceedsCallLimit()) return false;
+    if (this.storms.exceeds(this.setup.excessMessagesMax ?? Infinity)) return false;
+    this.simulation.step();
+    return true;
+  }
+
+  /** For a run that stopped before it was over. */
+  whyAbandoned(): Pick<Simulated, 'abandoned' | 'storm' | 'isOverCallLimit'> {
+    const storm = this.storms.explanation();
+    const { count } = this.simulation.scheduler;
+    return {
+      abandoned: this.loop.explanation ?? storm ?? message('too-many-events', { count }),
+      ...(storm !== undefined && { storm }),
+      ...(this.exceedsCallLimit() && { isOverCallLimit: true }),
+    };
+  }
+
+  private exceedsEventLimit(): boolean {
+    const { count, nowUs } = this.simulation.scheduler;
+    return count > eventsPerSecondMax * Math.max(8, this.plannedSeconds, nowUs / 1e6);
+  }
+
+  private exceedsCallLimit(): boolean {
+    const { calls, scheduler } = this.simulation;
+    const { callLimit } = this.setup;
+    if (callLimit === undefined) return false;
+    return calls > callLimit.atStart + (callLimit.perSecond * scheduler.nowUs) / 1e6;
+  }
+}
