@@ -87,7 +87,7 @@ function witness(described: Described): string {
       if (described.expected === 'repair' && described.isErased !== true)
         return `${returned(described.request)} long after a write that it should have had by then`;
       if (described.expected === 'repair')
-        return `The node that missed the write still lacked it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
+        return `${described.peer ?? 'A node'} missed the write, and still lacked it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
       return described.expected === 'rejection'
         ? `${nodeOf(described.request)} acknowledged ${requestOf(described.request)}, which it should have rejected`
         : `${nodeOf(described.request)} did not complete ${requestOf(described.request)}, although enough nodes were reachable`;
@@ -151,7 +151,10 @@ function step(each: TestStep): string {
     const key = each.otherKey === undefined ? '' : ` on key ${each.otherKey}`;
     return `${text}${key} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
   }
-  const { fault: name, cutOff, nodes } = each.band;
+  const { fault: name, cutOff, nodes, peers, erases } = each.band;
+  if (erases && each.kind === 'stop') return `restart ${listed(nodes)} with no data`;
+  if (name === 'partition' && peers !== undefined)
+    return `${each.kind === 'start' ? 'cut' : 'restore'} links from ${listed(nodes)} to ${listed(peers)}`;
   const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [
     `start ${name} at`,
     `end ${name} at`,

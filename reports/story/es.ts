@@ -111,7 +111,7 @@ function witness(described: Described): string {
       if (described.expected === 'repair' && described.isErased !== true)
         return `${returned(described.request)} mucho después de una escritura que ya debía tener`;
       if (described.expected === 'repair')
-        return `El nodo que se perdió la escritura seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
+        return `${described.peer ?? 'Un nodo'} no recibió la escritura, y seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
       return described.expected === 'rejection'
         ? `${nodeOf(described.request)} confirmó ${requestOf(described.request)}, que debía rechazar`
         : `${nodeOf(described.request)} no completó ${requestOf(described.request)}, aunque había suficientes nodos disponibles`;
@@ -195,7 +195,10 @@ function step(each: TestStep): string {
     const key = each.otherKey === undefined ? '' : ` sobre la clave ${each.otherKey}`;
     return `«${text}»${key} en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
   }
-  const { fault: name, cutOff, nodes } = each.band;
+  const { fault: name, cutOff, nodes, peers, erases } = each.band;
+  if (erases && each.kind === 'stop') return `reiniciar ${listed(nodes)} sin datos`;
+  if (name === 'partition' && peers !== undefined)
+    return `${each.kind === 'start' ? 'cortar' : 'restaurar'} los enlaces de ${listed(nodes)} a ${listed(peers)}`;
   const [start, stop] = faultSteps[cutOff.length > 0 ? 'isolated' : name] ?? [
     `iniciar ${name} en`,
     `terminar ${name} en`,

@@ -54,7 +54,7 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
       expected,
       request: observationOf(request),
       ...(seconds && { seconds }),
-      ...(isErased && { isErased }),
+      ...(isErased && { isErased, peer: outdatedPeerOf(observationOf(request), bands) }),
     };
   }
   const culprit = culpritOf(proof);
@@ -155,4 +155,21 @@ function divergenceOf(
   const difference =
     forwardEvidence.map((each, at) => each - (backwardEvidence[at] ?? 0)).find((each) => each !== 0) ?? 0;
   return difference >= 0 ? forward : backward;
+}
+
+/** The one node that an erased reader could reach, among those that a fault had kept from a write. */
+function outdatedPeerOf(
+  { node: reader, operation }: Observation,
+  bands: readonly Band[],
+): string | undefined {
+  const earlier = bands.filter(({ fromNs }) => fromNs <= operation.startNs);
+  const unreachable = earlier.filter(({ toNs }) => toNs > operation.startNs).flatMap(({ nodes }) => nodes);
+  const peersIn = (faults: readonly Band[]): readonly string[] =>
+    [...new Set(faults.flatMap(({ nodes }) => nodes))].filter(
+      (node) => node !== reader && !unreachable.includes(node),
+    );
+  // In a larger cluster, more nodes are erased to make up the reader's quorum.
+  const cutOff = peersIn(earlier.filter(({ erases }) => erases !== true));
+  const peers = cutOff.length > 0 ? cutOff : peersIn(earlier);
+  return peers.length === 1 ? peers[0] : undefined;
 }

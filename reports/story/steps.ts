@@ -10,11 +10,12 @@ export type TestStep =
   | { readonly kind: 'start' | 'stop'; readonly band: Band }
   | { readonly kind: 'omitted'; readonly count: number };
 
-const stepsMax = 14;
+/** Enough for two outages, and for the faults that then show what a node holds. */
+const stepsMax = 24;
 /** More faults than this would crowd out the operations. */
 const faultsMax = 4;
 
-/** The operations on the witness's key, and the faults up to the witness. No fault is shown empty if it hid an update. */
+/** The operations on the witness's key, the faults up to the witness, and the operations on other keys that may matter. */
 export function stepsTo(
   witness: Witness,
   { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
@@ -36,7 +37,7 @@ export function stepsTo(
   // In a test with rounds, each has a key and faults of its own. In others, an earlier fault may have done the damage.
   const hasRounds = breakpoints.length > 0 || earlier.length > faultsMax;
   const faults = hasRounds && overlapping.length > 0 ? overlapping : earlier;
-  const hidden = faults.flatMap((band) => otherUpdateDuring(band, onKey, operations, endNs));
+  const hidden = faults.flatMap((band) => otherUpdatesDuring(band, witness, onKey, operations, endNs));
   const links =
     witness.kind === 'stale' && witness.order === 'causal' ? otherKeysSince(onKey, operations, endNs) : [];
   const timed: (readonly [number, TestStep])[] = [
@@ -46,26 +47,54 @@ export function stepsTo(
     ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
   ];
   const steps = withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step));
-  if (steps.length <= stepsMax + 1) return steps;
-  const half = stepsMax / 2;
-  return [
-    ...steps.slice(0, half),
-    { kind: 'omitted', count: steps.length - stepsMax },
-    ...steps.slice(-half),
-  ];
+  return withoutMiddle(withShortSeries(steps), stepsMax);
 }
 
-/** The first acknowledged update during a fault that ended by `endNs`, unless the witness's key was used meanwhile. */
-function otherUpdateDuring(
+/**
+ * The acknowledged updates of other keys during a fault. If the witness's key was updated meanwhile, any of them may have displaced
+ * that update or held it up. If the key was not used, the first shows what a fault that has ended was for.
+ */
+function otherUpdatesDuring(
   { fromNs, toNs }: Band,
+  witness: Witness,
   onKey: readonly TimedOperation[],
   operations: readonly TimedOperation[],
   endNs: number,
 ): readonly TimedOperation[] {
-  const isDuring = ({ startNs }: TimedOperation): boolean => startNs >= fromNs && startNs <= toNs;
-  if (toNs >= endNs || onKey.some(isDuring)) return [];
-  const update = operations.find((each) => isDuring(each) && each.outcome === 'ok' && !isRead(each));
-  return update === undefined ? [] : [update];
+  const isDuring = ({ startNs }: TimedOperation): boolean =>
+    startNs >= fromNs && startNs <= toNs && startNs < endNs;
+  const own = onKey.filter(isDuring);
+  const updates = operations.filter(
+    (each) => isDuring(each) && each.outcome === 'ok' && !isRead(each) && !own.includes(each),
+  );
+  // A read is stale whether or not the update would have arrived later.
+  if (witness.kind !== 'stale' && !own.every(isRead)) return updates;
+  return own.length === 0 && toNs < endNs ? updates.slice(0, 1) : [];
+}
+
+/** Of a long series of updates of other keys, keeps the first and the last, and counts the rest. */
+function withShortSeries(steps: readonly TestStep[]): readonly TestStep[] {
+  const series: TestStep[][] = [];
+  for (const step of steps) {
+    const last = series.at(-1);
+    if (last !== undefined && isOtherUpdate(last[0]!) && isOtherUpdate(step)) last.push(step);
+    else series.push([step]);
+  }
+  return series.flatMap((each) => withoutMiddle(each, 2));
+}
+
+function isOtherUpdate(step: TestStep): boolean {
+  return step.kind === 'operation' && step.otherKey !== undefined && !isRead(step.observation.operation);
+}
+
+/** `kept` is even. A single step is never replaced by its count. */
+function withoutMiddle(steps: readonly TestStep[], kept: number): readonly TestStep[] {
+  if (steps.length <= kept + 1) return steps;
+  const half = kept / 2;
+  const count = steps
+    .slice(half, -half)
+    .reduce((sum, step) => sum + (step.kind === 'omitted' ? step.count : 1), 0);
+  return [...steps.slice(0, half), { kind: 'omitted', count }, ...steps.slice(-half)];
 }
 
 /** A causal chain may lead through any of these. */

@@ -81,6 +81,8 @@ export interface WrongOutcome {
   readonly seconds?: { readonly took: number; readonly limit: number };
   /** For a repair: the node was read after it had lost its data, to show what its peer has. */
   readonly isErased?: true;
+  /** That peer, if the faults identify it. */
+  readonly peer?: string | undefined;
 }
 
 /** Any other anomaly. The checker's own explanation describes it. */
