@@ -1,7 +1,8 @@
 /** The reference models are correct programs of other designs than the units' solutions. */
 import assert from 'node:assert/strict';
-import type { RunCondition } from '../../../harness/directed/directedTest.ts';
+import type { DirectedTest, RunCondition } from '../../../harness/directed/directedTest.ts';
 import { directedTestNamed } from '../../../harness/directed/index.ts';
+import { readWriteQuorumTests } from '../../../harness/directed/units/readWriteQuorums.ts';
 import { modelNamed } from '../../../nodes/index.ts';
 import { play, type PlayOptions } from './simulated.ts';
 
@@ -11,6 +12,18 @@ function anomaliesOf(name: string, options: PlayOptions['options'] = {}): readon
   const { results } = play(test, modelNamed(test.models[0]!) ?? assert.fail(), { options });
   if (results.valid === 'unknown') return null;
   return Object.values(results.checkers).flatMap(({ anomalies }) => anomalies.map(({ kind }) => kind));
+}
+
+function overwritesQuickly({ steps }: DirectedTest): boolean {
+  const writtenMs = new Map<unknown, number>();
+  let nowMs = 0;
+  for (const step of steps) {
+    if ('wait' in step && typeof step.wait === 'number') nowMs += step.wait;
+    if (!('ask' in step) || step.ask !== 'write' || step.expect === 'refusal') continue;
+    if (nowMs - (writtenMs.get(step.key) ?? -Infinity) <= 1000) return true;
+    writtenMs.set(step.key, nowMs);
+  }
+  return false;
 }
 
 describe('the tests of the units without a leader', () => {
@@ -28,10 +41,22 @@ describe('the tests of the units without a leader', () => {
       assert.deepEqual(anomaliesOf(name, { syncInterval: 5000 }), []);
     });
 
-  for (const name of ['writes-need-quorum', 'reads-need-quorum', 'serves-without-each-node'])
+  for (const name of [
+    'writes-need-quorum',
+    'reads-need-quorum',
+    'serves-without-each-node',
+    'large-read-quorum',
+  ])
     it(`${name}: the reference model passes it`, () => {
       assert.deepEqual(anomaliesOf(name), []);
     });
+
+  it('overwrite a key of a quorum store within a second in only one test', () => {
+    assert.deepEqual(
+      readWriteQuorumTests.filter(overwritesQuickly).map(({ name }) => name),
+      ['reads-need-quorum'],
+    );
+  });
 
   it('skip a step whose condition the run does not meet', () => {
     const test = directedTestNamed('writes-need-quorum')!;

@@ -65,6 +65,28 @@ def heartbeat(request):
   });
 });
 
+describe('a quorum store whose writes first ask R nodes for a timestamp', () => {
+  const edit = replace(
+    '    timestamp = [time.time_ns(), args.id]\n',
+    `    key = request.body["key"]
+    asked = 0 if request.body.get("level") == "ONE" else args.read_quorum - 1
+    copies = dict(islice(ask_peers(lambda peer: copy_at(peer, key)), asked))
+    if len(copies) < asked:
+        return 503, {"error": "no quorum"}
+    counts = [copy["timestamp"][0] for copy in [load(key), *copies.values()] if copy]
+    timestamp = [max(counts, default=0) + 1, args.id, time.time_ns()]
+`,
+  );
+
+  itLong('keeps its full marks', async function () {
+    needs(this, missingPython());
+    this.timeout(600_000);
+    const sources = edit(unitSources(builtInUnitFolder('read-write-quorums'), 'solution'));
+    const { score, items } = await gradeInHandout('read-write-quorums', { name: 'asks-first', sources });
+    assert.equal(score, 100, items.map(({ why = '' }) => textIn(why, 'en')).join('\n'));
+  });
+});
+
 for (const unit of unitNames)
   describe(`the unit ${unit}`, () => {
     const ids = loadRubric(unit).items.map(({ id }) => id);
