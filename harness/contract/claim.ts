@@ -28,9 +28,10 @@ export interface Claim extends Coded {
 
 /**
  * `log`: all writes pass through one leader or log, so a write replaces every write that ended before it started.
+ * `log-with-retries`: the same, but a slow write may have been retried, and its first attempt may still reach the log.
  * `merged`: any replica accepts writes, and either of two writes may win unless one causally follows the other.
  */
-export type WriteOrder = 'log' | 'merged';
+export type WriteOrder = 'log' | 'log-with-retries' | 'merged';
 
 /**
  * At the end of a run, all nodes are read repeatedly until they agree. Responses that differ and stay unchanged for

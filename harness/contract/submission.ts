@@ -1,4 +1,5 @@
 /** A program under test, as its submission.json describes it. */
+import type { Guarantee } from './guarantee.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { RaftFieldNames } from './trace.ts';
@@ -28,6 +29,7 @@ export interface Manifest {
   /** With a node away, it must serve an operation within this time, including any failover. */
   readonly withinSeconds?: number;
   readonly options?: OptionValues;
+  readonly random?: RandomRuns;
   readonly build?: Command;
   readonly run: Command;
   readonly leader?: { readonly run: Command };
@@ -52,6 +54,19 @@ export interface Manifest {
   readonly client?: string;
   /** The GET route that returns a node's state, and the program's own names for Raft's fields. */
   readonly state?: string | ({ readonly path: string } & RaftFieldNames);
+}
+
+/** What an assignment asks for in runs under random faults. Directed tests and a teacher's rubric ignore it. */
+export interface RandomRuns
+  extends Pick<Manifest, 'options' | 'timeoutMs'>, Pick<Pace, 'convergenceSeconds'> {
+  /** Any other fault has to be named in the command. */
+  readonly faults?: readonly string[];
+  /** The number of clients. */
+  readonly concurrency?: number;
+  /** The part of the model's claim that is checked. */
+  readonly guarantees?: readonly Guarantee[];
+  /** The program may retry a write after a timeout, and both attempts may take effect. */
+  readonly repeatsWrites?: boolean;
 }
 
 export interface Submission {

@@ -128,6 +128,8 @@ export interface System {
   readonly customFaults?: readonly string[];
   /** The faults to inject when none are named, if it chooses them itself. */
   readonly faultsDefault?: readonly string[];
+  /** The number of clients when none is given, if it chooses that itself. */
+  readonly concurrencyDefault?: number | undefined;
   /** The built-in faults that a user's test lists. */
   readonly declaredFaults?: readonly DeclaredFault[];
   /** The nodes of each role in a cluster of this size, if the system names its roles. Each role then gets brief faults. */

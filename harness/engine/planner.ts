@@ -104,7 +104,7 @@ export function planSeeded<Model extends System>(
   const { model } = target;
   const {
     set = [],
-    concurrency = runDefaults.concurrency,
+    concurrency = model.concurrencyDefault ?? runDefaults.concurrency,
     rate = runDefaults.rate,
     timeLimit: timeLimitSeconds = runDefaults.timeLimitSeconds,
     faultInterval: faultIntervalSeconds = runDefaults.faultIntervalSeconds,

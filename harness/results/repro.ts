@@ -33,6 +33,7 @@ export type ModelDefaults = Pick<
   | 'leaderless'
   | 'customFaults'
   | 'faultsDefault'
+  | 'concurrencyDefault'
 > &
   Partial<Pick<System, 'bugs'>>;
 
@@ -68,7 +69,11 @@ export function reproLine(
     ...unlessDirected(namesWorkload ? '' : flag('workload', config.workload, workloadDefault)),
     flagOrDefault('nodes', config.nodes, needs?.nodesDefault === undefined ? defaults?.nodesDefault : null),
     ...unlessDirected(
-      flagOrDefault('concurrency', config.concurrency, runDefaults.concurrency),
+      flagOrDefault(
+        'concurrency',
+        config.concurrency,
+        defaults?.concurrencyDefault ?? runDefaults.concurrency,
+      ),
       flagOrDefault('rate', unstretched((config.rate ?? 0) * stretch), runDefaults.rate),
       flagOrDefault(
         'time-limit',

@@ -19,10 +19,10 @@ export function writeOrderOf(
 /** Null if the workload cannot check `no-lost-writes`. */
 export function lossCheckerOf(
   workload: Pick<Workload, 'checker' | 'spec' | 'custom'>,
-  writeOrder: WriteOrder | undefined,
+  writeOrder: WriteOrder = 'merged',
 ): Checker | null {
   const checker = workload.checker('no-lost-writes');
   const spec = specOfWorkload(workload);
-  if (checker === null || spec === undefined || writeOrder !== 'log') return checker;
+  if (checker === null || spec === undefined || writeOrder === 'merged') return checker;
   return checkerOf('no-lost-writes', { spec, writeOrder });
 }

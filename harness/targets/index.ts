@@ -13,6 +13,7 @@ import { databaseNetwork, linkedNetwork } from './networks.ts';
 import { referenceTarget } from './reference/target.ts';
 import { findSubmissionAbove } from './submission/manifestFile.ts';
 import { submissionNetwork } from './submission/network.ts';
+import { submissionFor } from './submission/randomRuns.ts';
 import type { SystemUnderTest } from './systemUnderTest.ts';
 
 /** Whether a target is opened for real processes or for the simulator. */
@@ -130,6 +131,7 @@ async function openSubmission(folder: string, settings: RunSettings): Promise<Sy
   const { readSubmission, withRules } = await import('./submission/manifest.ts');
   const defaults = functionNamed(settings.test) && { model: noModelName };
   const declared = readSubmission(folder, models, settings.manifest, defaults);
-  const submission = settings.rules === undefined ? declared : withRules(declared, settings.rules, models);
+  const ruled = settings.rules === undefined ? declared : withRules(declared, settings.rules, models);
+  const submission = submissionFor(ruled, settings.test);
   return (await import('./submission/target.ts')).openSubmissionTarget(submission, settings);
 }

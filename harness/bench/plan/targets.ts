@@ -3,6 +3,7 @@ import { models } from '../../../nodes/index.ts';
 import type { CampaignOptions } from '../../campaign/campaign.ts';
 import { passesQuorumSizes, type Manifest } from '../../contract/submission.ts';
 import { defaultOptions } from '../../contract/options.ts';
+import { withoutRandomRuns } from '../../targets/submission/randomRuns.ts';
 import { choose } from '../../text/choice.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { flagArgs } from '../../text/flags.ts';
@@ -85,7 +86,8 @@ export async function loadTarget(config: BenchConfig): Promise<SystemUnderTest |
   if (system !== undefined)
     return (await import('../../targets/index.ts')).openTarget({ system, network: 'loopback' });
   if (submission === undefined) return undefined;
-  return openSubmissionTarget(readSubmission(submission, models));
+  const declared = readSubmission(submission, models);
+  return openSubmissionTarget({ ...declared, manifest: withoutRandomRuns(declared.manifest) });
 }
 
 function modelNamesOf({ model, compare, submission, system }: BenchConfig): readonly string[] {

@@ -1,4 +1,4 @@
-/** Fits the profiles to a user's test, which gets the faults that it declares and no others. */
+/** Fits the profiles to a target that lists its faults, and so gets no others. */
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { splitFaults } from '../../faults/briefFaults.ts';
 import { isCoveredBy } from '../../faults/triggered.ts';
@@ -36,7 +36,7 @@ export function faultsOfSeed(
   return [...new Set([...chosen, ...aimed.map(({ fault }) => fault)])];
 }
 
-/** Whether the profile has something to inject. True for every target but a user's test. */
+/** Whether the profile has something to inject. True for a target that does not list its faults. */
 export function suits(
   profile: SimProfile,
   { target, model, config, workload }: Omit<Plan, 'profile'>,

@@ -202,6 +202,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     target,
     {
       ...drawn,
+      concurrency: target.model.concurrencyDefault ?? drawn.concurrency,
       ...(burstSeconds !== undefined && { rate: 0 }),
       ...(burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare) && { nodes: 3 }),
       faultInterval: faultIntervalSeconds,

@@ -69,6 +69,9 @@ export function findLostValues(
   return finder.ranOut ? budgetUsedUp : checked;
 }
 
+/** The shortest timeout after which a system is assumed to retry a write. */
+const retryAfterNsMin = 100e6;
+
 /** The search stops after this many keys with a lost write. */
 const lostMax = 100;
 
@@ -202,10 +205,18 @@ class LostWriteFinder {
     const settled = writers.reduce((latest, at) => Math.max(latest, end[at] ?? never), -1);
     const later = acknowledged.filter((at) => left[at] !== value && (start[at] ?? 0) > settled);
     if (later.length === 0) return undefined;
-    if (writers.length === 0 || this.writeOrder === 'log')
+    if (writers.some((at) => this.mayRecur(at))) return undefined;
+    if (writers.length === 0 || this.writeOrder !== 'merged')
       return { kind: 'lost-write', writers, replacing: later.at(-1) ?? 0 };
     const successor = this.causalSuccessor(writers, later);
     return successor === undefined ? undefined : { kind: 'lost-write', writers, replacing: successor };
+  }
+
+  /** Whether an acknowledged write may take effect again, through an attempt that the system had given up on. */
+  private mayRecur(write: number): boolean {
+    if (this.writeOrder !== 'log-with-retries') return false;
+    const { start, end } = this.accesses;
+    return this.history.op(end[write]!).timeNs - this.history.op(start[write]!).timeNs >= retryAfterNsMin;
   }
 
   /** One of the `later` writes that causally follows all `writers`. */

@@ -13,6 +13,7 @@ import { mismatches, testsFor, type ProgramTraits } from '../../directed/applica
 import { sizedFor } from '../../targets/modelOptions.ts';
 import { adapterProfile } from '../../targets/submission/adapter.ts';
 import { accessOf, modelOf, offeredBy, profileOf } from '../../targets/submission/asModel.ts';
+import { withoutRandomRuns } from '../../targets/submission/randomRuns.ts';
 import { baseModelOf } from '../../targets/submission/target.ts';
 import { definitions } from './builtin/definitions.ts';
 import { filterTests } from './omissions.ts';
@@ -61,7 +62,7 @@ export function declaredProgram(
   adapter?: Adapter<unknown>,
 ): ProgramTraits {
   const base = baseModelOf(manifest);
-  const model = modelOf(manifest, base);
+  const model = modelOf(withoutRandomRuns(manifest), base);
   const { nodesDefault: nodes } = model;
   const options = sizedFor(model, defaultOptions(model), nodes);
   const declared = profileOf(manifest, base, options);

@@ -29,6 +29,7 @@ export function requiredFields(given: Manifest, rules: ProgramRules, item: Rubri
   const fields = {
     ...adapted,
     ...(declared.durable === false && { durable: true }),
+    ...(declared.random !== undefined && item.random !== undefined && { random: {} }),
     ...(retries && { deduplicates: true }),
     ...(isTooSmall && { nodes: nodesMinDefault }),
     ...overrides,

@@ -152,9 +152,10 @@ export class ProgressCheck {
     return probes.servedBy;
   }
 
-  /** Sends the node this many probes at once. Each times out after so many `paces`. */
+  /** Sends the node this many probes at once, or as many as its manifest has clients. Each times out after so many `paces`. */
   flood(node: NodeId, count: number, paces: number): readonly Probes[] {
-    return Array.from({ length: this.canProbe ? count : 0 }, () => {
+    const { concurrency = count } = this.options.config.submission?.manifest.random ?? {};
+    return Array.from({ length: this.canProbe ? Math.min(count, concurrency) : 0 }, () => {
       const probes = this.newProbes();
       probes.send(this.entrancesOf([node])[0]!, paces * this.paceMs, this.options.port.nowNs);
       return probes;

@@ -312,7 +312,7 @@ interface CommonFields<Connection, Role extends string, Option extends string, N
    * For `no-lost-writes`: with `log`, a write replaces all that ended before it started; with `merged`, an older one may win.
    * Default: `log` with a named leader, Raft or a single node. Otherwise a verdict that depends on it is unknown.
    */
-  readonly writeOrder?: WriteOrder;
+  readonly writeOrder?: Exclude<WriteOrder, 'log-with-retries'>;
   /** The timeout for one operation, including `connect`. Default: 1000. */
   readonly timeoutMs?: number;
   /** The timeout for a node to start. It also applies separately to `prepare`, `started`, `setup` and `status`. Default: 20. */

@@ -18,6 +18,7 @@ import type { ActionKind } from '../../contract/action.ts';
 import type { ApiProfile } from '../../contract/apiProfile.ts';
 import type { NodeAccess } from '../../contract/injection.ts';
 import { processRuntime } from '../../runtime/process/abilities.ts';
+import { allowsFaultKind, limitedClaim } from './randomRuns.ts';
 
 /** The default cluster size. */
 export const nodesDefault = 3;
@@ -65,11 +66,14 @@ export function modelOf(manifest: Manifest, base: System): System {
     nodesDefault: manifest.nodes ?? nodesDefault,
     options: generalOptions(base).map((spec) => withDefault(spec, given[spec.name])),
     bugs: [],
+    concurrencyDefault: manifest.random?.concurrency,
     deduplicates: manifest.deduplicates === true,
-    claim: (options) => atPace(claimOf(manifest, base, options), manifest.pace),
+    claim: (options) =>
+      atPace(limitedClaim(claimOf(manifest, base, options), manifest.random), manifest.pace),
     survives: (options) =>
       base
         .survives(options)
+        .filter((kind) => allowsFaultKind(kind, manifest.random))
         .filter((kind) => !unclaimedFaults.includes(kind) && (isDurable || kind !== 'crashes'))
         .filter((kind) => kind !== 'clocks' || !mayOrderByClock(manifest, base)),
     defaultsFor: (workload) => {

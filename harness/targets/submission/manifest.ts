@@ -4,20 +4,24 @@
  */
 import { resolve } from 'node:path';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
+import { guarantees } from '../../contract/guarantee.ts';
 import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import type { OptionValues, System } from '../../contract/system.ts';
 import { checkOptions, generalOptions, OptionsError } from '../../contract/options.ts';
 import { closest } from '../../base/closest.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
+import { faults } from '../../faults/index.ts';
 import { markVariable, nodeVariable } from '../../runtime/process/supervisor/marked.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { schemaMessages, schemaProblems } from '../../contract/schemas/validate.ts';
 import { apiProblems } from './api.ts';
+import { upgradedFromHandout } from './earlierHandouts.ts';
 import { parseHandwritten } from './handwrittenJson.ts';
 import { exampleManifest, isForMaelstrom, locateManifest, readManifest } from './manifestFile.ts';
 import { noModel } from './noModel.ts';
 import { placeholderProblems, templatesOf } from './placeholders.ts';
 import { protoProblems } from './protoProblems.ts';
+import { withoutRandomRuns } from './randomRuns.ts';
 import { topologyProblems } from './topology.ts';
 import { protoFolder } from './trust.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
@@ -43,7 +47,7 @@ export function readSubmission(
     throw new UsageError(
       joined([`${file}:`, ...problems.map((problem) => phrase`  ${problem}`), exampleManifest()], '\n'),
     );
-  return { ...location, manifest: value };
+  return { ...location, manifest: upgradedFromHandout(value) };
 }
 
 function isManifest(value: unknown): value is Manifest {
@@ -57,7 +61,10 @@ export function withRules(submission: Submission, text: string, models: readonly
   // Make the adapter path absolute, so that it is never resolved inside the submission and the reproduce command
   // works from any folder.
   const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
-  const manifest = { ...submission.manifest, ...rules };
+  const { manifest: declared } = submission;
+  // What is asked of one model says nothing about another.
+  const keepsModel = (rules.model ?? declared.model) === declared.model;
+  const manifest = { ...(keepsModel ? declared : withoutRandomRuns(declared)), ...rules };
   const problems = [
     ...(isObject(value) ? syntaxErrors : [message('rules-not-object')]),
     ...schemaMessages('submission', manifest),
@@ -125,6 +132,7 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
       ),
     ),
     ...topologyProblems(manifest),
+    ...(model === undefined ? [] : randomRunProblems(model, manifest)),
     ...[markVariable, nodeVariable]
       .filter((name) =>
         [manifest, ...(manifest.processes ?? [])].some(({ env = {} }) => Object.hasOwn(env, name)),
@@ -132,6 +140,21 @@ export function manifestProblems(manifest: Manifest, models: readonly NodeModel[
       .map((name) => message('reserved-variable', { name })),
     ...(model === undefined ? [] : apiProblems(model, manifest)),
   ];
+}
+
+function randomRunProblems(model: System, { random = {} }: Manifest): readonly Phrase[] {
+  const unknown = (field: 'faults' | 'guarantees', known: readonly string[]): readonly Phrase[] =>
+    (random[field] ?? [])
+      .filter((name) => !known.includes(name))
+      .map((name) => message('unknown-in-field', { field, name, names: known.join(', ') }));
+  return [
+    ...unknown(
+      'faults',
+      faults.map(({ name }) => name),
+    ),
+    ...unknown('guarantees', guarantees),
+    ...optionProblems(model, random.options ?? {}),
+  ].map((problem) => phrase`random.${problem}`);
 }
 
 function unknownModel(name: string, nearest: string | null, names: readonly string[]): Phrase {

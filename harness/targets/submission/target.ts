@@ -73,6 +73,7 @@ export function submissionTarget(
     startupMs,
     state: stateSourceOf(manifest, adapter),
     offered: offeredBy(manifest),
+    ...(manifest.random?.faults && { onlyFaults: manifest.random.faults }),
     profile,
     workloadFor(_, builtIn) {
       if (baseModel === noModel) throw new UsageError(message('function.no-model', { name: manifest.name }));

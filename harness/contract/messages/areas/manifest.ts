@@ -20,6 +20,10 @@ export const manifestMessages = {
     en: ({ name }) => `env.${name} cannot be set: Ordeal uses it to find its processes`,
     es: ({ name }) => `no se puede definir env.${name}: Ordeal la usa para encontrar sus procesos`,
   }),
+  'unknown-in-field': entry<{ field: string; name: string; names: string }>({
+    en: ({ field, name, names }) => `${field}: '${name}' is unknown. Choose from ${names}`,
+    es: ({ field, name, names }) => `${field}: '${name}' no existe. Elige entre ${names}`,
+  }),
   'nearest-model': entry<Texts<'nearest'>>({
     en: ({ nearest }) => ` did you mean "${nearest}"?`,
     es: ({ nearest }) => ` ¿querías decir "${nearest}"?`,
