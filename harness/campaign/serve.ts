@@ -67,6 +67,8 @@ const serverAttemptsMin = 60;
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
 function costOf({ campaign, options }: SimSubject, { steps }: Simulated, scenario: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
+  // So that a failure gets a few hundred attempts, since every step that is left is shown to a student.
+  if (scenario.actions !== undefined) return 500 + steps;
   // Rounds spend most of their steps on timers, which cost far less than requests.
   if (scriptedProfileOf(scenario) !== undefined)
     return options.isSlow === true ? 2000 + 3 * steps : 3 * steps;
@@ -196,7 +198,7 @@ export async function shrinkRun<Model extends System>(
       ? { demandsCatchUp: true }
       : isStall && !isScripted(plan) && { demandsProgress: true }),
   };
-  if (campaign.test !== undefined) return scripted;
+  if (campaign.test !== undefined && plan.actions === undefined) return scripted;
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };

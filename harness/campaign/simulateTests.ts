@@ -6,7 +6,7 @@ import { flagArgs } from '../text/flags.ts';
 import type { CampaignOptions } from './campaign.ts';
 import { withCaveat, withFallback } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
-import { perMinute, simResultOf, type SimResult } from './result.ts';
+import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
@@ -21,6 +21,7 @@ export interface ChosenTest {
   /** Unique among the tests of one call. */
   readonly title: string;
   readonly seed?: number | undefined;
+  readonly seeds?: number | undefined;
   readonly options?: Partial<CampaignOptions>;
 }
 
@@ -58,7 +59,7 @@ export async function simulateTests(
   const first = chosen?.[0];
   return Workers.use(first ? optionsOf(first, options) : options, signal, async (workers) => {
     const tests = chosen ?? workers.tests.map((test) => ({ test, title: test }));
-    await workers.pooled(tests.length * seeds, jobs, async (pooled) => {
+    await workers.pooled(tests.length * Math.max(seeds, first?.seeds ?? 0), jobs, async (pooled) => {
       for (const [{ test, title }, running] of startTests(pooled, tests, jobs, options)) {
         const finished = await running;
         if (finished === undefined) continue;
@@ -84,8 +85,7 @@ function startTests(
   const startedMs = performance.now();
   let seedsDone = 0;
   let testsDone = 0;
-  const runWith = async (workers: Workers, first: number): Promise<FinishedTest | undefined> => {
-    const range = { first, count: options.seeds ?? defaults.seeds };
+  const runWith = async (workers: Workers, range: SeedRange): Promise<FinishedTest | undefined> => {
     const tally = new Tally();
     await workers.runSeeds(range, jobs, (trial) => {
       tally.add(trial);
@@ -99,11 +99,12 @@ function startTests(
     };
   };
   const run = async (chosen: ChosenTest): Promise<FinishedTest | undefined> => {
-    const seed = options.seed ?? chosen.seed ?? defaults.seed;
+    const first = options.seed ?? chosen.seed ?? defaults.seed;
+    const range = { first, count: options.seeds ?? chosen.seeds ?? defaults.seeds };
     const own = chosen.options === undefined ? all : await all.reopened(optionsOf(chosen, options));
     return withFallback(
-      () => runWith(own.forTest(chosen.test), seed),
-      async (feature) => runWith((await own.natively(feature)).forTest(chosen.test), seed),
+      () => runWith(own.forTest(chosen.test), range),
+      async (feature) => runWith((await own.natively(feature)).forTest(chosen.test), range),
     );
   };
   const turns = new Semaphore(jobs);

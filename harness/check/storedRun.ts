@@ -4,9 +4,12 @@ import { functionNamed } from '../contract/functionName.ts';
 import type { Guarantee } from '../contract/guarantee.ts';
 import { workloadNamed } from '../../workloads/index.ts';
 import type { RunConfig } from '../contract/config.ts';
+import { searchName } from '../contract/statement.ts';
+import { noClaim } from '../directed/directedRun.ts';
 import { functionClaim, functionWorkload } from '../directed/functions/workload.ts';
 import { directedTestNamed, withExpectations } from '../directed/index.ts';
 import type { System } from '../contract/system.ts';
+import { searchWorkload } from '../engine/searchPlan.ts';
 import type { Workload } from '../generator/workload.ts';
 import { modelOf } from '../targets/submission/asModel.ts';
 import { baseModelNamed } from '../targets/submission/noModel.ts';
@@ -31,6 +34,8 @@ export function runOf(config: RunConfig): StoredRun | undefined {
     return { model: name, workload: registered, claim: described.claim, guarantee };
   const model = storedModelOf(config);
   if (model === undefined) return undefined;
+  if (test === searchName)
+    return { model: name, workload: searchWorkload(registered, config), claim: noClaim, guarantee };
   const directed = directedTestNamed(test ?? '');
   const checked = directed === undefined ? registered : withExpectations(registered, directed);
   return { model: name, workload: checked, claim: model.claim(options), guarantee };

@@ -200,7 +200,7 @@ function tooSlow(operation: Operation, tookMs: number, withinMs: number): Anomal
 }
 
 /** Describes how an unsuccessful operation ended. */
-function describeEnd({ completion }: Operation): Phrase {
+export function describeEnd({ completion }: Operation): Phrase {
   if (completion?.error === undefined || completion.error === 'timeout') return message('got-no-response');
   return completion.type === 'info'
     ? message('unknown-outcome', { error: storedPhrase(completion.error) })

@@ -21,7 +21,7 @@ import type { Json } from '../base/json.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { Contexts } from './contexts.ts';
 import { attemptOutcome, failureType, type AttemptOutcome } from './outcome.ts';
-import { toWire, withoutField } from './profile.ts';
+import { toWire, withField, withoutField } from './profile.ts';
 import { NodeChoice } from './nodeChoice.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
@@ -80,6 +80,8 @@ export interface ClientOperation {
   readonly timeoutMs?: number | undefined;
   /** A field that the request leaves out. */
   readonly omits?: string | undefined;
+  /** Replaces the request's consistency level. */
+  readonly level?: string | undefined;
   /** See `WireRequest`. */
   readonly isOfLog?: true | undefined;
 }
@@ -165,7 +167,8 @@ export class Client {
     const requestId = repeatable ? `${operation.process}/${++this.sequence}` : undefined;
     const duplicate = repeatable && prng.chance(duplicateRatio) ? prng.pick(resends) : 'no';
     const contexts = this.contexts.of(operation.process, keyOf(operation.action));
-    const wired = toWire(profile, operation.action, requestId, contexts);
+    const plain = toWire(profile, operation.action, requestId, contexts);
+    const wired = operation.level === undefined ? plain : withField(plain, 'level', operation.level);
     const request = operation.isOfLog === true ? { ...wired, isOfLog: operation.isOfLog } : wired;
     this.current = {
       operation,

@@ -342,9 +342,20 @@ export class ClientPool {
     const { hasChanged } = thread;
     const isReadOnly = this.observers.includes(invocation.f) || isObserver(action.kind);
     const isPinned = invocation.node !== undefined;
-    const { timeoutMs, omits, isOfLog } = invocation;
+    const { timeoutMs, omits, level, isOfLog } = invocation;
     thread.client.invoke(
-      { process, action, isObserver: isReadOnly, hasChanged, node, isPinned, timeoutMs, omits, isOfLog },
+      {
+        process,
+        action,
+        isObserver: isReadOnly,
+        hasChanged,
+        node,
+        isPinned,
+        timeoutMs,
+        omits,
+        level,
+        isOfLog,
+      },
       nowNs,
     );
     this.options.setTimer(number, thread.client.timerNs);

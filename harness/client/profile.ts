@@ -63,6 +63,13 @@ export function withoutField(request: WireRequest, name: string): WireRequest {
   return { ...request, path, body };
 }
 
+/** Sets a field of the request's body or, if it has none, a parameter of its query. */
+export function withField(request: WireRequest, name: string, value: string): WireRequest {
+  const { path, body } = withoutField(request, name);
+  if (body !== undefined && isObject(body)) return { ...request, path, body: { ...body, [name]: value } };
+  return { ...request, path: `${path}${path.includes('?') ? '&' : '?'}${name}=${encodeURIComponent(value)}` };
+}
+
 /** The fields of actions that a program stores without interpreting them, unlike amounts and offsets. */
 export const valueFields: readonly string[] = ['value', 'from', 'to', 'element', 'message', 'owner'];
 

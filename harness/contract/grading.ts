@@ -4,6 +4,7 @@
  */
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
+import type { Conditions, ItemPromise, StatedPromise } from './statement.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';
@@ -20,14 +21,16 @@ export function textIn(text: Text, language: string): string {
 }
 
 /** Overrides for a program's submission.json. With `run` they replace it. `client` is relative to the rubric. */
-export type ProgramRules = Partial<Omit<Manifest, 'name' | 'random'>>;
+export type ProgramRules = Partial<Omit<Manifest, 'name' | 'random' | 'statement'>>;
 
 /** As in harness/contract/schemas/rubric.schema.json. */
 export interface Rubric extends ProgramRules {
   readonly version?: 1;
   readonly title: Text;
   /** For submissions with several programs: the rules of each, by folder name or model, and the title of its items. */
-  readonly programs?: Readonly<Record<string, ProgramRules & { readonly title?: Text }>>;
+  readonly programs?: Readonly<
+    Record<string, ProgramRules & { readonly title?: Text; readonly conditions?: Conditions }>
+  >;
   /** Seeds for random runs, the same for all submissions. Hand-outs omit the hidden ones. */
   readonly seeds?: { readonly public?: readonly number[]; readonly hidden?: readonly number[] };
   /** Default: `process`. */
@@ -40,6 +43,8 @@ export interface Rubric extends ProgramRules {
   readonly overlay?: string;
   /** A folder, relative to the rubric, with a program that must pass every function. Hand-outs and exports drop the field. */
   readonly solution?: string;
+  /** What the search of the items' `promises` may do to a program. */
+  readonly conditions?: Conditions;
   readonly items: readonly RubricItem[];
 }
 
@@ -73,6 +78,12 @@ export interface RubricItem {
   readonly tests?: readonly string[];
   /** Runs under random faults. */
   readonly random?: RandomRuns;
+  /** Rules that every request of the search has to keep. */
+  readonly promises?: readonly StatedPromise[];
+  /** Overrides the rubric's, if the item has passed its other trials. */
+  readonly conditions?: Conditions;
+  /** No promise of another item depends on it, so the search runs even if it is lost. */
+  readonly independent?: boolean;
   /** The guarantee to check; by default the model's claim. */
   readonly guarantee?: Guarantee;
   /** Overrides the program's options. */
@@ -125,6 +136,8 @@ export interface GradedTrial extends Coded {
   readonly invariants?: readonly string[];
   /** The history passed, but the state broke this invariant. If the outcome is `held`, a later item is charged for that. */
   readonly brokenInvariant?: string;
+  /** For a search that failed. */
+  readonly brokenPromise?: Pick<ItemPromise, 'rule' | 'item'>;
   /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
   readonly symptoms?: readonly Symptom[];
   /** The level and expectations of its directed test held. Another guarantee broke, or the program did not recover after the steps. */

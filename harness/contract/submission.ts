@@ -1,5 +1,6 @@
 /** A program under test, as its submission.json describes it. */
 import type { Guarantee } from './guarantee.ts';
+import type { Statement } from './statement.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { RaftFieldNames } from './trace.ts';
@@ -28,6 +29,8 @@ export interface Manifest {
   readonly pace?: Pace;
   /** With a node away, it must serve an operation within this time, including any failover. */
   readonly withinSeconds?: number;
+  /** What `--test search` draws and checks. `grade` takes it from the rubric. */
+  readonly statement?: Statement;
   readonly options?: OptionValues;
   readonly random?: RandomRuns;
   readonly build?: Command;

@@ -35,7 +35,7 @@ export function withExpectations(workload: Workload, test: Pick<DirectedTest, 'l
 /** A directed test puts no other load on the program, so timeouts can be generous. */
 const timeoutMinMs = 5_000;
 
-const noClaim: Claim = {
+export const noClaim: Claim = {
   guarantees: [],
   because: 'this test checks only whether each operation succeeds or fails as expected',
 };

@@ -86,6 +86,8 @@ export interface OperationStep {
   readonly clock?: { readonly is: ClockOrder; readonly to: readonly Json[] };
   /** An optional field that the request leaves out, so that the program has to use its default. */
   readonly omits?: string;
+  /** Replaces the consistency level that the run's options give the request. */
+  readonly level?: string;
   /** A read of what a storage node has logged. Its read route may show a write only once the leader has confirmed it. */
   readonly isOfLog?: true;
   /**

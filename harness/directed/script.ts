@@ -272,7 +272,7 @@ export class Script {
   private startOperation(step: OperationStep): void {
     const { port, clients, entrances } = this.run;
     const { patience, timeoutMs, warn } = this.options;
-    const { ask: f, value = null, at, by, until, interrupt, omits, isOfLog } = step;
+    const { ask: f, value = null, at, by, until, interrupt, omits, level, isOfLog } = step;
     const key = step.key === null ? null : `${step.key ?? 'x'}${this.options.keySuffix}`;
     if (step.needsSuccess === true && !this.hasSucceeded) return;
     if (step.onlyIf !== undefined && !this.options.conditions.includes(step.onlyIf)) return;
@@ -297,7 +297,11 @@ export class Script {
         const op = fromFunction(({ free }) => {
           const thread = free.find((each) => each % entrances.length === index);
           const request = { f, ...(key !== null && { key }) };
-          const marks = { ...(omits !== undefined && { omits }), ...(isOfLog && { isOfLog }) };
+          const marks = {
+            ...(omits !== undefined && { omits }),
+            ...(level !== undefined && { level }),
+            ...(isOfLog && { isOfLog }),
+          };
           return { ...request, ...marks, ...attempt, ...(thread !== undefined && { thread }) };
         });
         clients.play(limit(1, op));

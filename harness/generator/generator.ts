@@ -37,6 +37,8 @@ export interface Invocation {
   readonly timeoutMs?: number;
   /** A field of the body, or a query parameter, that the request leaves out. */
   readonly omits?: string;
+  /** Replaces the request's consistency level. */
+  readonly level?: string;
   /** See `WireRequest`. */
   readonly isOfLog?: true;
   /**

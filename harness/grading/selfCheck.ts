@@ -12,6 +12,7 @@ import { textIn, type GradedTrial, type Rubric } from '../contract/grading.ts';
 import type { Language } from '../contract/language.ts';
 import { message, phraseOfError, type Phrase } from '../contract/messages/index.ts';
 import type { Pace } from '../contract/pace.ts';
+import { searchName } from '../contract/statement.ts';
 import { mismatches } from '../directed/applicable.ts';
 import { directedTests } from '../directed/index.ts';
 import { traitsOf } from '../engine/applicableTests.ts';
@@ -29,6 +30,7 @@ import { programFolder } from './submissions/program.ts';
 import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';
 import { needsPace, trialsOf } from './trials/plan.ts';
 import { planItem, type ItemPlan } from './trials/planItem.ts';
+import { searchTrialOf, statementFor, withStatement } from './trials/searchTrial.ts';
 import { combineOptions } from './trials/trialOptions.ts';
 import { isFunction } from './rubrics/functions.ts';
 
@@ -88,14 +90,31 @@ async function followRubric(file: string, folder: string, options: SimOptions): 
   const runnable = plans.filter(({ withheld, unimplemented }) => (withheld ?? unimplemented) === undefined);
   if (runnable.every(({ item }) => item.tests === undefined))
     throw new UsageError(message('self-check.no-tests'));
+  const searches = searchesIn(rubric, runnable);
+  if (options.test === searchName)
+    return searches.length > 0 ? { tests: searches, notes: [] } : { notes: [] };
   const measurement = await measure(rubric, runnable, options.signal);
   const pace = measurement && paceFrom(measurement.trial, measurement.plan.program);
   const tests = testsIn(rubric, runnable, pace);
   const notes = plans.flatMap((plan) => notesOn(plan, options.language ?? 'en'));
   return {
-    tests: measurement === undefined ? tests : withFailedMeasurement(rubric, tests, measurement),
+    tests: [
+      ...(measurement === undefined ? tests : withFailedMeasurement(rubric, tests, measurement)),
+      ...searches,
+    ],
     notes: [message('self-check.rubric', { file: relative('', file) }), ...notes],
   };
+}
+
+/** At most one, with the promises of all items. */
+function searchesIn(rubric: Rubric, plans: readonly ItemPlan[]): readonly ChosenTest[] {
+  const promising = plans.filter(({ item }) => item.promises !== undefined);
+  const items = promising.map(({ item }) => item);
+  if (promising[0] === undefined) return [];
+  const { simulated, seeds } = searchTrialOf(rubric, items);
+  const program = withStatement(promising[0].program, statementFor(rubric, items));
+  const { test: _, seed, ...options } = combineOptions(program, simulated);
+  return [{ test: searchName, title: searchName, seed, seeds: seeds?.count, options }];
 }
 
 /** A test that several items list runs once for each set of options. */

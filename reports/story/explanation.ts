@@ -1,4 +1,5 @@
 /** Builds the explanation of a violation: a headline, what happened, the likely cause and the fix. */
+import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
@@ -25,6 +26,7 @@ import type { Printed } from './exception.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
+import { searchRows } from './searchSteps.ts';
 import type { ByArchitecture, Described, DescribedFault, Sentences, WitnessName } from './sentences.ts';
 import { stepsTo } from './steps.ts';
 import { observationsOf } from './witness.ts';
@@ -83,6 +85,17 @@ export function explainFirst(
         ...stepRows(run.history ?? [], language),
         ...printedRows(observationsOf(diagnosis.witness), run, language),
       ],
+    };
+  if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
+    return {
+      headline: phraseIn(message('promise.headline'), language),
+      checkers,
+      others: 0,
+      what: withOwnNames(
+        `${capitalised(visible(localized(anomaly, language).explanation, 1000))}.`,
+        ownNamesOf(run.config),
+      ),
+      rows: searchRows([...(run.history ?? [])], run.config, language),
     };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];

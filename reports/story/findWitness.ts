@@ -5,6 +5,7 @@
 import type { Json } from '../../harness/base/json.ts';
 import { firstDifference } from '../../harness/checkers/objects/difference.ts';
 import { siblingsIn } from '../../harness/checkers/objects/siblings.ts';
+import { brokenPromiseKind } from '../../harness/checkers/promises/record.ts';
 import { nameOfAnomaly } from '../../harness/contract/anomalyNames.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import type { Band } from '../data/bands.ts';
@@ -39,6 +40,8 @@ export interface Proof {
 /** O(operations on the key + faults). */
 export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   const { anomaly, offending } = proof;
+  // Its checker says which promise it is.
+  if (anomaly.kind === brokenPromiseKind) return genericWitness(proof);
   const [one, other] = offending.filter(isRead).map(observationOf);
   if (anomaly.kind === 'diverged' && one && other) return divergenceOf(one, other, proof.ofKey, bands);
   const expected = expectations[anomaly.kind];

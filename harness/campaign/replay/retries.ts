@@ -26,7 +26,7 @@ export async function retry(scenario: Scenario, workers: Workers): Promise<reado
   const { seed } = scenario;
   const { isSlow, concurrency } = workers.options;
   const count = isSlow ? slowCounts : counts;
-  if (workers.campaign.test !== undefined) {
+  if (workers.campaign.test !== undefined && scenario.actions === undefined) {
     // The scenario was the original seed, and a test's seeds differ only in their timing.
     const seeds = Array.from({ length: count.test }, (_, at) => ({ ...scenario, seed: seed + at + 1 }));
     return [await runUntilFailure('timings', seeds, workers)];

@@ -1,5 +1,6 @@
 /** A scenario spells out the faults and operations of one seed, so that they can be edited, stored and replayed. */
 import type { System } from '../../contract/system.ts';
+import type { SearchAction } from '../../directed/search/actions.ts';
 import { choose } from '../../text/choice.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Round } from '../../contract/round.ts';
@@ -24,6 +25,7 @@ import type { SimProfile } from './simProfile.ts';
 import {
   admitsSlowSyncs,
   isScripted,
+  planTest,
   planTrial,
   withLapses,
   type Campaign,
@@ -70,6 +72,8 @@ export interface Scenario {
   readonly rounds?: readonly Round[];
   /** So do these, in the profile `laggards`. */
   readonly lapses?: readonly Lapse[];
+  /** And these, in the test `search`. */
+  readonly actions?: readonly SearchAction[];
   /** Whether the cluster has to accept a write at the end. A script has no operations left to show that it is stuck. */
   readonly demandsProgress?: boolean;
   /** Whether every node has to catch up at the end. That can take long, so it is set only if the failure needs it. */
@@ -132,6 +136,7 @@ export function recordSeed<Model extends System>(
       ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
       ...(plan.script && { rounds: plan.script.rounds }),
+      ...(plan.actions && { actions: plan.actions, operations: null }),
       ...(plan.lapses && { lapses: plan.lapses }),
       ...(isScripted(plan) && {
         operations: null,
@@ -172,7 +177,8 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
   // A directed test is its own script.
   if (campaign.test !== undefined) {
     const settings: PlanSettings = { ...target.settings, ignoresRegions };
-    return planTrial({ ...campaign, target: { ...target, settings } }, seed);
+    const plan = planTest({ ...target, settings }, campaign.test, seed, scenario.actions);
+    return timing === 0 ? plan : { ...plan, prng: plan.prng.fork(`timing-${timing}`) };
   }
   const timeLimit = scenario.timeLimitMs / 1000;
   const { rounds, lapses, hasFinalReads } = scenario;

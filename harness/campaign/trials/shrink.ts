@@ -25,6 +25,7 @@ import {
 import { fewerLapses, simplerLapses } from '../laggards/reductions.ts';
 import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
+import { searchReductions } from './searchReductions.ts';
 
 export interface Attempt extends Omit<Current, 'scenario'> {
   /** It failed in the same way as the original. */
@@ -147,7 +148,8 @@ export async function shrinkHurried(
   return failing.scenario;
 }
 
-function reductionsOf({ rounds, lapses }: Scenario): readonly Reduction[] {
+function reductionsOf({ rounds, lapses, actions }: Scenario): readonly Reduction[] {
+  if (actions !== undefined) return searchReductions;
   if (lapses !== undefined) return lapseReductions;
   return rounds === undefined ? timedReductions : roundReductions;
 }
@@ -159,12 +161,13 @@ function retimed(scenario: Scenario, timing: number): Scenario {
 }
 
 function sizeOf({ scenario, history }: Current): number {
-  const { nodes, schedule, rounds = [], lapses = [] } = scenario;
+  const { nodes, schedule, rounds = [], lapses = [], actions = [] } = scenario;
   return (
     nodes +
     schedule.length +
     rounds.length +
     lapses.length +
+    actions.length +
     history.filter(({ type }) => type === 'invoke').length
   );
 }

@@ -5,7 +5,10 @@
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { paceOf, stretchOf } from '../../contract/pace.ts';
+import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
+import type { SearchAction } from '../../directed/search/actions.ts';
+import { planSearch } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
 import type { HostFlaw } from '../../simulator/flaws.ts';
@@ -64,6 +67,8 @@ export interface TrialPlan<Model extends System = System> extends SimPlan<Model>
   readonly profileFaults?: readonly string[];
   /** Set by `withLapses`. */
   readonly lapses?: readonly Lapse[];
+  /** Set for a run of a search. */
+  readonly actions?: readonly SearchAction[];
 }
 
 /** A bad network recovers this long after the time limit. Otherwise all final reads would fail in about one seed in a thousand. */
@@ -251,19 +256,26 @@ function shortenedBy(
   return { timeLimit: Math.min(timeLimit, Math.max(shortenedSecondsMin, timeShare * timeLimit)) };
 }
 
-/** A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing. */
+/**
+ * A directed test brings its own faults, and runs on a quiet network. The seed decides only the timing, except in a
+ * search. There it draws the actions too, unless they are given.
+ */
 export function planTest<Model extends System>(
   target: SystemUnderTest<Model>,
   test: string,
   seed: number,
+  actions?: readonly SearchAction[],
 ): TrialPlan<Model> {
-  const plan = planDirected({ ...target, settings: { ...target.settings, seed } }, test, simRuntime);
+  const seeded = { ...target, settings: { ...target.settings, seed } };
+  const isSearch = test === searchName;
+  const plan = isSearch ? planSearch(seeded, simRuntime, actions) : planDirected(seeded, test, simRuntime);
+  const preempts = isSearch && createPrng(`preemption/${seed}`).chance(preemptingShare);
   const { latency } = plan.config;
   const network = {
     ...quietPersonality.network,
     ...(latency !== undefined && { travel: networkNamed(latency) }),
   };
-  const personality = { ...quietPersonality, network };
+  const personality = { ...quietPersonality, network, ...(preempts && { preempts }) };
   return { ...plan, simProfile: { name: 'directed' }, personality, prng: createPrng(`directed/${seed}`) };
 }
 

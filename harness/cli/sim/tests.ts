@@ -4,6 +4,7 @@ import { legible } from '../../../reports/data/text.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
+import { searchName } from '../../contract/statement.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
@@ -57,7 +58,9 @@ export async function printTests(
 
 async function selfCheckFor(options: SimOptions): Promise<SelfCheck> {
   const { test, submission } = options;
-  if (test !== 'all' || submission === undefined) return { notes: [] };
+  // A command that repeats a run of a search brings its statement among the rules.
+  const followsRubric = test === 'all' || (test === searchName && options.rules === undefined);
+  if (!followsRubric || submission === undefined) return { notes: [] };
   const { planSelfCheck } = await import('../../grading/selfCheck.ts');
   return planSelfCheck({ ...options, submission });
 }

@@ -245,6 +245,7 @@ const spanish = {
     meaning: 'el reloj vectorial de una escritura no refleja su orden respecto a otra',
   },
   'wrong-status': { name: 'estado incorrecto', meaning: 'una respuesta no tuvo el código de estado exigido' },
+  'broken-promise': { name: 'promesa incumplida', meaning: 'una solicitud incumplió el enunciado' },
   assertion: { name: 'aserción fallida', meaning: 'no se cumplió una aserción de la prueba' },
   'too-slow': { name: 'solicitud demasiado lenta', meaning: 'una solicitud superó su tiempo límite' },
 } satisfies Record<string, KindWords>;

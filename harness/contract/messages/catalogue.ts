@@ -15,6 +15,7 @@ import { gradingMessages } from './areas/grading.ts';
 import { guestMessages } from './areas/guest.ts';
 import { historyMessages } from './areas/history.ts';
 import { hostMessages } from './areas/hosts.ts';
+import { promiseMessages } from './areas/promise.ts';
 import { selfCheckMessages } from './areas/selfCheck.ts';
 import { initLayoutMessages } from './areas/initLayout.ts';
 import { initMessages } from './areas/init.ts';
@@ -73,6 +74,7 @@ export const catalogue = {
   ...measureMessages,
   ...mistakeMessages,
   ...unitMistakeMessages,
+  ...promiseMessages,
   ...planMessages,
   ...playgroundMessages,
   ...preflightMessages,

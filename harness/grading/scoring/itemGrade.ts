@@ -7,15 +7,18 @@ import {
   decidingTrial,
   textIn,
   type Cause,
+  type Doubt,
+  type GradedTrial,
   type ItemGrade,
   type ItemStatus,
   type Policy,
+  type Rubric,
   type RubricItem,
   type Text,
-  type GradedTrial,
   type TrialOutcome,
 } from '../../contract/grading.ts';
 import { withCoded, type Message, type Phrase } from '../../contract/messages/index.ts';
+import { isReleaseOf } from '../toolchain/tools.ts';
 
 const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
   broken: 'broken',
@@ -141,4 +144,11 @@ function statusOf(share: number, isWithheld: boolean, reason: GradedTrial | unde
 
 function count(trials: readonly GradedTrial[], wanted: TrialOutcome): number {
   return trials.filter(({ outcome }) => outcome === wanted).length;
+}
+
+/** A program that fails on the versions that the rubric states is at fault. */
+export function isDismissed({ tool }: Doubt, { toolchain = {} }: Rubric): boolean {
+  if (tool === undefined) return false;
+  const stated = toolchain[tool.name];
+  return stated !== undefined && isReleaseOf(tool.version, stated);
 }

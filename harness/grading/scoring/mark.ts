@@ -12,14 +12,22 @@
  * 7. A trial is needed as long as it can change those points, or prove who owns a violation.
  * 8. What a program lost is withheld if one of those trials has a doubt about the machine. What it earned stands.
  * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
+ * 10. Last, a search checks the promises of the items that have passed. The first that breaks costs its item (promises.ts).
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
-import { isReleaseOf } from '../toolchain/tools.ts';
 import { needsPace } from '../trials/plan.ts';
-import { blockedItem, failedPrerequisite, gradeOfItem, isDecided, withheldItem } from './itemGrade.ts';
+import {
+  blockedItem,
+  failedPrerequisite,
+  gradeOfItem,
+  isDecided,
+  isDismissed,
+  withheldItem,
+} from './itemGrade.ts';
 import { runningOrder } from './order.ts';
 import { findingsOf, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
 import { trialNamesOf, type Marking, type NeededTrial, type Paper, type TrialRecord } from './paper.ts';
+import { withSearches } from './promises.ts';
 import { blockersIn, isPaidFor, obscuredItem, provesUnavailable } from './reporting.ts';
 import { stateFault } from './stateRules.ts';
 
@@ -50,7 +58,8 @@ export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
   if (needed.length > 0) return { needed };
   const { rubric } = paper;
   const listed = rubric.items.map((item) => accounts.find((account) => account.item === item)!);
-  return { grades: listed.map((account) => gradeOf(account, listed, rubric, findings)) };
+  const grades = listed.map((account) => gradeOf(account, listed, rubric, findings));
+  return withSearches(paper, records, grades);
 }
 
 function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
@@ -205,11 +214,4 @@ function doubtAbout(
     .filter((other) => other.item.program === item.program && other.standing.status !== 'passed')
     .flatMap((other) => other.standing.trials.flatMap(({ doubts = [] }) => doubts))
     .find((doubt) => !isDismissed(doubt, rubric));
-}
-
-/** A program that fails on the versions that the rubric states is at fault. */
-function isDismissed({ tool }: Doubt, { toolchain = {} }: Rubric): boolean {
-  if (tool === undefined) return false;
-  const stated = toolchain[tool.name];
-  return stated !== undefined && isReleaseOf(tool.version, stated);
 }

@@ -1,5 +1,5 @@
 /** What the marker (mark.ts) is given, and what it answers. */
-import type { GradedTrial, ItemGrade, Rubric } from '../../contract/grading.ts';
+import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 
 /** A rubric as it applies to one submission. */
 export interface Paper {
@@ -8,6 +8,8 @@ export interface Paper {
   readonly plans: ReadonlyMap<string, { readonly names: readonly string[] } | ItemGrade>;
   /** By item: the directed test that measures its program's pace, under its settings. At most one for each program. */
   readonly paceTests: ReadonlyMap<string, string>;
+  /** The programs whose promises can be searched. A reference model has no statement. */
+  readonly searchable?: readonly (string | undefined)[];
 }
 
 export interface TrialId {
@@ -32,6 +34,8 @@ export interface NeededTrial extends TrialId {
   readonly isUnlocked: boolean;
   /** An earlier item has proven that the program does not serve requests when it must. */
   readonly isUnavailable: boolean;
+  /** For a search: the items whose promises it checks. */
+  readonly searched?: readonly RubricItem[];
 }
 
 /** The grades are in the rubric's order. The first needed trial has to run, and its result may spare any of the others. */

@@ -19,6 +19,9 @@ const weighedSeeds = 5;
 /** What one run may spend on a storm of requests. In Python that is about half of `runLimit`, so it is reached first. */
 export const excessMessagesMax = 4000;
 
+/** What the runs of a search may cost on average. */
+export const searchCallsPerRun = 30_000;
+
 type Cost = Pick<SimFinding, 'calls' | 'isOverCallLimit'>;
 
 /** For each run of a trial that has this many. A second opinion counts only if it passes, so its waits earn it nothing either. */

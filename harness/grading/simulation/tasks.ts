@@ -8,7 +8,13 @@ import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
 import type { WorkerPool } from '../../engine/workerPool.ts';
 import type { CallLimit, Simulated } from '../../simulator/simulation.ts';
 import { symptomEvidence } from '../scoring/symptoms.ts';
-import { paceEvidence, simulatedOutcomeOf, stateEvidence, type SimulatedFinding } from '../trials/outcome.ts';
+import {
+  paceEvidence,
+  promiseEvidence,
+  simulatedOutcomeOf,
+  stateEvidence,
+  type SimulatedFinding,
+} from '../trials/outcome.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
 export interface SimRun {
@@ -30,7 +36,7 @@ export interface SimTask extends SimRun {
 export interface SimFinding
   extends
     SimulatedFinding,
-    Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms' | 'meetsOwnChecks'> {
+    Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms' | 'meetsOwnChecks' | 'brokenPromise'> {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
   readonly calls: number;
@@ -50,6 +56,7 @@ export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFindin
   return {
     ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
     ...stateEvidence(results),
+    ...promiseEvidence(simulated.history),
     ...symptomEvidence(plan.config.test, results, simulated.history),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),

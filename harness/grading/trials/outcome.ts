@@ -1,6 +1,7 @@
 /** Maps the standing of one run (results/standing.ts) to the outcome of a trial. */
 import { leftBehindAdvice, stallAdvice } from '../../../reports/grade/stall.ts';
 import { expectations, expectedIn } from '../../checkers/expectations.ts';
+import { brokenPromiseIn } from '../../checkers/promises/record.ts';
 import type { Cause, GradedTrial, Text, TrialOutcome } from '../../contract/grading.ts';
 import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contract/messages/index.ts';
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
@@ -127,6 +128,12 @@ function hasRefusedStep(history: readonly Op[]): boolean {
 export function paceEvidence(test: string | undefined, history: readonly Op[]): Pick<GradedTrial, 'pace'> {
   const pace = paceTests.includes(test ?? '') ? measuredPace(history) : undefined;
   return pace === undefined ? {} : { pace };
+}
+
+/** Empty unless a search has ended at a broken promise. */
+export function promiseEvidence(history: readonly Op[]): Pick<GradedTrial, 'brokenPromise'> {
+  const broken = brokenPromiseIn(history);
+  return broken === undefined ? {} : { brokenPromise: { rule: broken.rule, item: broken.item } };
 }
 
 /** Empty unless a node returned its state. */

@@ -55,6 +55,7 @@ const scoringFields: readonly string[] = [
   'runtime',
   'overlay',
   'solution',
+  'conditions',
   'items',
 ] satisfies (keyof Rubric)[];
 
@@ -68,7 +69,11 @@ export function rulesFor(rubric: Rubric, { program }: Pick<RubricItem, 'program'
   const common: ProgramRules = Object.fromEntries(
     Object.entries(rubric).filter(([name]) => !scoringFields.includes(name)),
   );
-  const { title: _, ...programRules } = program === undefined ? {} : (rubric.programs?.[program] ?? {});
+  const {
+    title: _,
+    conditions: __,
+    ...programRules
+  } = program === undefined ? {} : (rubric.programs?.[program] ?? {});
   return { ...common, ...programRules, options: { ...common.options, ...programRules.options } };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Pace } from '../../contract/pace.ts';
+import { searchName } from '../../contract/statement.ts';
 import { markUntilLoss } from '../scoring/firstLoss.ts';
 import { mark } from '../scoring/mark.ts';
 import { measuredItems } from '../scoring/order.ts';
@@ -15,6 +16,7 @@ import { needsPace, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
 import { isFunction } from '../rubrics/functions.ts';
+import { searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
@@ -89,7 +91,11 @@ class ItemsRun {
       if (trial !== undefined) this.paceTrials.set(item.id, trial);
     }
     const paceTests = new Map([...this.paceTrials].map(([id, { name }]) => [id, name]));
-    this.paper = { rubric, plans, paceTests };
+    const submitted = [...this.runnable.values()].filter(
+      (each) => each.withCrashes.program.submission !== undefined,
+    );
+    const searchable = [...new Set(submitted.map(({ item }) => item.program))];
+    this.paper = { rubric, plans, paceTests, searchable };
     this.unreported = [...this.runnable].flatMap(([item, { withCrashes: plan }]) =>
       plan.trials.map((trial) => ({
         item,
@@ -181,19 +187,26 @@ class ItemsRun {
     return this.runnable.get(item)!.item;
   }
 
-  private jobOf({ item: id, name, isMeasurement, crashes, isUnavailable }: NeededTrial): Job {
+  private jobOf(needed: NeededTrial): Job {
+    const { item, name, isMeasurement, searched } = needed;
+    const context = this.contextOf(needed);
+    if (searched !== undefined) return searchJob(this.paper.rubric, searched, context);
+    const trial = isMeasurement ? this.paceTrials.get(item) : context.trials.find((one) => one.name === name);
+    return { trial: trial!, context };
+  }
+
+  private contextOf({ item: id, name, crashes, isUnavailable }: NeededTrial): ItemContext & ItemTrials {
     const { item, withCrashes, withoutCrashes } = this.runnable.get(id)!;
     const plan = crashes ? withCrashes : withoutCrashes;
-    const trial = isMeasurement ? this.paceTrials.get(id)! : plan.trials.find((one) => one.name === name)!;
-    const context = {
+    const hasOwnDeadlines = isFunction(name) || name === searchName;
+    return {
       ...this.context,
-      ...atPace(plan, isFunction(name) ? undefined : this.paces.get(item.program)),
+      ...atPace(plan, hasOwnDeadlines ? undefined : this.paces.get(item.program)),
       item: id,
       simulator: this.simulatorOf(item.program),
       realRuns: this.realRuns,
       isUnavailable,
     };
-    return { trial, context };
   }
 
   private simulatorOf(program: string | undefined): Simulator {
@@ -208,6 +221,20 @@ class ItemsRun {
     this.simulators.set(program, simulator);
     return simulator;
   }
+}
+
+function searchJob(rubric: Rubric, items: readonly RubricItem[], context: ItemContext): Job {
+  const { program, studentOptions = {}, identity } = context;
+  const statement = statementFor(rubric, items);
+  return {
+    trial: searchTrialOf(rubric, items),
+    context: {
+      ...context,
+      program: withStatement(program, statement),
+      studentOptions: withStatement(studentOptions, statement),
+      identity: [...identity, JSON.stringify(statement)],
+    },
+  };
 }
 
 function labelOf({ item, name, isMeasurement, crashes }: NeededTrial): string {

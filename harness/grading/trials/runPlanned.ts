@@ -1,7 +1,15 @@
 /** Runs one planned trial in the runtime that suits it, unless its result is in the journal. */
 import { codeIdentity } from '../../build/identity.ts';
-import type { GradedTrial, Runtime, Text, TrialOutcome } from '../../contract/grading.ts';
-import { withCoded } from '../../contract/messages/index.ts';
+import {
+  textIn,
+  type GradedTrial,
+  type Runtime,
+  type Text,
+  type TrialOutcome,
+} from '../../contract/grading.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
+import { phraseOf } from '../../contract/messages/message.ts';
+import { searchName } from '../../contract/statement.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { outsideCauseOf } from '../blame/blame.ts';
 import { isLasting, lateInCrowd } from '../blame/causes.ts';
@@ -50,6 +58,7 @@ export async function runPlanned(
   trial: PlannedTrial,
   context: ItemContext,
 ): Promise<readonly GradedTrial[] | undefined> {
+  if (trial.name === searchName) return runSearch(trial, context);
   const passed: GradedTrial[] = [];
   let notSimulated: NotSimulated | undefined;
   let notRun: GradedTrial | undefined;
@@ -74,6 +83,29 @@ export async function runPlanned(
     notRun === undefined
       ? withDoubts(undecided(trial, notSimulated as NotSimulated, context), context)
       : withReason(notRun, notSimulated),
+  ];
+}
+
+/** A search has no other runtime to fall back on, and the marker does without one that is undecided. */
+async function runSearch(
+  trial: PlannedTrial,
+  context: ItemContext,
+): Promise<readonly GradedTrial[] | undefined> {
+  const result = await runOnce(trial, 'sim', context);
+  if (result === undefined) return undefined;
+  if (!('whyNot' in result) && (result.outcome === 'held' || result.brokenPromise !== undefined))
+    return [result];
+  const why = 'whyNot' in result ? result.whyNot : phraseOf(result, textIn(result.why ?? '', 'en'));
+  const whyNotSimulated = message('promise.cut-short', { why });
+  return [
+    withCoded({
+      name: trial.name,
+      outcome: 'undecided',
+      runtime: 'sim',
+      whyNotSimulated,
+      repeat: result.repeat,
+      seconds: 0,
+    }),
   ];
 }
 

@@ -5,7 +5,11 @@ import { rulesFor } from '../../trials/plan.ts';
 /** `units` are by the name of their program. They weigh the same, and together as much as one of them alone. */
 export function courseOf(units: ReadonlyMap<string, Rubric>): Rubric {
   const programs = [...units].map(
-    ([program, unit]) => [program, { title: unit.title, ...rulesFor(unit, {}) }] as const,
+    ([program, unit]) =>
+      [
+        program,
+        { title: unit.title, ...rulesFor(unit, {}), ...(unit.conditions && { conditions: unit.conditions }) },
+      ] as const,
   );
   return {
     version: 1,

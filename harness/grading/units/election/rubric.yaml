@@ -8,6 +8,13 @@ options: { failover: highest-log, reads: any }
 runtime: auto
 # Not from apt: servers hang with the python3-grpcio of Ubuntu 22.04, Gradescope's default (Launchpad bug 1971114).
 packages: { pip: [grpcio, grpcio-tools] }
+# Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
+conditions:
+  runs: 16
+  overlap: 5
+  faults: [partition, one-way, slow, pause, kill]
+  killedMax: 2
+  delayMaxMs: 2500
 items:
   - id: starts
     title:
@@ -15,6 +22,8 @@ items:
       es: Arranca y atiende una escritura y una lectura
     points: 5
     tests: [write-and-read]
+    promises:
+      - { rule: written }
     hints:
       - en: A read may go to a follower. How does it learn that a write is confirmed, if no other write follows?
         es: Una lectura puede ir a un seguidor. ¿Cómo sabe este que una escritura está confirmada, si no llega ninguna otra?
@@ -25,6 +34,9 @@ items:
     points: 8
     tests: [not-replicated, follower-lost]
     requires: [starts]
+    promises:
+      - { rule: answered, seconds: 7 }
+      - { rule: served, nodes: 3, seconds: 12 }
     hints:
       - en: The leader copies writes to the followers, and the proxy keeps none. Neither may wait long for a node that is frozen.
         es: El líder copia las escrituras a los seguidores, y el proxy no guarda ninguna. Ni uno ni otro debe esperar mucho a un nodo congelado.
@@ -35,6 +47,8 @@ items:
     points: 32
     tests: [not-replicated, leaders-in-turn, one-node-down, successor-hides-write]
     requires: [starts]
+    promises:
+      - { rule: recovers, of: update, seconds: 12 }
     hints:
       - en: Add up the time to notice the silence, to vote, and for the proxy to try each node. Can a node that has voted once vote in the next election? How does a new leader confirm what its predecessor wrote?
         es: Suma el tiempo para notar el silencio, para votar y para que el proxy pruebe cada nodo. ¿Puede un nodo que ya votó votar en la siguiente elección? ¿Cómo confirma un líder nuevo lo que escribió el anterior?
@@ -53,6 +67,10 @@ items:
         rival-leaders,
       ]
     requires: [starts]
+    promises:
+      - { rule: refused, of: update }
+      # 10 s for an election, and 3 s to show a write.
+      - { rule: stored, nodes: 1, seconds: 15 }
     hints:
       - en: Follow the missing write. Which disks had it when it was acknowledged, and why did a node without it get a vote? A longer log need not be a later one.
         es: Sigue la escritura perdida. ¿En qué discos estaba al confirmarse, y por qué recibió un voto un nodo que no la tenía? Un log más largo no siempre es más reciente.
@@ -73,6 +91,10 @@ items:
     points: 10
     tests: [not-replicated, restarts-behind]
     requires: [starts]
+    promises:
+      - { rule: recovers, of: read, nodes: 1, seconds: 12 }
+      - { rule: delivered, seconds: 15 }
+      - { rule: agreed, seconds: 15 }
     hints:
       - en: What does a heartbeat tell the leader about a follower, and the follower about the confirmed writes? The proxy may have only that node to read from.
         es: ¿Qué le dice un heartbeat al líder sobre un seguidor, y al seguidor sobre las escrituras confirmadas? Puede que el proxy solo pueda leer de ese nodo.

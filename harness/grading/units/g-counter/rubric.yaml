@@ -5,6 +5,12 @@ title:
 model: crdt
 durable: false
 runtime: auto
+# Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
+conditions:
+  runs: 16
+  data: counter
+  overlap: 5
+  faults: [partition, one-way, slow]
 items:
   - id: starts
     title:
@@ -22,6 +28,11 @@ items:
     points: 40
     tests: [increments-add-up, additions-at-once]
     requires: [starts]
+    promises:
+      - { rule: answered, seconds: 7 }
+      - { rule: served, nodes: 1 }
+      - { rule: own-writes }
+      - { rule: monotonic }
     hints:
       - en: Two isolated nodes count 10 and 100. What must each keep, so that both reach 110 even if an old message arrives? Requests also overlap, and may lack the amount.
         es: Dos nodos aislados cuentan 10 y 100. ¿Qué debe guardar cada uno para que ambos lleguen a 110, aunque reciban un mensaje antiguo? Además, las solicitudes se solapan y pueden no traer la cantidad.
@@ -32,6 +43,8 @@ items:
     points: 24
     tests: [increments-count-once]
     requires: [starts]
+    promises:
+      - { rule: written }
     hints:
       - en: A request without a response may have arrived. Does your state change if it merges the same message twice?
         es: Una solicitud sin respuesta puede haber llegado. ¿Cambia tu estado si fusiona dos veces el mismo mensaje?
@@ -42,6 +55,8 @@ items:
     points: 28
     tests: [increments-arrive-in-time]
     requires: [starts]
+    promises:
+      - { rule: delivered, seconds: 12 }
     hints:
       - en: A link may stay cut for long, and no increment may follow. Who sends the missed ones then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otro incremento. ¿Quién envía entonces los perdidos? ¿Lo detiene un nodo que falla?

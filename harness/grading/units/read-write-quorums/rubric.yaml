@@ -5,6 +5,11 @@ title:
 model: quorum
 durable: false
 runtime: auto
+# Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
+conditions:
+  runs: 16
+  overlap: 5
+  faults: [partition, one-way, slow, pause]
 items:
   - id: starts
     title:
@@ -22,6 +27,9 @@ items:
     points: 24
     tests: [writes-need-quorum]
     requires: [starts]
+    promises:
+      - { rule: refused, of: update, levels: [QUORUM] }
+      - { rule: stored }
     hints:
       - en: What exactly do you count as a confirmation? An isolated node has to refuse in time, however long it has been alone.
         es: ¿Qué cuentas exactamente como confirmación? Un nodo aislado debe rechazar a tiempo, por mucho que lleve solo.
@@ -32,6 +40,12 @@ items:
     points: 28
     tests: [reads-need-quorum]
     requires: [starts]
+    promises:
+      - { rule: refused, of: read, levels: [QUORUM] }
+      - { rule: written }
+      - { rule: fresh }
+      - { rule: own-writes }
+      - { rule: monotonic }
     hints:
       - en: Does the later of two writes within one second get a later timestamp? The outdated copy may be the node's own or its peer's, and may be missing. Can one node alone know that a key does not exist?
         es: De dos escrituras en un mismo segundo, ¿recibe la última una marca de tiempo posterior? La copia atrasada puede ser la propia o la de otro nodo, y puede faltar. ¿Puede un nodo saber por sí solo que una clave no existe?
@@ -42,6 +56,9 @@ items:
     points: 16
     tests: [serves-without-each-node]
     requires: [starts]
+    promises:
+      - { rule: answered, seconds: 7 }
+      - { rule: served, seconds: 12, levels: [QUORUM] }
     hints:
       - en: This counts only once nodes exchange writes. Which responses count towards a quorum, and how long do you wait for a frozen node?
         es: Solo cuenta si los nodos intercambian escrituras. ¿Qué respuestas cuentan para el quórum, y cuánto esperas a un nodo congelado?
@@ -52,6 +69,9 @@ items:
     points: 8
     tests: [read-repairs-copies, read-repairs-each-copy]
     requires: [starts]
+    independent: true
+    promises:
+      - { rule: repaired, seconds: 3 }
     hints:
       - en: List the ways in which a copy can be outdated, and the nodes that can hold it. There may be several in one read.
         es: Enumera las formas en que una copia puede estar atrasada, y los nodos que pueden tenerla. Puede haber varias en una misma lectura.
@@ -62,6 +82,13 @@ items:
     points: 8
     tests: [one-and-default, all-and-default, large-write-quorum, large-read-quorum]
     requires: [starts]
+    independent: true
+    conditions:
+      levels: [ONE, QUORUM, ALL]
+      options: [{ r: 2, w: 2 }, { r: 1, w: 3 }, { r: 2, w: 2 }, { r: 3, w: 1 }, { r: 2, w: 2 }]
+    promises:
+      - { rule: refused, levels: [ONE, ALL] }
+      - { rule: served, seconds: 12, levels: [ONE, ALL] }
     hints:
       - en: Reads have a level too, and R and W are not always 2. A level says how many nodes to wait for, not how many to write to.
         es: Las lecturas también tienen nivel, y R y W no siempre valen 2. El nivel dice a cuántos nodos esperar, no en cuántos escribir.
@@ -72,6 +99,9 @@ items:
     points: 8
     tests: [hands-off-in-time]
     requires: [starts]
+    independent: true
+    promises:
+      - { rule: delivered, seconds: 32 }
     hints:
       - en: When may a node forget a hint? By the time that it is delivered, its key may have a newer value, and another peer may be away.
         es: ¿Cuándo puede un nodo olvidar una escritura pendiente? Cuando la entregue, su clave puede tener un valor más reciente, y puede faltar otro nodo.

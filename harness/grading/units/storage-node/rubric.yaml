@@ -7,6 +7,13 @@ durable: true
 # A follower may catch up with a heartbeat, every five seconds.
 pace: { convergenceSeconds: 5 }
 runtime: auto
+# Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
+conditions:
+  runs: 16
+  data: log
+  overlap: 5
+  faults: [partition, one-way, slow, pause, kill]
+  options: [{ failover: none, reads: any }]
 items:
   - id: starts
     title:
@@ -14,6 +21,9 @@ items:
       es: Arranca y registra una escritura
     points: 8
     tests: [write-and-read]
+    promises:
+      - { rule: written }
+      - { rule: own-writes, unless: [kill] }
     hints:
       - en: Without a /leer route, each write must be a line of JSON in log_NODE_ID.txt before you respond.
         es: Sin la ruta /leer, cada escritura debe ser una línea JSON de log_NODE_ID.txt antes de responder.
@@ -24,6 +34,9 @@ items:
     points: 36
     tests: [unlogged-write, wrong-role]
     requires: [starts]
+    promises:
+      - { rule: refused, of: update }
+      - { rule: stored }
     hints:
       - en: Which responses of a follower prove that it has logged this very write? Check the statuses 403 and 500 too.
         es: ¿Qué respuestas de un seguidor demuestran que registró esta escritura en concreto? Revisa también los estados 403 y 500.
@@ -34,6 +47,9 @@ items:
     points: 16
     tests: [follower-away, one-node-silent]
     requires: [starts]
+    promises:
+      - { rule: answered, seconds: 7 }
+      - { rule: served, of: update, seconds: 12 }
     hints:
       - en: Either follower may be the missing one, and a frozen one never responds. The other must still get the write.
         es: Puede faltar cualquiera de los seguidores, y uno congelado nunca responde. El otro debe recibir la escritura igualmente.
@@ -44,6 +60,9 @@ items:
     points: 12
     tests: [log-lost]
     requires: [starts]
+    promises:
+      - { rule: own-writes, after: [kill] }
+      - { rule: monotonic, after: [kill] }
     hints:
       - en: A killed node gets no chance to save anything. What is in its file then, and what does it do with that file when it starts?
         es: Un nodo que se cae no tiene ocasión de guardar nada. ¿Qué hay entonces en su archivo, y qué hace con él al arrancar?
@@ -54,6 +73,13 @@ items:
     points: 28
     tests: [follower-outages, behind-after-restart, overtaken-write]
     requires: [starts]
+    promises:
+      - { rule: monotonic }
+      - { rule: delivered, seconds: 12, unless: [kill] }
+      - { rule: agreed, seconds: 12, unless: [kill] }
+      # The statement sets no deadline for a follower that was down.
+      - { rule: delivered, seconds: 60 }
+      - { rule: agreed, seconds: 60 }
     hints:
       - en: How does the leader find out what a follower lacks, also after a restart? A write may arrive twice, or before an earlier one.
         es: ¿Cómo averigua el líder qué le falta a un seguidor, también tras un reinicio? Una escritura puede llegar dos veces, o antes que otra anterior.

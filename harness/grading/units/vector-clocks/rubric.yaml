@@ -5,6 +5,12 @@ title:
 model: eventual
 durable: false
 runtime: auto
+# Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
+conditions:
+  runs: 16
+  data: causal
+  overlap: 5
+  faults: [partition, one-way, slow, clock]
 items:
   - id: starts
     title:
@@ -12,6 +18,8 @@ items:
       es: Arranca y atiende una escritura y una lectura
     points: 8
     tests: [write-and-read]
+    promises:
+      - { rule: written }
     hints:
       - en: Start one node with the command of the interface, and send it the two requests by hand. Its peers may not be up yet.
         es: Arranca un nodo con el comando de la interfaz y envíale a mano las dos solicitudes. Puede que los demás aún no estén activos.
@@ -22,6 +30,9 @@ items:
     points: 12
     tests: [each-serves-alone]
     requires: [starts]
+    promises:
+      - { rule: answered, seconds: 7 }
+      - { rule: served, nodes: 1 }
     hints:
       - en: This counts only once nodes exchange writes. What does a client's request wait for while another node is silent?
         es: Solo cuenta si los nodos intercambian escrituras. ¿A qué espera la solicitud de un cliente mientras otro nodo calla?
@@ -32,6 +43,8 @@ items:
     points: 20
     tests: [agrees-in-time]
     requires: [starts]
+    promises:
+      - { rule: delivered, seconds: 12 }
     hints:
       - en: A link may stay cut for long, and no write may follow. Who sends the missed versions then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otra escritura. ¿Quién envía entonces las versiones perdidas? ¿Lo detiene un nodo que falla?
@@ -42,6 +55,9 @@ items:
     points: 24
     tests: [later-write-wins, older-arrives, copy-wins]
     requires: [starts]
+    promises:
+      - { rule: own-writes }
+      - { rule: monotonic }
     hints:
       - en: The node may know more than the client, or the client more than the node. Also check what JSON does to the ids in a clock.
         es: El nodo puede saber más que el cliente, o el cliente más que el nodo. Comprueba también qué hace JSON con los ids de un reloj.
@@ -52,6 +68,8 @@ items:
     points: 20
     tests: [conflicts-settle]
     requires: [starts]
+    promises:
+      - { rule: agreed, seconds: 12 }
     hints:
       - en: Take three versions, of which one overwrites another, and apply your rule in every order. Is the result always the same, and never the overwritten one?
         es: Toma tres versiones, una de las cuales sobrescribe a otra, y aplica tu regla en todos los órdenes. ¿Sale siempre la misma, y nunca la sobrescrita?
@@ -62,6 +80,8 @@ items:
     points: 16
     tests: [clocks-compare]
     requires: [starts]
+    promises:
+      - { rule: clocks }
     hints:
       - en: Any two numbers are comparable. What must each of two clocks have that the other lacks?
         es: Dos números siempre son comparables. ¿Qué debe tener cada uno de dos relojes que le falte al otro?

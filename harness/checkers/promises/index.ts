@@ -1,0 +1,110 @@
+/**
+ * Checks a statement's promises on every request of a history. The recorded faults say when each applies. The rules are
+ * written as they are stated, at a cost of up to O(requests³) for a key. A run of a search has a few dozen for each.
+ */
+import type { Op } from '../../contract/event.ts';
+import { message, withCoded } from '../../contract/messages/index.ts';
+import type { ItemPromise, RuleName, SearchFault, Statement } from '../../contract/statement.ts';
+import type { Anomaly } from '../../contract/verdict.ts';
+import type { Workload } from '../../generator/workload.ts';
+import type { Checker } from '../checker.ts';
+import { conclude } from '../conclude.ts';
+import { indicesOf } from '../describe.ts';
+import { storedData } from '../evidence.ts';
+import { Facts, type Breach, type Cluster, type Rule } from './facts.ts';
+import { answered, recovers, refused, served } from './outcomeRules.ts';
+import { requestPhrase } from './phrases.ts';
+import { brokenPromiseKind, type Request } from './record.ts';
+import {
+  agreed,
+  clocks,
+  delivered,
+  fresh,
+  monotonic,
+  ownWrites,
+  repaired,
+  stored,
+  written,
+} from './valueRules.ts';
+
+function onSuccessful(kind: Request['kind'], rule: Rule): Rule {
+  return (request, promise, facts) =>
+    request.kind === kind && request.isOk ? rule(request, promise, facts) : undefined;
+}
+
+/** A cause comes before its effects: a write that should have been refused is also not stored, and then not read. */
+const rules: Readonly<Record<RuleName, Rule>> = {
+  refused,
+  answered,
+  served,
+  recovers,
+  written: onSuccessful('read', written),
+  monotonic: onSuccessful('read', monotonic),
+  'own-writes': onSuccessful('read', ownWrites),
+  stored: onSuccessful('read', stored),
+  fresh: onSuccessful('read', fresh),
+  repaired: onSuccessful('read', repaired),
+  delivered: onSuccessful('read', delivered),
+  agreed: onSuccessful('read', agreed),
+  clocks: onSuccessful('update', clocks),
+};
+
+export interface BrokenPromise extends Breach {
+  readonly promise: ItemPromise;
+  readonly request: Request;
+}
+
+/** The first by the order of the rules, and then by that of the promises. */
+export function firstBroken(
+  history: readonly Op[],
+  statement: Statement,
+  cluster: Cluster,
+): BrokenPromise | undefined {
+  const facts = new Facts(history, statement, cluster);
+  const promises = Object.keys(rules).flatMap((name) =>
+    statement.promises.filter(({ rule }) => rule === name),
+  );
+  for (const promise of promises)
+    for (const request of facts.requests.filter((each) => isAbout(promise, each))) {
+      const breach = rules[promise.rule](request, promise, facts);
+      if (breach !== undefined && isInForce(promise, breach.atMs ?? request.end, facts))
+        return { ...breach, promise, request };
+    }
+  return undefined;
+}
+
+function isAbout({ of, levels }: ItemPromise, { kind, level = 'QUORUM', end }: Request): boolean {
+  return end < Infinity && (of ?? kind) === kind && (levels?.includes(level) ?? true);
+}
+
+function isInForce({ after, unless = [] }: ItemPromise, atMs: number, { faults }: Facts): boolean {
+  const earlier = faults.during({ start: 0, end: atMs });
+  const hasHappened = (name: SearchFault): boolean => earlier.some(({ kind }) => kind === name);
+  return (after?.some(hasHappened) ?? true) && !unless.some(hasHappened);
+}
+
+/** The workload with the promises as its only check. */
+export function withPromises(workload: Workload, statement: Statement, cluster: Cluster): Workload {
+  const promises: Checker = {
+    name: 'promises',
+    ...withCoded({ meaning: message('promise.meaning') }),
+    evidence: storedData,
+    check: (history) => {
+      const broken = firstBroken([...history.ops()], statement, cluster);
+      return conclude(broken === undefined ? [] : [anomalyOf(broken)], {
+        promises: statement.promises.length,
+      });
+    },
+  };
+  return { ...workload, always: [promises], checker: () => null, entails: {} };
+}
+
+function anomalyOf({ request, what, others = [] }: BrokenPromise): Anomaly {
+  const ops = new Set([request, ...others].flatMap(({ operation }) => indicesOf(operation)));
+  return withCoded({
+    kind: brokenPromiseKind,
+    key: request.key,
+    ops: [...ops].sort((a, b) => a - b),
+    explanation: message('promise.broken', { request: requestPhrase(request), what }),
+  });
+}

@@ -1,0 +1,81 @@
+/** What a search records in the history beyond operations and faults, and the requests as its rules see them. */
+import { fieldsOf, type Json } from '../../base/json.ts';
+import { operationsOf, type Op, type Operation } from '../../contract/event.ts';
+import type { ItemPromise, RequestLevel } from '../../contract/statement.ts';
+
+/** The names of its nemesis events. */
+export const searchEvents = {
+  /** `RequestDetails`, and the index of their invocation as `op`. */
+  request: 'request-details',
+  /** Faults are about to end. A fault's own event comes later, when a restarted node may have been at work for a while. */
+  ending: 'faults-ending',
+  /** A `SearchStop`. */
+  stopped: 'promise-broken',
+} as const;
+
+export const brokenPromiseKind = 'broken-promise';
+
+export interface RequestDetails {
+  readonly level?: RequestLevel;
+  /** The optional field that was left out. */
+  readonly omits?: string;
+  /** It read the node's log file. */
+  readonly isOfLog?: true;
+  /** The vector clock in the response to a write. */
+  readonly clock?: Json;
+}
+
+/** In milliseconds since the start of the run. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Its `end` is Infinity while it is open. */
+export interface Request extends Span, RequestDetails {
+  readonly operation: Operation;
+  readonly kind: 'read' | 'update';
+  readonly node: string;
+  readonly key: string;
+  /** What a read returned, or an update sent. No two writes of a key send the same. */
+  readonly value: Json;
+  /** Any other update may take effect, at any time. */
+  readonly isOk: boolean;
+}
+
+/** In the order in which they were sent. */
+export function requestsIn(history: readonly Op[]): readonly Request[] {
+  const details = new Map<Json | undefined, RequestDetails>();
+  for (const { f, value } of history) {
+    if (f !== searchEvents.request) continue;
+    const { op, ...fields } = fieldsOf(value);
+    details.set(op, { ...details.get(op), ...fields });
+  }
+  return operationsOf(history).map((operation) => {
+    const { invocation, completion } = operation;
+    const isRead = invocation.f === 'read';
+    return {
+      ...details.get(invocation.index),
+      operation,
+      kind: isRead ? 'read' : 'update',
+      node: invocation.node ?? '',
+      key: invocation.key ?? '',
+      value: isRead ? (completion?.value ?? null) : invocation.value,
+      isOk: completion?.type === 'ok',
+      start: invocation.timeNs / 1e6,
+      end: (completion?.timeNs ?? Infinity) / 1e6,
+    };
+  });
+}
+
+/** The promise that ended a run. */
+export interface SearchStop extends Pick<ItemPromise, 'rule' | 'item'> {
+  /** That of the request which broke it. */
+  readonly key: string;
+  /** How many of the run's actions had been played. */
+  readonly played: number;
+}
+
+export function brokenPromiseIn(history: readonly Op[]): SearchStop | undefined {
+  return history.findLast(({ f }) => f === searchEvents.stopped)?.value as SearchStop | undefined;
+}

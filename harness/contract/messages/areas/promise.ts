@@ -1,0 +1,182 @@
+/** The search of a statement: how a promise was broken, and the steps that led there. */
+import { entry, type Texts } from '../message.ts';
+
+type Seconds = { seconds: number };
+type RequestParts = Texts<'f' | 'value' | 'key' | 'node'> & {
+  level: string | null;
+  omits: string | null;
+  isOfLog: boolean;
+};
+
+export const promiseMessages = {
+  'promise.meaning': entry({
+    en: () => "every request keeps the promises of the assignment's statement",
+    es: () => 'cada solicitud cumple las promesas del enunciado',
+  }),
+  'promise.headline': entry({
+    en: () => 'A generated run broke a promise of the statement',
+    es: () => 'Una ejecución generada incumplió una promesa del enunciado',
+  }),
+  'promise.request': entry<RequestParts>({
+    en: ({ f, value, key, node, level, omits, isOfLog }) => {
+      const what =
+        { write: `write of ${value} to ${key}`, add: `increment by ${value}` }[f] ?? `read of ${key}`;
+      const option = omits === null ? level && ` (level ${level})` : ` (without "${omits}")`;
+      return `${what} ${isOfLog ? 'in the log of' : 'at'} ${node}${option ?? ''}`;
+    },
+    es: ({ f, value, key, node, level, omits, isOfLog }) => {
+      const what =
+        { write: `escritura de ${value} en ${key}`, add: `suma de ${value}` }[f] ?? `lectura de ${key}`;
+      const option = omits === null ? level && ` (nivel ${level})` : ` (sin "${omits}")`;
+      return `${what} ${isOfLog ? 'en el log de' : 'en'} ${node}${option ?? ''}`;
+    },
+  }),
+  'promise.broken': entry<Texts<'request' | 'what'>>({
+    en: ({ request, what }) => `the ${request} ${what}`,
+    es: ({ request, what }) => `la ${request} ${what}`,
+  }),
+  'promise.unanswered': entry<Seconds>({
+    en: ({ seconds }) => `got no response within ${seconds} s`,
+    es: ({ seconds }) => `no obtuvo respuesta en ${seconds} s`,
+  }),
+  'promise.unserved': entry<Texts<'end' | 'nodes'> & { needed: number }>({
+    en: ({ end, needed, nodes }) =>
+      `${end}, although it needs only ${needed} of the nodes, and could use ${nodes}`,
+    es: ({ end, needed, nodes }) =>
+      `${end}, aunque solo necesita ${needed} de los nodos y podía usar ${nodes}`,
+  }),
+  'promise.not-recovered': entry<Texts<'end' | 'nodes'> & Seconds>({
+    en: ({ end, seconds, nodes }) =>
+      `${end} after ${seconds} s of attempts, all with ${nodes} up and connected`,
+    es: ({ end, seconds, nodes }) =>
+      `${end} tras ${seconds} s de intentos, todos con ${nodes} en marcha y con conexión`,
+  }),
+  'promise.not-refused': entry<{ needed: number; reached: number }>({
+    en: ({ needed, reached }) =>
+      `succeeded, although it needs ${needed} nodes and only ${reached} could take part`,
+    es: ({ needed, reached }) =>
+      `tuvo éxito, aunque necesita ${needed} nodos y solo podía contar con ${reached}`,
+  }),
+  'promise.unwritten': entry<Texts<'value'>>({
+    en: ({ value }) => `returned ${value}, which no client had written to that key`,
+    es: ({ value }) => `devolvió ${value}, que ningún cliente había escrito en esa clave`,
+  }),
+  'promise.too-high': entry<Texts<'value'> & { sum: number }>({
+    en: ({ value, sum }) => `returned ${value}, although all increments add up to ${sum}`,
+    es: ({ value, sum }) => `devolvió ${value}, aunque todos los incrementos suman ${sum}`,
+  }),
+  'promise.too-low': entry<Texts<'value' | 'why'> & { sum: number }>({
+    en: ({ value, sum, why }) =>
+      `returned ${value}, although increments of ${sum} in all had been acknowledged${why}`,
+    es: ({ value, sum, why }) =>
+      `devolvió ${value}, aunque se habían confirmado incrementos por un total de ${sum}${why}`,
+  }),
+  'promise.outdated': entry<Texts<'value' | 'write' | 'why'>>({
+    en: ({ value, write, why }) =>
+      `returned ${value}, although the ${write} is newer and had been acknowledged${why}`,
+    es: ({ value, write, why }) =>
+      `devolvió ${value}, aunque la ${write} es más reciente y se había confirmado${why}`,
+  }),
+  'promise.at-same-node': entry({ en: () => ' by the same node', es: () => ' en el mismo nodo' }),
+  'promise.quorums-meet': entry({
+    en: () => '. Their quorums have a node in common',
+    es: () => '. Sus quórums tienen un nodo en común',
+  }),
+  'promise.too-few-copies': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `. Too few nodes have it, since it is missing at ${nodes}`,
+    es: ({ nodes }) => `. La tienen muy pocos nodos, pues falta en ${nodes}`,
+  }),
+  'promise.had-time': entry<{ node: string | null } & Seconds>({
+    en: ({ node, seconds }) =>
+      `. Since then, ${node ?? 'every node'} had had a connection for ${seconds} s to catch up`,
+    es: ({ node, seconds }) =>
+      `. Desde entonces, ${node ?? 'cada nodo'} tuvo ${seconds} s de conexión para ponerse al día`,
+  }),
+  'promise.went-back': entry<Texts<'value' | 'earlier' | 'node'>>({
+    en: ({ value, earlier, node }) =>
+      `returned ${value}, although ${node} had already shown the newer ${earlier}`,
+    es: ({ value, earlier, node }) =>
+      `devolvió ${value}, aunque ${node} ya había mostrado ${earlier}, que es más reciente`,
+  }),
+  'promise.not-repaired': entry<Texts<'value' | 'newer' | 'read' | 'node'> & Seconds>({
+    en: ({ value, newer, read, node, seconds }) =>
+      `returned ${value}. Over ${seconds} s earlier, the ${read} had used the copy of ${node}, and returned the newer ${newer}`,
+    es: ({ value, newer, read, node, seconds }) =>
+      `devolvió ${value}. Más de ${seconds} s antes, la ${read} había usado la copia de ${node} y devuelto ${newer}, que es más reciente`,
+  }),
+  'promise.differs': entry<Texts<'value' | 'other' | 'read'> & Seconds>({
+    en: ({ value, other, read, seconds }) =>
+      `returned ${value}, and the ${read} returned ${other}, although all nodes had been connected for ${seconds} s since the last update`,
+    es: ({ value, other, read, seconds }) =>
+      `devolvió ${value}, y la ${read} devolvió ${other}, aunque todos los nodos estuvieron conectados ${seconds} s desde la última actualización`,
+  }),
+  'promise.clock': entry<Texts<'fault' | 'write'>>({
+    en: ({ fault, write }) => `${fault}. That is the ${write}, which its node or its client knew`,
+    es: ({ fault, write }) => `${fault}. Se trata de la ${write}, que su nodo o su cliente conocía`,
+  }),
+  'promise.same-clock': entry<Texts<'write'>>({
+    en: ({ write }) => `returned the same clock as the ${write}`,
+    es: ({ write }) => `devolvió el mismo reloj que la ${write}`,
+  }),
+  'promise.step': entry<Texts<'request' | 'client' | 'end'> & { ms: number }>({
+    en: ({ request, client, end, ms }) => `client ${client}: ${request} ${end} after ${ms} ms`,
+    es: ({ request, client, end, ms }) => `cliente ${client}: ${request} ${end} tras ${ms} ms`,
+  }),
+  'promise.links': entry<Texts<'from' | 'to'>>({
+    en: ({ from, to }) => `the messages from ${from} to ${to}`,
+    es: ({ from, to }) => `los mensajes de ${from} a ${to}`,
+  }),
+  'promise.links-of': entry<Texts<'nodes'>>({
+    en: ({ nodes }) => `the messages to and from ${nodes}`,
+    es: ({ nodes }) => `los mensajes desde y hacia ${nodes}`,
+  }),
+  'promise.cut': entry<Texts<'links' | 'mode'>>({
+    en: ({ links, mode }) => `${{ hold: 'hold back', drop: 'drop' }[mode] ?? 'refuse'} ${links}`,
+    es: ({ links, mode }) => `${{ hold: 'retener', drop: 'descartar' }[mode] ?? 'rechazar'} ${links}`,
+  }),
+  'promise.slow': entry<Texts<'links' | 'ms'>>({
+    en: ({ links, ms }) => `delay ${links} by ${ms} ms`,
+    es: ({ links, ms }) => `retrasar ${links} ${ms} ms`,
+  }),
+  'promise.links-restored': entry<Texts<'links'> & { isCut: boolean }>({
+    en: ({ links, isCut }) => `stop ${isCut ? 'blocking' : 'delaying'} ${links}`,
+    es: ({ links, isCut }) => `dejar de ${isCut ? 'bloquear' : 'retrasar'} ${links}`,
+  }),
+  'promise.kill': entry<Texts<'nodes'> & { isEnd: boolean }>({
+    en: ({ nodes, isEnd }) => `${isEnd ? 'restart' : 'kill'} ${nodes}`,
+    es: ({ nodes, isEnd }) => `${isEnd ? 'reiniciar' : 'matar'} ${nodes}`,
+  }),
+  'promise.pause': entry<Texts<'nodes'> & { isEnd: boolean }>({
+    en: ({ nodes, isEnd }) => `${isEnd ? 'resume' : 'freeze'} ${nodes}`,
+    es: ({ nodes, isEnd }) => `${isEnd ? 'reanudar' : 'congelar'} ${nodes}`,
+  }),
+  'promise.skew': entry<Texts<'nodes'> & Seconds>({
+    en: ({ nodes, seconds }) => `move the clock of ${nodes} by ${seconds} s`,
+    es: ({ nodes, seconds }) => `mover el reloj de ${nodes} ${seconds} s`,
+  }),
+  'promise.options': entry({ en: () => 'Options', es: () => 'Opciones' }),
+  'promise.no-statement': entry({
+    en: () =>
+      'the search needs a rubric with conditions and promises. Run `ordeal sim . --test search` in a hand-out, beside its rubric.yaml',
+    es: () =>
+      'la búsqueda necesita una rúbrica con condiciones y promesas. Ejecuta `ordeal sim . --test search` junto al rubric.yaml de la práctica',
+  }),
+  'promise.no-conditions': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `${path} needs \`conditions\` in the rubric or in its program, from which runs are drawn`,
+    es: ({ path }) =>
+      `${path} necesita \`conditions\` en la rúbrica o en su programa, para generar las ejecuciones`,
+  }),
+  'promise.no-deadline': entry<Texts<'path' | 'rule'>>({
+    en: ({ path, rule }) => `${path} needs \`seconds\`, since the rule '${rule}' has a deadline`,
+    es: ({ path, rule }) => `${path} necesita \`seconds\`, pues la regla '${rule}' tiene un plazo`,
+  }),
+  'promise.too-costly': entry<{ limit: number }>({
+    en: ({ limit }) => `the program made more than ${limit} simulated calls`,
+    es: ({ limit }) => `el programa hizo más de ${limit} llamadas simuladas`,
+  }),
+  'promise.cut-short': entry<Texts<'why'>>({
+    en: ({ why }) => `the search was not completed, so the directed tests alone decide: ${why}`,
+    es: ({ why }) => `la búsqueda no se completó, así que deciden solo las pruebas dirigidas: ${why}`,
+  }),
+};

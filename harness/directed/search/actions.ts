@@ -1,0 +1,47 @@
+/**
+ * The actions of a generated run. Scenarios store them. Any list of them is a valid run, so shrinking may remove any.
+ *
+ * Nodes go by number, and a proxy comes after them. Behind a proxy, node 1 is the last known leader.
+ */
+import type { RequestDetails } from '../../checkers/promises/record.ts';
+import type { Boundary } from '../../contract/breakpoint.ts';
+import type { Start } from '../directedTest.ts';
+
+export type SearchAction = (Send | SetFaults | Pause) & {
+  /** It is skipped if, before the last such wait, the reads had shown every update at every node. */
+  readonly ifOutdated?: true;
+};
+
+/** Sends a request, and goes on without its response. It is skipped if its node is down or frozen. */
+export interface Send extends Omit<RequestDetails, 'clock'> {
+  readonly send: 'read' | 'write' | 'add';
+  readonly key: string;
+  readonly value?: number;
+  readonly at: number;
+  /** The node whose client sends it, with the clock that this client has received. Default: `at`. */
+  readonly by?: number;
+  /** It is awaited, and repeated until it succeeds. A write then also shows who leads. */
+  readonly retries?: true;
+  /** The faults change at this message of its node. */
+  readonly interrupt?: SetFaults & { readonly after: Boundary };
+}
+
+/** Replaces the faults. The new ones start before the old ones end, so that nothing is repaired in between. */
+export interface SetFaults {
+  readonly faults: readonly DrawnFault[];
+}
+
+export interface DrawnFault extends Pick<Start, 'mode' | 'offsetMs' | 'delayMs' | 'jitterMs'> {
+  readonly start: 'partition' | 'pause' | 'kill' | 'clock' | 'slow';
+  readonly nodes?: readonly number[];
+  readonly from?: readonly number[];
+  readonly to?: readonly number[];
+}
+
+/** For milliseconds, or until every request has ended. */
+export interface Pause {
+  readonly wait: number | 'answers';
+}
+
+/** Drawn values are below this. Each retry of a write adds it, so that no value is written twice. */
+export const valueLimit = 1000;

@@ -1,0 +1,70 @@
+/** Draws the faults that a statement's conditions allow. */
+import type { Prng } from '../../base/prng.ts';
+import type { Conditions, SearchFault } from '../../contract/statement.ts';
+import type { DrawnFault } from './actions.ts';
+
+/** The processes of a cluster, by number. */
+export interface Layout {
+  readonly nodes: readonly number[];
+  readonly proxy: number | undefined;
+}
+
+export interface Outage {
+  readonly faults: readonly DrawnFault[];
+  /** At most one node is away, and it is away altogether. So the others can elect a leader. */
+  readonly isMinor: boolean;
+}
+
+type Mode = NonNullable<DrawnFault['mode']>;
+
+const delayMaxMsDefault = 300;
+
+export function isolation(node: number, mode: Mode): DrawnFault {
+  return { start: 'partition', nodes: [node], mode };
+}
+
+/** One of the outages that concern `node`. Those that occur twice in a list are twice as likely. */
+export function drawOutage(node: number, conditions: Conditions, layout: Layout, prng: Prng): Outage {
+  const { nodes, proxy } = layout;
+  const { faults = [], killedMax = nodes.length, delayMaxMs = delayMaxMsDefault } = conditions;
+  const others = nodes.filter((other) => other !== node);
+  const peer = prng.pick(others);
+  const mode = prng.pick(['drop', 'hold', 'reset'] as const);
+  const delayMs = Math.ceil(delayMaxMs * prng.pick([0.3, 0.6, 1]));
+
+  const minor = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: true });
+  const major = (...list: DrawnFault[]): Outage => ({ faults: list, isMinor: false });
+  const cut = (from: number[], to: number[]): DrawnFault => ({ start: 'partition', from, to, mode });
+  const apart = (one: number[], other: number[]): DrawnFault[] => [cut(one, other), cut(other, one)];
+  const each = (start: 'pause' | 'kill', some: readonly number[]): DrawnFault[] =>
+    some.map((one) => ({ start, nodes: [one] }));
+
+  const outages: Readonly<Record<SearchFault, readonly Outage[]>> = {
+    partition: [
+      minor(isolation(node, mode)),
+      minor(isolation(node, mode)),
+      proxy === undefined ? minor(isolation(node, mode)) : minor(...apart([node], others)),
+      major(...apart([node], [peer])),
+      major(...others.map((other) => isolation(other, mode))),
+      ...(proxy === undefined ? [] : [minor(...apart([node], others)), major(...apart([node], [proxy]))]),
+    ],
+    'one-way': [major(cut([node], others)), major(cut(others, [node])), major(cut([peer], [node]))],
+    pause: [
+      minor(...each('pause', [node])),
+      minor(...each('pause', [node])),
+      major(...each('pause', others)),
+    ],
+    kill: [
+      minor(...each('kill', [node])),
+      minor(...each('kill', [node])),
+      major(...each('kill', [node, ...prng.shuffle(others)].slice(0, killedMax))),
+    ],
+    // Later messages overtake these once the fault has ended.
+    slow: [
+      major({ start: 'slow', from: [node], to: prng.pick([[peer], others]), delayMs }),
+      major({ start: 'slow', from: others, to: [node], delayMs }),
+    ],
+    clock: [],
+  };
+  return prng.pick([minor(), ...faults.flatMap((name) => outages[name])]);
+}

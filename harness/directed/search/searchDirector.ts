@@ -1,0 +1,234 @@
+/** Has a `Script` play each action of a generated run as steps of a directed test, and stops at a broken promise. */
+import type { NodeId } from '../../base/ids.ts';
+import { fieldsOf, type Json } from '../../base/json.ts';
+import { Facts, type Cluster } from '../../checkers/promises/facts.ts';
+import { firstBroken } from '../../checkers/promises/index.ts';
+import { retryGapMaxMs } from '../../checkers/promises/outcomeRules.ts';
+import { searchEvents } from '../../checkers/promises/record.ts';
+import type { NodeResponse } from '../../client/client.ts';
+import type { NemesisEvent, Op } from '../../contract/event.ts';
+import type { BreakpointReport } from '../../contract/runtime.ts';
+import type { Statement } from '../../contract/statement.ts';
+import type { Completion } from '../../generator/interpreter.ts';
+import type { DirectedRun, Director, Next } from '../../run/director.ts';
+import { waitUntil, type Waits } from '../../run/waits.ts';
+import type { OperationStep, Start, Step, Stop } from '../directedTest.ts';
+import { Patience } from '../patience.ts';
+import { Script } from '../script.ts';
+import { Situation } from '../situation.ts';
+import { valueLimit, type DrawnFault, type SearchAction, type Send } from './actions.ts';
+
+/** The promises are checked before each wait this long. A look at all copies has none, so it is judged as a whole. */
+const checkedWaitMs = 500;
+
+export class SearchDirector implements Director {
+  readonly readsAll = true;
+  readonly warnings = [];
+  private readonly run: DirectedRun;
+  private readonly statement: Statement;
+  private readonly cluster: Cluster;
+  private readonly waits: Waits;
+  private readonly history: Op[] = [];
+  /** The processes by the numbers of the actions. */
+  private numbered: readonly NodeId[];
+  /** The faults in force, by the name that stops them. */
+  private active = new Map<string, { readonly start: string; readonly node: NodeId | undefined }>();
+  private played = 0;
+  private script: Script | undefined;
+  /** The last node that the proxy heard from, while it is observed. */
+  private lastHeard: NodeId | undefined;
+  /** The details of requests, until they can be recorded. */
+  private readonly details: NemesisEvent['value'][] = [];
+  private lastClock: Json | undefined;
+
+  constructor(actions: readonly SearchAction[], statement: Statement, cluster: Cluster, run: DirectedRun) {
+    this.run = run;
+    this.statement = statement;
+    this.cluster = cluster;
+    this.numbered = [...new Set([...run.members, ...run.entrances])];
+    this.waits = this.playAll(actions);
+  }
+
+  dispatch(): Next {
+    for (const value of this.details.splice(0)) this.record(searchEvents.request, value);
+    return this.waits.next().value ?? 'done';
+  }
+
+  handle(op: Op): void {
+    this.history.push(op);
+    this.script?.handle(op);
+  }
+
+  onResponse({ outcome }: NodeResponse): void {
+    this.lastClock = fieldsOf(outcome.body)['vector_clock'];
+  }
+
+  amend({ index, f }: Op, completion: Completion): Completion {
+    const clock = this.statement.data === 'causal' ? this.lastClock : undefined;
+    if (f === 'write' && completion.type === 'ok' && clock !== undefined)
+      this.details.push({ op: index, clock });
+    return completion;
+  }
+
+  onBreakpoint(report: BreakpointReport): void {
+    if (report.kind !== 'breakpoint-set' && report.message.direction === 'received')
+      this.lastHeard = report.message.peer;
+    this.script?.onBreakpoint(report);
+  }
+
+  onEnd(): void {
+    this.record(searchEvents.ending, {});
+    this.record('recovery-waived', {});
+    const broken = firstBroken(this.history, this.statement, this.cluster);
+    if (broken === undefined) return;
+    const { rule, item } = broken.promise;
+    this.record(searchEvents.stopped, { rule, item, key: broken.request.key, played: this.played });
+  }
+
+  private get proxy(): NodeId | undefined {
+    return this.numbered[this.run.members.length];
+  }
+
+  private *playAll(actions: readonly SearchAction[]): Waits {
+    let isOutdated = true;
+    let waitedMs = 0;
+    for (const { ifOutdated, ...action } of actions) {
+      const isLongWait = 'wait' in action && action.wait !== 'answers' && action.wait >= checkedWaitMs;
+      if (isLongWait && firstBroken(this.history, this.statement, this.cluster) !== undefined) break;
+      if (isLongWait && ifOutdated) isOutdated = this.hasOutdatedReadSince(waitedMs);
+      this.played++;
+      if (ifOutdated && !isOutdated) continue;
+      if ('send' in action) yield* action.retries ? this.retry(action) : this.send(action);
+      else yield* this.play('faults' in action ? this.changesTo(action.faults) : [action]);
+      if (isLongWait) waitedMs = this.run.port.nowNs / 1e6;
+    }
+    yield* this.play([{ wait: 'answers' }]);
+  }
+
+  /** Also true if there was no read, as in a run that has been shrunk. */
+  private hasOutdatedReadSince(sinceMs: number): boolean {
+    const facts = new Facts(this.history, this.statement, this.cluster);
+    const reads = facts.requests.filter(
+      ({ kind, isOk, start }) => kind === 'read' && isOk && start >= sinceMs,
+    );
+    return (
+      reads.length === 0 ||
+      reads.some((read) => facts.missedBy(read, facts.updatesBefore(read)).length > 0) ||
+      reads.some((read) => reads.some(({ key, value }) => key === read.key && value !== read.value))
+    );
+  }
+
+  private *send(action: Send): Waits {
+    const { port, clients } = this.run;
+    const { send, key, value = null, at, by = at, interrupt, retries: _, ...details } = action;
+    const { overlap = 1, patience } = this.statement;
+    const node = this.numbered[at - 1]!;
+    if (this.isAway(this.proxy ?? node))
+      return yield* this.play(interrupt ? this.changesTo(interrupt.faults) : []);
+    yield* waitUntil(port, () => clients.busy < overlap);
+    // A script counts the messages of its node 1.
+    const order = [...new Set([node, ...this.numbered])];
+    const step: OperationStep = {
+      ...details,
+      ask: send,
+      key,
+      value,
+      at: 1,
+      by: order.indexOf(this.numbered[by - 1]!) + 1,
+      expect: 'anything',
+      isLeftOpen: true,
+      timeoutMs: 1000 * patience,
+      ...(interrupt && {
+        interrupt: { after: interrupt.after, by: this.changesTo(interrupt.faults, order) },
+      }),
+    };
+    yield* this.play([step], order);
+    const { index } = this.history.findLast(({ type }) => type === 'invoke')!;
+    if (Object.keys(details).length > 0) this.record(searchEvents.request, { op: index, ...details });
+  }
+
+  /** The last node to respond to the proxy before it acknowledges a write is taken for the leader. That only aims faults. */
+  private *retry(action: Send): Waits {
+    const { port } = this.run;
+    const { value } = action;
+    yield* this.play([{ wait: 'answers' }]);
+    const endNs = port.inMs(1000 * this.statement.patience);
+    if (this.proxy !== undefined) port.setBreakpoint({ node: this.proxy, after: null });
+    let isServed = false;
+    for (let attempt = 0, isLast = false; !isServed && !isLast; attempt++) {
+      if (attempt > 0) yield* this.play([{ wait: retryGapMaxMs / 2 }]);
+      isLast = port.nowNs >= endNs;
+      yield* this.send(value === undefined ? action : { ...action, value: value + attempt * valueLimit });
+      yield* this.play([{ wait: 'answers' }]);
+      isServed = this.history.findLast(({ process }) => process !== 'nemesis')?.type === 'ok';
+    }
+    port.clearBreakpoint();
+    if (isServed && action.send !== 'read' && this.lastHeard !== undefined)
+      this.numbered = [...new Set([this.lastHeard, ...this.numbered])];
+  }
+
+  private isAway(node: NodeId): boolean {
+    return [...this.active.values()].some(
+      (each) => each.node === node && ['kill', 'pause'].includes(each.start),
+    );
+  }
+
+  /** The steps that replace the faults in force, for a script that numbers the processes in this order. */
+  private changesTo(faults: readonly DrawnFault[], order = this.numbered): readonly (Start | Stop)[] {
+    const { killedMax = Infinity } = this.statement;
+    const before = this.active;
+    const named = (group: readonly number[] = []): NodeId[] =>
+      group.map((number) => this.numbered[number - 1]!);
+    const numbers = (group: readonly number[]): number[] =>
+      named(group).map((node) => order.indexOf(node) + 1);
+    let killed = [...before.values()].filter(({ start }) => start === 'kill').length;
+    const steps: (Start | Stop)[] = [];
+    this.active = new Map();
+    for (const { nodes, from, to, ...rest } of faults) {
+      const as = JSON.stringify([rest, named(nodes), named(from), named(to)]);
+      const isNew = !before.has(as) && !this.active.has(as);
+      if (isNew && rest.start === 'kill' && ++killed > killedMax) continue;
+      this.active.set(as, { start: rest.start, node: named(nodes)[0] });
+      if (!isNew) continue;
+      if (nodes !== undefined) steps.push({ ...rest, as, nodes: numbers(nodes) });
+      else if (from && to) steps.push({ ...rest, as, from: numbers(from), to: numbers(to) });
+      else steps.push({ ...rest, as, target: 'all', bytesPerSecond: null });
+    }
+    for (const [as, { start }] of before) if (!this.active.has(as)) steps.push({ stop: start, as });
+    if (steps.some((step) => 'stop' in step)) this.record(searchEvents.ending, {});
+    return steps;
+  }
+
+  /** The script expects nothing, and looks for no leader. It is told of the proxy as a node, so that faults can name it. */
+  private *play(steps: readonly Step[], order = this.numbered): Waits {
+    const { run } = this;
+    this.script = new Script(
+      steps,
+      { ...run, members: order },
+      {
+        leadership: 'none',
+        candidate: order[0]!,
+        keySuffix: '',
+        lateReads: null,
+        looksAgain: false,
+        situation: new Situation(run, false),
+        patience: new Patience({ hasLeader: false, pace: undefined, settling: undefined }),
+        hasFixedLeader: false,
+        endsWhenUnmet: false,
+        timeoutMs: 1000 * this.statement.patience,
+        withinMs: undefined,
+        conditions: [],
+        warn: () => undefined,
+      },
+    );
+    for (;;) {
+      const next = this.script.dispatch(run.port.nowNs);
+      if (next === 'done') return;
+      yield next;
+    }
+  }
+
+  private record(f: string, value: NemesisEvent['value']): void {
+    this.run.clients.recordNemesis({ f, value }, this.run.port.nowNs);
+  }
+}

@@ -1,0 +1,101 @@
+/** `--test search`: plans a run that its seed draws from the conditions of the program's statement. */
+import { nodeId } from '../base/ids.ts';
+import { createPrng } from '../base/prng.ts';
+import type { Cluster } from '../checkers/promises/facts.ts';
+import { withPromises } from '../checkers/promises/index.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { RuntimeAbilities } from '../contract/injection.ts';
+import { message } from '../contract/messages/index.ts';
+import { rosterOf } from '../contract/roster.ts';
+import { schemaProblems } from '../contract/schemas/validate.ts';
+import { searchName, type Statement } from '../contract/statement.ts';
+import { passesQuorumSizes } from '../contract/submission.ts';
+import type { OptionValues, System } from '../contract/system.ts';
+import { noClaim } from '../directed/directedRun.ts';
+import { nodesMinDefault } from '../directed/directedTest.ts';
+import type { SearchAction } from '../directed/search/actions.ts';
+import { drawRun } from '../directed/search/drawRun.ts';
+import { SearchDirector } from '../directed/search/searchDirector.ts';
+import type { Workload } from '../generator/workload.ts';
+import { Runner } from '../run/runner.ts';
+import { optionName } from '../targets/modelOptions.ts';
+import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
+import { planRun, type Plan } from './plan.ts';
+import type { PlanSettings } from './planner.ts';
+
+/** Far longer than any run takes. It only stops one that hangs. */
+const timeLimitSeconds = 3600;
+
+export interface SearchPlan<Model extends System> extends Plan<Model> {
+  readonly actions: readonly SearchAction[];
+}
+
+/** `stored` replaces the actions that the seed draws. Throws UsageError. */
+export function planSearch<Model extends System>(
+  target: SystemUnderTest<Model>,
+  runtime?: RuntimeAbilities,
+  stored?: readonly SearchAction[],
+): SearchPlan<Model> {
+  const { seed = 1, set = [] } = target.settings;
+  const common = { ...target.settings, seed, test: searchName, rate: 0, timeLimit: timeLimitSeconds };
+  const { config } = planRun(target, { ...common, directed: { name: searchName, faults: [] } }, runtime);
+  const statement = statementIn(config);
+  const { data, overlap = 1, faults = [] } = statement;
+  const drawn = optionsFor(seed, statement, config);
+  const settings: PlanSettings = {
+    ...common,
+    nodes: Math.max(nodesMinDefault, config.nodes),
+    workload: data === 'counter' ? 'counter' : 'register',
+    set: [
+      ...set.filter((pair) => !Object.hasOwn(drawn, optionName(pair))),
+      ...Object.entries(drawn).map(([name, value]) => `${name}=${value}`),
+    ],
+    concurrency: `${overlap}n`,
+    directed: {
+      name: searchName,
+      faults: [...new Set(faults.map((name) => (name === 'one-way' ? 'partition' : name)))],
+    },
+  };
+  const plan = planRun(target, settings, runtime);
+  const cluster = clusterOf(plan.config);
+  const { entrances } = rosterOf(plan.model, plan.config.options, plan.config.nodes);
+  const nodes = cluster.members.map((_, at) => at + 1);
+  const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
+  const actions = stored ?? drawRun(statement, { nodes, proxy }, createPrng(`search/${seed}`));
+  return {
+    ...plan,
+    actions,
+    workload: withPromises(plan.workload, statement, cluster),
+    scripted: (options) =>
+      new Runner({
+        ...options,
+        model: { ...options.model, deduplicates: false, claim: () => noClaim },
+        lead: (run) => new SearchDirector(actions, statement, cluster, run),
+      }),
+  };
+}
+
+/** The checks of a stored run of a search. */
+export function searchWorkload(workload: Workload, config: RunConfig): Workload {
+  return withPromises(workload, statementIn(config), clusterOf(config));
+}
+
+function statementIn({ submission }: RunConfig): Statement {
+  const statement = submission?.manifest.statement;
+  if (statement === undefined) throw new UsageError(message('promise.no-statement'));
+  const problems = schemaProblems('statement', statement);
+  if (problems.length > 0) throw new UsageError(`statement: ${problems.join('; ')}`);
+  return statement;
+}
+
+/** Consecutive seeds take the statement's options in turn. A manifest with fixed quorum sizes keeps those. */
+function optionsFor(seed: number, { options = [{}] }: Statement, { submission }: RunConfig): OptionValues {
+  const drawn = options[seed % options.length]!;
+  const { r: _, w: __, ...others } = drawn;
+  return passesQuorumSizes(submission!.manifest) ? drawn : others;
+}
+
+function clusterOf({ nodes, options }: RunConfig): Cluster {
+  return { members: Array.from({ length: nodes }, (_, at) => nodeId(at + 1)), options };
+}

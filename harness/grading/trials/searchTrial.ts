@@ -1,0 +1,82 @@
+/** Plans the search that checks the promises of some of a rubric's items. */
+import type { Rubric, RubricItem } from '../../contract/grading.ts';
+import { searchName, type Conditions, type RuleName, type Statement } from '../../contract/statement.ts';
+import { optionPairs, rulesFor, seedsOf, type PlannedTrial } from './plan.ts';
+import type { TrialOptions } from './trialOptions.ts';
+
+const runsDefault = 20;
+/** As for random runs, the rubric's seed 7 stands for the simulated seeds from 7000. */
+const runsMax = 1000;
+const seedLimit = 1_000_000;
+const patienceMinSeconds = 5;
+
+/** Their `seconds` are about requests. Those of the other rules are about the nodes' copies. */
+const requestRules: readonly RuleName[] = ['answered', 'served', 'recovers'];
+
+export function conditionsOf(rubric: Rubric, program: string | undefined): Conditions | undefined {
+  const own = program === undefined ? undefined : rubric.programs?.[program]?.conditions;
+  return own ?? rubric.conditions;
+}
+
+/** The items of a program whose promises can be checked. A search is always simulated. */
+export function promisingItems(rubric: Rubric, program: string | undefined): readonly RubricItem[] {
+  return rubric.items.filter((item) => item.program === program && item.promises !== undefined);
+}
+
+/** `items` are of one program, and there is at least one. */
+export function statementFor(rubric: Rubric, items: readonly RubricItem[]): Statement {
+  const promises = items.flatMap(({ id, promises: own = [] }) => own.map((each) => ({ ...each, item: id })));
+  const secondsOf = (isOfRequests: boolean): number[] =>
+    promises
+      .filter(({ rule }) => requestRules.includes(rule) === isOfRequests)
+      .flatMap(({ seconds }) => seconds ?? []);
+  let conditions = conditionsOf(rubric, items[0]!.program);
+  for (const item of items) conditions = { ...conditions, ...item.conditions };
+  return {
+    ...conditions,
+    deadlines: [...new Set(secondsOf(false))].sort((a, b) => a - b),
+    patience: Math.max(patienceMinSeconds, ...secondsOf(true)) + 1,
+    promises,
+  };
+}
+
+/** The program's options have to be `withStatement`. */
+export function searchTrialOf(rubric: Rubric, items: readonly RubricItem[]): PlannedTrial {
+  const { nodes, options = {} } = rulesFor(rubric, items[0]!);
+  const { runs = runsDefault } = statementFor(rubric, items);
+  // Every seed of the rubric counts, so that a hidden one hides all runs.
+  const first = runsMax * seedsOf(rubric).reduce((mixed, seed) => (31 * mixed + seed) % seedLimit, 0);
+  const flags = {
+    test: searchName,
+    seed: first,
+    ...(nodes !== undefined && { nodes }),
+    set: optionPairs(options),
+  };
+  return {
+    name: searchName,
+    options: flags,
+    simulated: flags,
+    hasFaults: true,
+    seconds: 0,
+    runtimes: ['sim'],
+    seeds: { first, count: runs },
+  };
+}
+
+/** The statement travels as a rule, so that a stored run and the command that repeats it need no rubric. */
+export function withStatement(program: TrialOptions, statement: Statement): TrialOptions {
+  return {
+    ...program,
+    rules: JSON.stringify({ ...(JSON.parse(program.rules ?? '{}') as object), statement }),
+  };
+}
+
+/** The same search with the promises of only one rule, which is enough to repeat a run that broke it. */
+export function forRule(program: TrialOptions, rule: string | undefined): TrialOptions {
+  const { statement } = JSON.parse(program.rules ?? '{}') as { statement?: Statement };
+  if (statement === undefined || rule === undefined) return program;
+  return withStatement(program, {
+    ...statement,
+    promises: statement.promises.filter((each) => each.rule === rule),
+  });
+}

@@ -1,0 +1,82 @@
+/** The steps of a run that broke a promise, with their times. The run has been shrunk, so all of them are listed. */
+import { describeEnd } from '../../harness/checkers/expectations.ts';
+import { recordedFaults, type RecordedFault } from '../../harness/checkers/promises/faultTimeline.ts';
+import { requestPhrase, shownValue } from '../../harness/checkers/promises/phrases.ts';
+import type { RunConfig } from '../../harness/contract/config.ts';
+import type { Op } from '../../harness/contract/event.ts';
+import type { Row } from '../../harness/contract/explanation.ts';
+import type { Language } from '../../harness/contract/language.ts';
+import { message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
+import { visible } from '../data/text.ts';
+import { ownNamesOf, withOwnNames } from './names.ts';
+
+interface TimedStep {
+  readonly atMs: number;
+  /** Of its event in the history. */
+  readonly index: number;
+  readonly text: Phrase;
+}
+
+/** Shrinking may run out of its budget. The run's own report then has the earlier steps. */
+const stepsMax = 60;
+const lengthMax = 300;
+
+export function searchRows(history: readonly Op[], config: RunConfig, language: Language): readonly Row[] {
+  const requests = requestsIn(history);
+  const endIndex = history.findLast(({ process }) => process !== 'nemesis')?.index ?? 0;
+  const steps = [...requests.map(requestStep), ...recordedFaults(history).flatMap(faultSteps)]
+    .filter(({ index }) => index <= endIndex)
+    .sort((one, other) => one.index - other.index);
+  const rows = steps
+    .slice(-stepsMax)
+    .map(({ atMs, text }): [Phrase, Phrase] => [`${(atMs / 1000).toFixed(3)} s`, text]);
+  if (steps.length > stepsMax)
+    rows.unshift(['…', message('function.more-steps', { count: steps.length - stepsMax })]);
+  const drawn = new Set(config.submission?.manifest.statement?.options?.flatMap((each) => Object.keys(each)));
+  const options = [...drawn].map((name) => `${name}=${config.options[name]}`);
+  if (options.length > 0) rows.unshift([message('promise.options'), options.join(', ')]);
+  return rows.map(([label, text]) => ({
+    label: phraseIn(label, language),
+    text: withOwnNames(visible(phraseIn(text, language), lengthMax), ownNamesOf(config)),
+  }));
+}
+
+function requestStep(request: Request): TimedStep {
+  const { operation, kind, isOk, start, end } = request;
+  const success =
+    kind === 'read' ? message('returned', { value: shownValue(request) }) : message('was-acknowledged');
+  const text = message('promise.step', {
+    client: String(operation.invocation.process),
+    request: requestPhrase(request),
+    end: isOk ? success : describeEnd(operation),
+    ms: Math.round(end - start),
+  });
+  return { atMs: start, index: operation.invocation.index, text };
+}
+
+function faultSteps(fault: RecordedFault): readonly TimedStep[] {
+  return [
+    { atMs: fault.start, index: fault.startIndex, text: faultText(fault, false) },
+    { atMs: fault.end, index: fault.endIndex, text: faultText(fault, true) },
+  ];
+}
+
+function faultText(fault: RecordedFault, isEnd: boolean): Phrase {
+  const { kind, from, to, mode = '', delayMs = 0, jitterMs = 0, offsetMs = 0 } = fault;
+  const nodes = fault.nodes?.join(', ') ?? '';
+  if (kind === 'kill') return message('promise.kill', { nodes, isEnd });
+  if (kind === 'pause') return message('promise.pause', { nodes, isEnd });
+  if (kind === 'clock')
+    return message('promise.skew', { nodes, seconds: (isEnd ? -offsetMs : offsetMs) / 1000 });
+  const links =
+    from && to
+      ? message('promise.links', { from: from.join(', '), to: to.join(', ') })
+      : message('promise.links-of', { nodes });
+  if (isEnd) return message('promise.links-restored', { links, isCut: kind === 'partition' });
+  if (kind === 'partition') return message('promise.cut', { links, mode });
+  return message('promise.slow', {
+    links,
+    ms: jitterMs > 0 ? `${delayMs}–${delayMs + jitterMs}` : `${delayMs}`,
+  });
+}
