@@ -24,6 +24,7 @@ export function fieldReference(): string {
     section('### api', manifest.properties!['api']!),
     section('### An operation', manifest.definitions!['operation']!),
     section('### pace', manifest.properties!['pace']!),
+    section('### Random runs', manifest.properties!['random']!),
     section('## Rubric', rubric, overrides),
     `\nA rubric may also override these fields of every \`submission.json\`: ${listed}.\n`,
     section('### An item', item),
