@@ -58,7 +58,7 @@ export class FaultTimeline {
   private readonly faults: readonly RecordedFault[];
 
   constructor(history: readonly Op[], members: readonly string[]) {
-    this.faults = recordedFaults(history);
+    this.faults = recordedFaults(history).map((fault, _, all) => allowingForRestarts(fault, all));
     this.members = members;
   }
 
@@ -86,16 +86,17 @@ export class FaultTimeline {
     return [...this.reachedFrom(node, span)].filter((peer) => this.reachedFrom(peer, span).has(node));
   }
 
-  /**
-   * The end of the first `lengthMs` within the span during which the group was connected, if there was one. No message may be
-   * delayed meanwhile, since even short delays add up over a backlog.
-   */
+  /** Whether they were connected, and no message was delayed. Even short delays add up over a backlog, or start an election. */
+  isCalm(group: readonly string[], span: Span): boolean {
+    return this.areConnected(group, span) && this.during(span).every(({ kind }) => kind !== 'slow');
+  }
+
+  /** The end of the first `lengthMs` within the span during which the group was calm, if there was one. */
   endOfCalm(group: readonly string[], span: Span, lengthMs: number): number | undefined {
     const starts = [span.start, ...this.during(span).map(({ end }) => end)].sort((a, b) => a - b);
     return starts
       .map((start) => ({ start, end: start + lengthMs }))
-      .filter((calm) => calm.end <= span.end && this.areConnected(group, calm))
-      .find((calm) => this.during(calm).every(({ kind }) => kind !== 'slow'))?.end;
+      .find((calm) => calm.end <= span.end && this.isCalm(group, calm))?.end;
   }
 
   private reachedFrom(node: string, span: Span): ReadonlySet<string> {
@@ -104,6 +105,16 @@ export class FaultTimeline {
       for (const to of this.members) if (!this.isCut(from, to, span)) reached.add(to);
     return reached;
   }
+}
+
+/** A node that restarts during its pause runs until it is ready, and only then is frozen again. */
+function allowingForRestarts(fault: RecordedFault, all: readonly RecordedFault[]): RecordedFault {
+  if (fault.kind !== 'pause') return fault;
+  const kills = all.filter(
+    ({ kind, nodes = [], end }) =>
+      kind === 'kill' && end > fault.start && nodes.some((node) => fault.nodes?.includes(node)),
+  );
+  return { ...fault, certainEnd: Math.min(fault.certainEnd, ...kills.map(({ certainEnd }) => certainEnd)) };
 }
 
 function isLongDelay({ kind, delayMs = 0, jitterMs = 0 }: RecordedFault): boolean {

@@ -26,7 +26,7 @@ export const served: Rule = (request, { nodes, seconds = 0 }, facts) => {
   const span = { start: since.start - (needed > 1 ? 1000 * seconds : 0), end: request.end };
   const reached = facts.members.filter((node) => facts.faults.areConnected([request.node, node], span));
   if (reached.length < needed) return undefined;
-  if (facts.isAtProxy(request) && !facts.faults.areConnected(reached, span)) return undefined;
+  if (facts.isAtProxy(request) && !facts.faults.isCalm(reached, span)) return undefined;
   const end = describeEnd(request.operation);
   return { what: message('promise.unserved', { end, needed, nodes: reached.join(', ') }) };
 };

@@ -9,7 +9,7 @@ export type WriteOrder = ReadonlyMap<Request, ReadonlySet<Request>>;
 /** Writes that are closer than this may get the same timestamp. */
 export const tickMs = 5;
 
-/** A write replaces those that were acknowledged before it was sent. `requests` are those of one key. */
+/** An acknowledged write replaces those that were acknowledged before it was sent. `requests` are those of one key. */
 export function orderInTime(requests: readonly Request[], faults: FaultTimeline): WriteOrder {
   const writes = requests.filter(({ kind }) => kind === 'update');
   // A proxy may repeat a write, and a fault may hold up its first attempt until after a later write.
@@ -19,9 +19,10 @@ export function orderInTime(requests: readonly Request[], faults: FaultTimeline)
       (faults.members.includes(write.node) || faults.areConnected([write.node, ...faults.members], write)),
   );
   const precedes = (earlier: Request, later: Request): boolean => {
-    // A program may take its timestamps from a quorum, which a write at level ONE neither asks nor tells.
+    // A program may take its timestamps from a quorum, which a write at level ONE neither asks nor tells. A write
+    // that was refused may not have reached one either.
     const mustMeet = earlier.node === later.node || (earlier.level !== 'ONE' && later.level !== 'ONE');
-    return mustMeet && earlier.end + tickMs < later.start;
+    return later.isOk && mustMeet && earlier.end + tickMs < later.start;
   };
   return new Map(writes.map((later) => [later, new Set(final.filter((each) => precedes(each, later)))]));
 }

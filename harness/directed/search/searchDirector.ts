@@ -33,6 +33,7 @@ export class SearchDirector implements Director {
   private numbered: readonly NodeId[];
   /** The faults in force, by the name that stops them. */
   private active = new Map<string, { readonly start: string; readonly node: NodeId | undefined }>();
+  private skew: DrawnFault | undefined;
   private played = 0;
   private script: Script | undefined;
   /** The last node that the proxy heard from, while it is observed. */
@@ -184,8 +185,9 @@ export class SearchDirector implements Director {
     let killed = [...before.values()].filter(({ start }) => start === 'kill').length;
     const steps: (Start | Stop)[] = [];
     this.active = new Map();
-    for (const { nodes, from, to, ...rest } of faults) {
-      const as = JSON.stringify([rest, named(nodes), named(from), named(to)]);
+    for (const { nodes, from, to, ...rest } of this.withLastingSkew(faults)) {
+      const as =
+        rest.start === 'clock' ? 'skew' : JSON.stringify([rest, named(nodes), named(from), named(to)]);
       const isNew = !before.has(as) && !this.active.has(as);
       if (isNew && rest.start === 'kill' && ++killed > killedMax) continue;
       this.active.set(as, { start: rest.start, node: named(nodes)[0] });
@@ -197,6 +199,21 @@ export class SearchDirector implements Director {
     for (const [as, { start }] of before) if (!this.active.has(as)) steps.push({ stop: start, as });
     if (steps.some((step) => 'stop' in step)) this.record(searchEvents.ending, {});
     return steps;
+  }
+
+  /**
+   * Clocks may be off, but none goes back: that would stop a correct timer on the time of day. So the first skew lasts for the
+   * whole run, and a node falls behind by the others' moving ahead.
+   */
+  private withLastingSkew(faults: readonly DrawnFault[]): readonly DrawnFault[] {
+    this.skew ??= faults.find(({ start }) => start === 'clock');
+    if (this.skew === undefined) return faults;
+    const { nodes = [], offsetMs = 0 } = this.skew;
+    const others = this.run.members.map((_, at) => at + 1).filter((node) => !nodes.includes(node));
+    return [
+      { start: 'clock', nodes: offsetMs < 0 ? others : nodes, offsetMs: Math.abs(offsetMs) },
+      ...faults.filter(({ start }) => start !== 'clock'),
+    ];
   }
 
   /** The script expects nothing, and looks for no leader. It is told of the proxy as a node, so that faults can name it. */
