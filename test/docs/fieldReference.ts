@@ -29,6 +29,8 @@ export function fieldReference(): string {
     `\nA rubric may also override these fields of every \`submission.json\`: ${listed}.\n`,
     section('### An item', item),
     section('### random', item.properties!['random']!),
+    section('### conditions', rubric.definitions!['conditions']!),
+    section('### A promise', rubric.definitions!['promise']!),
   ].join('');
 }
 
