@@ -19,6 +19,8 @@ const answers: SearchAction = { wait: 'answers' };
 const tick: SearchAction = { wait: tickMs + 1 };
 /** Time for a heartbeat, for a request to time out, and for a synchronization or an election. */
 const quietMs: readonly number[] = [600, 1300, 3200, 6000];
+/** Each key is another pattern of concurrent and successive writes, and one synchronization usually carries them all. */
+const causalKeys = 6;
 const hourMs = 3_600_000;
 
 export function drawRun(statement: Statement, layout: Layout, prng: Prng): readonly SearchAction[] {
@@ -37,6 +39,8 @@ class Episode {
   private readonly layout: Layout;
   private readonly prng: Prng;
   private readonly keys: string[] = [];
+  /** The key of each update so far. */
+  private readonly updated: string[] = [];
   /** In random order, so that a greater value is not a later one. There is no 0, which clients take for a missing key. */
   private readonly values: number[];
   /** The faults that last as long as the outages do. */
@@ -70,6 +74,7 @@ class Episode {
         : prng.pick(this.layout.nodes);
       const outage = this.outage(aimed);
       yield* this.changeTo([...this.background, ...outage.faults], aimed);
+      if (this.readsAskPeers && prng.chance(0.6)) yield* this.readBack();
       if (!this.hasLeader && prng.chance(0.5)) this.busy = prng.pick(this.layout.nodes);
       yield* this.requests(outage.isMinor);
       if (prng.chance(0.4)) yield* this.quietPeriod();
@@ -77,6 +82,7 @@ class Episode {
     }
     yield* this.changeTo([], this.busy);
     // These meet the repairs that are under way.
+    if (this.readsAskPeers && prng.chance(0.5)) yield* this.readBack();
     if (prng.chance(0.4)) yield* this.trickle();
     yield answers;
     yield* this.ending();
@@ -141,7 +147,8 @@ class Episode {
     const { prng } = this;
     if (this.layout.proxy !== undefined && canElect && prng.chance(0.8))
       yield { ...this.update(this.newKey()), retries: true };
-    const style = prng.pick(['burst', 'burst', 'spread', 'trickle', 'none']);
+    const favoured = this.statement.data === 'causal' ? 'spread' : 'burst';
+    const style = prng.pick([favoured, 'burst', 'spread', 'trickle', 'none']);
     if (style === 'burst') yield* this.burst();
     if (style === 'spread') yield* this.spread();
     if (style === 'trickle') yield* this.trickle();
@@ -167,12 +174,17 @@ class Episode {
   /** Several nodes update, and then read, the same few keys. */
   private *spread(): Actions {
     const { prng, layout } = this;
-    const keys = [this.oldKey(), this.oldKey(), this.someKey()];
+    if (this.statement.data === 'causal') while (this.keys.length < causalKeys) this.newKey();
+    const keys =
+      this.statement.data === 'causal'
+        ? this.keys.slice(0, causalKeys)
+        : [this.oldKey(), this.oldKey(), this.someKey()];
     for (const node of prng.shuffle(layout.nodes)) {
       for (const key of keys) if (prng.chance(0.5)) yield this.update(key, node);
       yield* [answers, tick];
     }
-    if (layout.proxy === undefined) for (const key of keys) yield this.read(key, prng.pick(layout.nodes));
+    if (layout.proxy === undefined)
+      for (const key of keys.slice(0, 3)) yield this.read(key, prng.pick(layout.nodes));
   }
 
   /** Requests at intervals, which meet what the program does on a timer. */
@@ -185,6 +197,14 @@ class Episode {
       else yield this.read(key ?? this.oldKey(), prng.pick(this.layout.nodes));
       yield { wait: prng.int(tickMs + 1, gapMaxMs) };
     }
+  }
+
+  /** Reads what was last written, before it can have reached the nodes that missed it. The first read may repair them. */
+  private *readBack(): Actions {
+    const { prng, layout } = this;
+    const keys = [...new Set(this.updated.toReversed())].slice(0, 3);
+    for (const key of keys)
+      for (const node of prng.shuffle(layout.nodes).slice(1)) yield this.read(key, node);
   }
 
   private *quietPeriod(): Actions {
@@ -234,6 +254,7 @@ class Episode {
   private update(key: string, node = this.busy): Send {
     const { prng, statement, layout } = this;
     const at = this.hasLeader ? 1 : node;
+    this.updated.push(key);
     if (statement.data === 'counter') {
       const amount = prng.chance(0.15) ? { value: 1, omits: 'amount' } : { value: prng.int(1, 10) };
       return { send: 'add', key, at, ...amount };
