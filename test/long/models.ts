@@ -10,7 +10,7 @@ import type { Unit } from './unit.ts';
 const seeds = 10;
 const timeLimitSeconds = 8;
 
-export const modelUnits: readonly (readonly Unit[])[] = models.map((model) => [
+export const modelUnits: readonly Unit[] = models.flatMap((model) => [
   holds(['--model', model.name, '--faults', 'all', '--fault-interval', '1']),
   ...workloadsOf(model).map(({ name }) => holds(['--model', model.name, '--workload', name])),
 ]);

@@ -9,7 +9,7 @@ import { plantedBugs, type Detection } from './plantedBugs.ts';
 import { describeSearch, searchSeeds, realRun, timeLimitSeconds } from './runs.ts';
 import type { Outcome, Unit } from './unit.ts';
 
-export const plantedUnits: readonly (readonly Unit[])[] = models.map((model) =>
+export const plantedUnits: readonly Unit[] = models.flatMap((model) =>
   plantableBugs(model).flatMap(({ name }) => {
     const detection = plantedBugs[model.name]?.[name];
     return detection === undefined || 'unseen' in detection ? [] : [isFound(model.name, name, detection)];

@@ -1,18 +1,28 @@
 /**
- * `npm run test:long -- [--shard I/N] [--budget 15m] [--fresh] [--list] [--turn N] [WORD…]`: runs the long tests, or those with
- * one of the words in their name. `--turn` takes a sample of the units that rotate. A unit that passed on the same code is not
- * run again without `--fresh`, so a run that exhausts its budget can be resumed.
+ * `npm run test:long -- [FLAG…] [WORD…]`: runs the long tests, or those with one of the words in their name.
+ *
+ *     --changed [REV]  only those near what has changed since REV (HEAD). It takes no words
+ *     --budget 15m     as many as fit, with about the same time for each kind. Other code draws another sample
+ *     --shard I/N      one of N parts of equal duration
+ *     --turn N         a sample of the units that rotate
+ *     --fresh          also those that have passed on the same code. Without it, a run resumes the last one
+ *     --list           only prints them in order, with their estimated time
  *
  * Exits 1 if a unit failed, and 2 if none failed but some did not run.
  */
 import { createHash } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { fs, glob } from 'zx';
+import { orElse } from '../../harness/base/orElse.ts';
 import { sourceFolders } from '../../harness/build/compiled.js';
 import { exitCodes } from '../../harness/contract/exit.ts';
+import { changedSince } from '../suite/changed.ts';
+import { readReferrers } from '../suite/references.ts';
+import { allTestFiles } from '../suite/selection.ts';
 import { runUnits, sampleOf, shardOf } from './runner.ts';
-import type { Outcome } from './unit.ts';
-import { longUnits } from './units.ts';
+import { interleaved, unitsNear } from './selection.ts';
+import type { Outcome, Unit } from './unit.ts';
+import { kinds, longUnits } from './units.ts';
 
 const cacheFile = 'node_modules/.cache/ordeal/test-long.json';
 
@@ -25,7 +35,7 @@ interface Cache {
 async function codeHash(): Promise<string> {
   const hash = createHash('sha256').update(process.version);
   const code = [...sourceFolders, 'test'].map(
-    (folder) => `${folder}/**/*.{ts,tsx,js,cjs,mjs,c,py,json,proto}`,
+    (folder) => `${folder}/**/*.{ts,tsx,js,cjs,mjs,c,py,go,java,json,yaml,proto}`,
   );
   for (const file of (await glob([...code, 'package-lock.json'])).sort())
     hash.update(file).update(fs.readFileSync(file));
@@ -56,23 +66,42 @@ const { values: flags, positionals: words } = parseArgs({
   options: {
     shard: { type: 'string', default: '1/1' },
     budget: { type: 'string' },
+    changed: { type: 'boolean' },
     fresh: { type: 'boolean' },
     list: { type: 'boolean' },
     turn: { type: 'string' },
   },
   allowPositionals: true,
 });
-const sample = flags.turn === undefined ? longUnits : sampleOf(longUnits, parseTurn(flags.turn));
-const matching = sample.filter(({ name }) => words.length === 0 || words.some((word) => name.includes(word)));
-if (matching.length === 0) usageError(`no unit has ${words.join(' or ')} in its name`);
-const units = shardOf(matching, ...parseShard(flags.shard));
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
+
+function unitsNamed(): readonly Unit[] {
+  if (words.length === 0) return longUnits;
+  const named = longUnits.filter(({ name }) => words.some((word) => name.includes(word)));
+  return named.length > 0 ? named : usageError(`no unit has ${words.join(' or ')} in its name`);
+}
+
+function unitsForChange(): readonly Unit[] {
+  if (words.length > 1) usageError('--changed takes one revision');
+  const [revision = 'HEAD'] = words;
+  const changed =
+    orElse(() => changedSince(revision), undefined) ?? usageError(`git knows no revision ${revision}`);
+  const near = unitsNear(changed, kinds, allTestFiles(), readReferrers([...sourceFolders, 'test']));
+  print(`Near the changes since ${revision}: ${near.length} of ${longUnits.length} long tests.`);
+  return near;
+}
+
+const sample = flags.turn === undefined ? longUnits : sampleOf(longUnits, parseTurn(flags.turn));
+const wanted = (flags.changed ? unitsForChange() : unitsNamed()).filter((unit) => sample.includes(unit));
+const shard = shardOf(wanted, ...parseShard(flags.shard));
+const hash = await codeHash();
+const byKind = kinds.map((kind) => kind.units.filter((unit) => shard.includes(unit)));
+const units = flags.budget === undefined ? shard : interleaved(byKind, hash);
 
 if (flags.list) {
   for (const { seconds, name } of units) print(`${String(seconds).padStart(4)} s  ${name}`);
 } else {
   const budgetSeconds = flags.budget === undefined ? Infinity : parseSeconds(flags.budget);
-  const hash = await codeHash();
   const stored = (await fs.readJson(cacheFile).catch(() => null)) as Cache | null;
   const outcomes = stored?.hash === hash ? stored.outcomes : {};
   process.exitCode = await runUnits(units, {

@@ -1,8 +1,12 @@
 /** No unit of the long tests is lost between shards, or counted as passed without running. */
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { referrersIn } from '../suite/references.ts';
+import { allTestFiles } from '../suite/selection.ts';
+import { interleaved, unitsNear } from './selection.ts';
 import { runUnits, sampleOf, shardOf, turnsInRotation, type RunOptions } from './runner.ts';
 import type { Unit } from './unit.ts';
-import { longUnits } from './units.ts';
+import { kinds, longUnits } from './units.ts';
 
 const namesOf = (units: readonly Unit[]): string[] => units.map(({ name }) => name).sort();
 
@@ -32,6 +36,55 @@ describe('the long tests', () => {
       const times = shards.map((shard) => shard.reduce((sum, { seconds }) => sum + seconds, 0));
       assert.ok(Math.max(...times) <= 1.05 * Math.min(...times), times.join());
     });
+});
+
+describe('the long tests near a change', () => {
+  const testFiles = allTestFiles();
+  const referrers = referrersIn({ 'test/long/gallery.ts': "readFileSync('harness/docs/gallery.md')" });
+  const near = (...changed: string[]): string[] => namesOf(unitsNear(changed, kinds, testFiles, referrers));
+  const named = (start: string): string[] => namesOf(longUnits).filter((name) => name.startsWith(start));
+
+  it('are none if nothing has changed', () => assert.deepEqual(near(), []));
+
+  it('are those of a changed test file, or of the folder that mirrors a source', () => {
+    assert.deepEqual(near('test/e2e/package.test.ts'), ['in depth: test/e2e/package.test.ts']);
+    assert.ok(near('harness/checkers/causal/causal.ts').includes('fuzzing checkers/causal/causal'));
+  });
+
+  it('include a kind that refers to the file, or that tests its folder', () => {
+    const expected = [...named('gallery:'), ...named('native:')];
+    const found = near('harness/docs/gallery.md', 'harness/guests/native/tracer.ts');
+    assert.deepEqual(
+      found.filter((name) => /^(gallery|native|styles):/.test(name)),
+      expected.sort(),
+    );
+  });
+
+  it('are found by paths that exist', () => {
+    const paths = kinds.flatMap(({ module, folders }) => [module, ...folders]);
+    assert.deepEqual(
+      paths.filter((path) => !existsSync(path)),
+      [],
+    );
+  });
+});
+
+describe('the order in which a budget is spent', () => {
+  const kindOf = (name: string, length: number, seconds: number): Unit[] =>
+    Array.from({ length }, (_, at) => ({ ...longUnits[0]!, name: `${name} ${at}`, seconds }));
+  const given = [kindOf('many', 500, 10), kindOf('slow', 20, 100), kindOf('only', 1, 50)];
+
+  it('has every unit once, and gives each kind the same time', () => {
+    const order = interleaved(given, 'code');
+    assert.deepEqual(namesOf(order), namesOf(given.flat()));
+    const counts = given.map((units) => order.slice(0, 34).filter((unit) => units.includes(unit)).length);
+    assert.deepEqual(counts, [30, 3, 1]);
+  });
+
+  it('is the same for the same code, so that a run can be resumed', () => {
+    assert.deepEqual(interleaved(given, 'code'), interleaved(given, 'code'));
+    assert.notDeepEqual(interleaved(given, 'code'), interleaved(given, 'other code'));
+  });
 });
 
 describe('a run of long tests', () => {

@@ -1,4 +1,4 @@
-/** The catalogue's rule, for every style, in both runtimes, with and without a state route. */
+/** The catalogue's rule, for every style, in both runtimes, and with a state route in the simulator. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,6 @@ import {
 } from '../harness/grading/catalogue/rule.ts';
 import type { Unit } from './unit.ts';
 
-const runtimes: readonly Runtime[] = ['sim', 'process'];
 /** Rough durations of one directed test, and of a whole grading. */
 const testSeconds = { sim: 3, process: 7 };
 const gradingSeconds = { sim: 50, process: 150 };
@@ -119,8 +118,12 @@ const variants: readonly Variant[] = families.flatMap((family) => {
   ];
 });
 
+/** A style's state is read in the same way in both runtimes, so on real processes the base program stands for all. */
+const realVariants = variants.filter(({ style, hasState }) => style === undefined || hasState !== true);
+
 export const styleUnits: readonly Unit[] = [
   ...baseUnits,
   ...lossUnits,
-  ...runtimes.flatMap((runtime) => variants.flatMap((variant) => ruleUnits(variant, runtime))),
+  ...variants.flatMap((variant) => ruleUnits(variant, 'sim')),
+  ...realVariants.flatMap((variant) => ruleUnits(variant, 'process')),
 ];

@@ -12,6 +12,7 @@ export function mochaUnit(
 ): Unit {
   return {
     name,
+    file,
     seconds: 60,
     run: async () => {
       const mocha = $({ env: { ...process.env, ...env }, nothrow: true });

@@ -9,6 +9,8 @@ export interface Unit {
   readonly name: string;
   /** Typical duration on two idle cores. Shards and budgets are planned with it. */
   readonly seconds: number;
+  /** The mocha file that it runs, if any. */
+  readonly file?: string;
   /** Two such units can run at once. */
   readonly usesOneCore?: true;
   /** It is one of many alike, of which the weekly run takes a sample. */
@@ -16,4 +18,12 @@ export interface Unit {
   /** The system packages or permissions that it needs and this machine lacks. */
   lacking?(): readonly string[];
   run(): Promise<Outcome>;
+}
+
+/** The units that one module defines. */
+export interface Kind {
+  readonly module: string;
+  readonly units: readonly Unit[];
+  /** The code that they mainly test. They run it through commands, so no import leads there. */
+  readonly folders: readonly string[];
 }

@@ -1,6 +1,6 @@
 /** The registry of the long tests. */
 import { deeperUnits } from './tests.ts';
-import { npmRun } from '../command.ts';
+import { harnessBenchmark } from './benchmark.ts';
 import { databaseUnits, mongodbUnit } from './databases.ts';
 import { defaultRunUnits } from './defaultRuns.ts';
 import { foundUnits } from './found.ts';
@@ -15,124 +15,92 @@ import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
 import { processUnits } from './processes.ts';
 import { raftUnits } from './rafts.ts';
-import { simulate } from './runs.ts';
+import { seedUnits } from './seeds.ts';
 import { simulatedServerUnits } from './simulatedServers.ts';
 import { simulationUnits } from './simulation.ts';
 import { galleryUnits } from './gallery.ts';
 import { stalenessUnits } from './staleness.ts';
 import { styleUnits } from './styles.ts';
 import { tableUnits } from './tables.ts';
-import type { Unit } from './unit.ts';
+import type { Kind, Unit } from './unit.ts';
 
-/** A correct model passes a thousand seeds, across all profiles. */
-function cleanSeeds(args: readonly string[]): Unit {
-  return {
-    name: `1000 simulated seeds are clean: ${args.join(' ')}`,
-    seconds: 40,
-    run: async () => {
-      const { seeds, failures, unknown, operations, seedsPerMinute } = await simulate(
-        [...args, '--seeds', '1000', '--seed', '1'],
-        1200,
-      );
-      const figure = `${seeds} seeds, ${operations} operations, ${failures.length} failures, ${unknown} unknown, ${Math.round(seedsPerMinute)} seeds/min`;
-      return { passed: seeds === 1000 && failures.length === 0 && unknown === 0, figure };
-    },
-  };
-}
-
-const cleanUnits: readonly Unit[] = [
-  cleanSeeds(['--model', 'raft']),
-  cleanSeeds(['--model', 'raft', '--profile', 'members']),
-  // Every way of reading behind proxies.
-  ...[
-    ['--model', 'raft'],
-    ['--model', 'raft', '--set', 'reads=lease'],
-    ['--model', 'raft', '--set', 'proxyReads=leader'],
-    ['--model', 'raft', '--set', 'proxyReads=quorum'],
-    ['--model', 'leader-follower'],
-    ['--model', 'leader-follower', '--set', 'failover=highest-log'],
-    ['--model', 'leader-follower', '--set', 'failover=highest-log', '--set', 'proxyReads=leader'],
-    ['--model', 'leader-follower', '--set', 'failover=highest-log', '--set', 'proxyReads=quorum'],
-  ].map((args) => cleanSeeds([...args, '--set', 'proxy=on'])),
-];
-
-/** A planted bug must be found by the simulator. */
-function bugIsFound(bug: string, seeds: number): Unit {
-  return {
-    name: `the simulator finds ${bug}`,
-    seconds: 40,
-    run: async () => {
-      const { failures } = await simulate(
-        ['--model', 'raft', '--bug', bug, '--seeds', String(seeds), '--seed', '1'],
-        600,
-      );
-      const first = failures[0];
-      const where = first ? `first at seed ${first.seed} (${first.profile}): ${first.kind}` : 'never';
-      return { passed: failures.length > 0, figure: `${failures.length} of ${seeds} seeds, ${where}` };
-    },
-  };
-}
-
-const foundBySimulator: readonly Unit[] = [
-  bugIsFound('ack-before-commit', 300),
-  bugIsFound('stale-leader-read', 300),
-  bugIsFound('no-request-dedup', 300),
-  bugIsFound('log-not-persisted', 300),
-  bugIsFound('term-not-persisted', 300),
-  bugIsFound('vote-not-persisted', 1000),
-  bugIsFound('old-term-committed-by-count', 1000),
-  bugIsFound('two-changes-at-once', 300),
-];
-
-const harnessBenchmark: Unit = {
-  name: 'throughput of the harness beside autocannon',
-  seconds: 60,
-  run: async () => {
-    const { code, stdout } = await npmRun('bench:harness', ['--json'], 300);
-    const { ratio, writesPerFsync } = JSON.parse(stdout) as { ratio: number; writesPerFsync: number };
-    const figure = `ratio ${ratio.toFixed(2)}, ${writesPerFsync.toFixed(1)} writes per fsync`;
-    // Tests only that the benchmark runs. The ratio has no bound, because machines are noisy.
-    return { passed: code === 0 && ratio > 0, figure };
+export const kinds: readonly Kind[] = [
+  { module: 'test/long/tests.ts', units: deeperUnits, folders: [] },
+  { module: 'test/long/fuzz.ts', units: fuzzUnits, folders: [] },
+  {
+    module: 'test/long/databases.ts',
+    units: [...databaseUnits.flat(), mongodbUnit],
+    folders: ['harness/targets/database', 'test/examples/mongodb'],
   },
-};
-
-/** One of each kind, then a second of each, until there are no more. */
-function interleave(kinds: readonly (readonly Unit[])[]): readonly Unit[] {
-  const longest = Math.max(...kinds.map(({ length }) => length));
-  return Array.from({ length: longest }, (_, turn) =>
-    kinds.flatMap((kind) => kind.slice(turn, turn + 1)),
-  ).flat();
-}
-
-/** The broadest checks come first, so that a small budget covers the most. */
-export const longUnits: readonly Unit[] = [
-  ...databaseUnits.flatMap((findings) => findings.slice(0, 1)),
-  ...deeperUnits,
-  mongodbUnit,
-  patroniUnit,
-  ...fuzzUnits,
-  ...cleanUnits,
-  ...mutationUnits,
-  ...interleave([
-    ...processUnits.map((unit) => [unit]),
-    foundUnits,
-    ...databaseUnits.map((findings) => findings.slice(1)),
-    maelstromUnits,
-    inventoryUnits,
-    galleryUnits,
-    powerUnits,
-    ...modelUnits,
-    ...plantedUnits,
-    foundBySimulator,
-    simulationUnits,
-    nativeUnits,
-    newestUnits,
-    simulatedServerUnits,
-    raftUnits,
-    tableUnits,
-  ]),
-  ...defaultRunUnits,
-  harnessBenchmark,
-  ...stalenessUnits,
-  ...styleUnits,
+  {
+    module: 'test/long/ownTests.ts',
+    units: [patroniUnit, ...inventoryUnits],
+    folders: ['harness/targets/custom'],
+  },
+  {
+    module: 'test/long/seeds.ts',
+    units: seedUnits,
+    folders: ['nodes/raft', 'nodes/leader-follower', 'nodes/proxy', 'harness/simulator'],
+  },
+  {
+    module: 'test/long/mutation/units.ts',
+    units: mutationUnits,
+    folders: ['harness/results', 'harness/grading/scoring'],
+  },
+  {
+    module: 'test/long/processes.ts',
+    units: processUnits,
+    folders: ['harness/runtime/process', 'harness/run'],
+  },
+  { module: 'test/long/found.ts', units: foundUnits, folders: ['harness/faults', 'workloads'] },
+  {
+    module: 'test/long/maelstrom.ts',
+    units: maelstromUnits,
+    folders: ['harness/targets/maelstrom', 'harness/runtime/switchboard'],
+  },
+  {
+    module: 'test/long/gallery.ts',
+    units: galleryUnits,
+    folders: ['test/examples/gallery', 'harness/targets/custom'],
+  },
+  { module: 'test/long/power.ts', units: powerUnits, folders: ['harness/runtime/power'] },
+  { module: 'test/long/models.ts', units: modelUnits, folders: ['nodes', 'workloads'] },
+  { module: 'test/long/planted.ts', units: plantedUnits, folders: ['nodes'] },
+  {
+    module: 'test/long/simulation.ts',
+    units: simulationUnits,
+    folders: ['harness/campaign', 'harness/guests/javascript'],
+  },
+  { module: 'test/long/native.ts', units: nativeUnits, folders: ['harness/guests/native'] },
+  {
+    module: 'test/long/newest.ts',
+    units: newestUnits,
+    folders: ['harness/guests/javascript', 'harness/guests/python'],
+  },
+  {
+    module: 'test/long/simulatedServers.ts',
+    units: simulatedServerUnits,
+    folders: ['harness/guests/native', 'harness/targets/database'],
+  },
+  {
+    module: 'test/long/rafts.ts',
+    units: raftUnits,
+    folders: [
+      'test/examples/rafts',
+      'harness/guests/native',
+      'harness/guests/sockets',
+      'harness/directed/rounds',
+    ],
+  },
+  { module: 'test/long/tables.ts', units: tableUnits, folders: ['nodes/machines'] },
+  { module: 'test/long/defaultRuns.ts', units: defaultRunUnits, folders: ['harness/run/situations'] },
+  { module: 'test/long/benchmark.ts', units: [harnessBenchmark], folders: ['harness/selfbench'] },
+  { module: 'test/long/staleness.ts', units: stalenessUnits, folders: ['harness/bench', 'harness/latency'] },
+  {
+    module: 'test/long/styles.ts',
+    units: styleUnits,
+    folders: ['harness/grading/catalogue', 'harness/grading/rubrics/builtin', 'harness/directed/tests'],
+  },
 ];
+
+export const longUnits: readonly Unit[] = kinds.flatMap(({ units }) => units);
