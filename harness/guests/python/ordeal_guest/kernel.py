@@ -88,8 +88,6 @@ reading_us = 0
 # For the simulator's own choices. The program's randomness has another source.
 dice = random.Random(0)
 ready: list[Strand] = []
-# False in earlier scenarios.
-slows_retries = True
 
 _idents = itertools.count(1)
 _timer_numbers = itertools.count()
@@ -181,12 +179,6 @@ def polled() -> None:
     """A call that does not wait has found nothing."""
     current.polls += 1
     if current.polls >= POLLS_PER_NAP:
-        nap()
-
-
-def failed_at_once() -> None:
-    """A request has failed before it reached the network. A strand that spins pays for each such attempt."""
-    if slows_retries and current.napped_us >= SPINNING_US:
         nap()
 
 

@@ -9,8 +9,8 @@ import os
 import sys
 from typing import Any, NoReturn
 
-from . import failed_calls, files, host, kernel, names, preemption, program, randomness, signals, sites
-from . import statements, threads, tracebacks
+from . import failed_calls, files, host, kernel, names, preemption, program, randomness, retries, signals
+from . import sites, statements, threads, tracebacks
 from .settings import LifeSettings
 
 # The server's own `__main__` is still running, and must outlive its replacement.
@@ -48,7 +48,7 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     randomness.start(settings["seed"])
     files.start(settings["folder"], file_settings)
     os.chdir(settings["subfolder"])
-    kernel.slows_retries = settings["slowsRetries"]
+    retries.are_slowed = settings["slowsRetries"]
     preemption.start(settings["preempts"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import Any
 
-from .. import kernel
+from .. import retries
 from . import _wire
 from ._calls import BaseChannel, ChannelState, Method, Rpc
 from ._settings import GivenOptions
@@ -174,7 +174,7 @@ class UnaryUnaryMultiCallable:
                 raise ValueError("Cannot invoke RPC on closed channel!")
             method.start(rpc, message)
         if rpc.is_done():
-            kernel.failed_at_once()
+            retries.on_failure(method.channel.authority)
         return rpc
 
     def _complete(self, rpc: Rpc) -> Rpc:
