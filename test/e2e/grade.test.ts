@@ -34,6 +34,9 @@ describe('grade', () => {
     writeFileSync(file, JSON.stringify(rubric));
     const submissions = [right, wrong].map((name) => `test/submissions/${name}`);
     const flags = ['--rubric', file, '--jobs', '2', '--unsafe-no-sandbox', '--out', out, '--json'];
+    const roster = join(folder(), 'class.csv');
+    writeFileSync(roster, `Name,Lab (0-8)\n${right},\n${wrong},\n`);
+    flags.push('--roster', roster, '--column', 'Lab (0-8)');
     const grade = (): ReturnType<typeof runCommand> => runCommand(['grade', ...submissions, ...flags]);
 
     const first = await grade();
@@ -52,6 +55,8 @@ describe('grade', () => {
     assert.ok(existsSync(join(out, trial?.evidence ?? 'none', 'history.jsonl')), 'the evidence is kept');
     for (const name of ['index.html', 'grades.csv', `submissions/${wrong}/report.html`])
       assert.ok(existsSync(join(out, name)), name);
+
+    assert.match(readFileSync(join(out, 'grades.csv'), 'utf8'), new RegExp(`^${wrong},2\\b`, 'm'));
 
     const before = readFileSync(journal, 'utf8');
     const again = await grade();

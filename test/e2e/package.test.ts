@@ -134,7 +134,7 @@ describe('the installed package', () => {
     assert.equal((JSON.parse(ofSources) as { readonly hash: string }).hash, hash);
   });
 
-  itLong('exports a package for students, which has no solved program and hands out a unit', () => {
+  it('exports a package for students, which has no solved program and hands out a unit', () => {
     assert.equal(ordeal('grade', 'export', 'students', '--out', 'students.tgz').code, 0);
     const home = join(project, 'student');
     mkdirSync(home);
@@ -163,7 +163,7 @@ describe('the installed package', () => {
     assert(existsSync(join(home, 'handout/node.py')));
   });
 
-  itLong("puts the students' package and the starter into a Gradescope autograder", async function () {
+  it("puts the students' package and the starter into a Gradescope autograder", async function () {
     needs(this, missingProgram('python3'));
     // The export grades the solution, so one item keeps it quick.
     const rubric = loadRubric('g-counter');

@@ -94,6 +94,7 @@ describe('the command line', () => {
   }).timeout(60_000);
 
   it('lists one topic', async () => {
+    assert.match((await runCommand(['list', 'units'])).stdout, /^ {2}g-counter: /m);
     assert.match((await runCommand(['list', 'faults'])).stdout, /^faults .*\n( {2}.*\n)+$/);
   }).timeout(60_000);
 

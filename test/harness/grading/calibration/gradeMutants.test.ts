@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gradeMutants } from '../../../../harness/grading/calibration/gradeMutants.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
+import { runCommand } from '../../../command.ts';
 import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
@@ -33,9 +34,13 @@ describe("grading the mutants of a teacher's unit", () => {
     assert(all.mutants.every(({ grade }) => grade === undefined));
   });
 
-  itLong('tells a caught mutant from one that the tests cannot see', async function () {
+  it('tells a caught mutant from one that the tests cannot see', async function () {
     needs(this, missingProgram('python3'));
-    const { mutants } = await gradeMutants({ ...weakUnit('weak'), mutants: 3 });
+    const { rubric, seed, out } = weakUnit('weak');
+    const command = `grade calibrate --mutants 3 --seed ${seed} --jobs 1 --json`.split(' ');
+    const { code, stdout, stderr } = await runCommand([...command, '--rubric', rubric, '--out', out]);
+    assert.equal(code, 0, stderr);
+    const { mutants } = JSON.parse(stdout) as Awaited<ReturnType<typeof gradeMutants>>;
     const outcomeOfDropping = (line: string) =>
       mutants.find(({ diff }) => diff.includes(`${line}\n+`) && /^\+ +pass$/m.test(diff))?.grade?.outcome;
     assert.equal(outcomeOfDropping('request.body.get("amount", 1)'), 'caught');

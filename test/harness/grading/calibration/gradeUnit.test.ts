@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { gradeUnit, programsOfUnit } from '../../../../harness/grading/calibration/gradeUnit.ts';
+import type { Calibration } from '../../../../harness/grading/calibration/calibrate.ts';
 import { writeFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
-import { itLong } from '../../../depth.ts';
+import { runCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
 
 describe("the calibration of a teacher's unit", () => {
   const folder = temporaryFolder();
 
-  itLong('names the item that a mistake should lose, and keeps', async function () {
+  it('names the item that a mistake should lose, and keeps', async function () {
     needs(this, missingProgram('python3'));
     const unit = join(folder(), 'unit');
     const items = [{ id: 'starts', title: 'Starts', points: 1, tests: ['count-and-read'] }];
@@ -21,7 +21,16 @@ describe("the calibration of a teacher's unit", () => {
       'rubric.yaml': JSON.stringify({ title: 'A', model: 'crdt', runtime: 'sim', items }),
       'mistakes.yaml': JSON.stringify([{ name: 'slow', description: 'is slow', must: ['starts'], edits }]),
     });
-    const grades = await gradeUnit(programsOfUnit(unit) ?? assert.fail(), join(folder(), 'out'), { jobs: 1 });
+    const command = 'grade calibrate --seeds 1 --styles 0 --jobs 1 --json'.split(' ');
+    const { code, stdout, stderr } = await runCommand([
+      ...command,
+      '--rubric',
+      unit,
+      '--out',
+      join(folder(), 'out'),
+    ]);
+    assert.equal(code, 0, stderr);
+    const { unit: grades = [] } = JSON.parse(stdout) as Pick<Calibration, 'unit'>;
     assert.deepEqual(
       grades.map(({ name, score, unexpected }) => [name, score, unexpected]),
       [

@@ -54,7 +54,7 @@ while time.monotonic() < end:
         call(b"", timeout=1)
     except grpc.RpcError:
         attempts += 1
-print(500 < attempts < 5000 or attempts)`);
+print(500 < attempts < 2000 or attempts)`);
     assert.equal(outcome?.stdout, 'True\n');
   });
 

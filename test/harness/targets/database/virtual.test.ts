@@ -36,7 +36,7 @@ describe('a built-in database in virtual time', function () {
     return runCommand([...line.split(' '), '--schedule', schedule, '--out', folder()], 240);
   }
 
-  itLong("finds etcd's stale serializable read", async function () {
+  it("finds etcd's stale serializable read", async function () {
     needs(this, missingProgram('etcd'));
     const stale = await withLeaderCutOff(
       '--system etcd --set reads=serializable --guarantee linearizable --no-store',
