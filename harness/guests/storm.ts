@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../base/ids.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
-import { textOf } from '../simulator/network.ts';
+import { Opaque } from '../simulator/network.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { threadsMax } from './machine.ts';
 
@@ -113,5 +113,6 @@ function newSecond(number: number): Second {
 }
 
 function requestIn(content: unknown): string | undefined {
-  return /^[A-Z]{3,7} \/[\w/-]{0,60}/.exec(textOf(content))?.[0];
+  const name = content instanceof Opaque ? content.payload?.name() : undefined;
+  return /^[A-Z]{3,7} \/[\w/-]{0,60}/.exec(name ?? '')?.[0];
 }

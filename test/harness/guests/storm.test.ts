@@ -6,9 +6,14 @@ import { excessMessagesMax } from '../../../harness/grading/simulation/cost.ts';
 import { StormWatch } from '../../../harness/guests/storm.ts';
 import { Opaque } from '../../../harness/simulator/network.ts';
 import { Scheduler } from '../../../harness/simulator/scheduler.ts';
+import { lineOf, nameOf } from '../../../harness/wire/decoding.ts';
 import { n1, n2, server, world } from './sockets/world.ts';
 
-const request = new Opaque({ bytes: 19, name: () => 'sync', text: () => 'POST /sync HTTP/1.1' }, null);
+const bytes = Buffer.from('POST /sync HTTP/1.1\r\n\r\n');
+const request = new Opaque(
+  { bytes: bytes.length, name: () => nameOf(bytes), text: () => lineOf(bytes) },
+  null,
+);
 
 interface Traffic {
   readonly perSecond: number;
