@@ -44,6 +44,14 @@ const withoutOtherCommands: Plugin = {
     setup.onLoad({ filter }, ({ path }) => ({
       contents: `export const ${basename(path, '.ts')}Messages = {};`,
     }));
+    // A search needs a submission's statement, and a session has only reference models.
+    setup.onLoad(
+      { filter: /(engine.searchPlan|story.searchSteps|trials.searchReductions)\.ts$/ },
+      ({ path }) => {
+        const exported = readFileSync(path, 'utf8').matchAll(/^export (?:const|function) (\w+)/gm);
+        return { contents: [...exported].map(([, name]) => `export let ${name};`).join('') };
+      },
+    );
     // The units' directed tests make their messages as they load, and no lesson plays them.
     setup.onLoad({ filter: /directed.units.\w+\.ts$/ }, ({ path }) => {
       const tests = /^export const (\w+Tests)\b/m.exec(readFileSync(path, 'utf8'))?.[1];

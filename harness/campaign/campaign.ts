@@ -182,37 +182,12 @@ export function simReproLine(
   const isOmitted = isCampaign ? flags.hasDefaultTimeLimit === true : isDefault;
   const timeLimit = isOmitted ? undefined : flags.timeLimit;
   const { args = [] } = flags;
-  const words = flagArgs(
-    {
-      ...flags,
-      ...(flags.test === undefined ? { seeds, profile } : seeds > 1 && { seeds }),
-      seed,
-      timeLimit,
-    },
-    [
-      ...([
-        'model',
-        'system',
-        'submission',
-        'manifest',
-        'rules',
-        'maelstrom',
-        'challenge',
-        'native',
-      ] as const),
-      ...(['test', 'seeds', 'seed', 'profile'] as const),
-      ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
-      ...([
-        'faults',
-        'faultInterval',
-        'tornWrites',
-        'schedule',
-        'latency',
-        'set',
-        'guarantee',
-        'bug',
-      ] as const),
-    ],
-  );
+  const runs = flags.test === undefined ? { seeds, profile } : seeds > 1 && { seeds };
+  const words = flagArgs({ ...flags, ...runs, seed, timeLimit }, [
+    ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
+    ...(['test', 'seeds', 'seed', 'profile'] as const),
+    ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
+    ...(['faults', 'faultInterval', 'tornWrites', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
+  ]);
   return `npm run sim -- ${shellCommand([...words, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

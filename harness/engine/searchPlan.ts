@@ -2,7 +2,7 @@
 import { nodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import type { Cluster } from '../checkers/promises/facts.ts';
-import { withPromises } from '../checkers/promises/index.ts';
+import { promiseChecker } from '../checkers/promises/index.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { RuntimeAbilities } from '../contract/injection.ts';
@@ -66,7 +66,7 @@ export function planSearch<Model extends System>(
   return {
     ...plan,
     actions,
-    workload: withPromises(plan.workload, statement, cluster),
+    workload: searchWorkload(plan.workload, plan.config),
     scripted: (options) =>
       new Runner({
         ...options,
@@ -76,9 +76,10 @@ export function planSearch<Model extends System>(
   };
 }
 
-/** The checks of a stored run of a search. */
+/** The workload with the promises as its only check. */
 export function searchWorkload(workload: Workload, config: RunConfig): Workload {
-  return withPromises(workload, statementIn(config), clusterOf(config));
+  const promises = promiseChecker(statementIn(config), clusterOf(config));
+  return { ...workload, always: [promises], checker: () => null, entails: {} };
 }
 
 function statementIn({ submission }: RunConfig): Statement {

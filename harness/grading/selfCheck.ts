@@ -69,7 +69,8 @@ export async function planSelfCheck(
   try {
     return await followRubric(file, folder, options);
   } catch (error) {
-    if (error instanceof UsageError) return unused(phraseOfError(error));
+    // A search cannot do without its rubric.
+    if (error instanceof UsageError && options.test !== searchName) return unused(phraseOfError(error));
     throw error;
   }
 }

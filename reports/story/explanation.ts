@@ -26,7 +26,7 @@ import type { Printed } from './exception.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
-import { searchRows } from './searchSteps.ts';
+import { explainSearch } from './searchSteps.ts';
 import type { ByArchitecture, Described, DescribedFault, Sentences, WitnessName } from './sentences.ts';
 import { stepsTo } from './steps.ts';
 import { observationsOf } from './witness.ts';
@@ -87,16 +87,7 @@ export function explainFirst(
       ],
     };
   if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
-    return {
-      headline: phraseIn(message('promise.headline'), language),
-      checkers,
-      others: 0,
-      what: withOwnNames(
-        `${capitalised(visible(localized(anomaly, language).explanation, 1000))}.`,
-        ownNamesOf(run.config),
-      ),
-      rows: searchRows([...(run.history ?? [])], run.config, language),
-    };
+    return { ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language), checkers, others: 0 };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
   const forArchitecture = (text: ByArchitecture): string =>

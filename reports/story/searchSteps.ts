@@ -4,10 +4,12 @@ import { recordedFaults, type RecordedFault } from '../../harness/checkers/promi
 import { requestPhrase, shownValue } from '../../harness/checkers/promises/phrases.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
-import type { Row } from '../../harness/contract/explanation.ts';
+import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import { requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
+import type { Anomaly } from '../../harness/contract/verdict.ts';
+import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { ownNamesOf, withOwnNames } from './names.ts';
 
@@ -22,7 +24,21 @@ interface TimedStep {
 const stepsMax = 60;
 const lengthMax = 300;
 
-export function searchRows(history: readonly Op[], config: RunConfig, language: Language): readonly Row[] {
+export function explainSearch(
+  anomaly: Anomaly,
+  history: readonly Op[],
+  config: RunConfig,
+  language: Language,
+): Pick<Explanation, 'headline' | 'what' | 'rows'> {
+  const what = capitalised(visible(localized(anomaly, language).explanation, 1000));
+  return {
+    headline: phraseIn(message('promise.headline'), language),
+    what: withOwnNames(`${what}.`, ownNamesOf(config)),
+    rows: searchRows(history, config, language),
+  };
+}
+
+function searchRows(history: readonly Op[], config: RunConfig, language: Language): readonly Row[] {
   const requests = requestsIn(history);
   const endIndex = history.findLast(({ process }) => process !== 'nemesis')?.index ?? 0;
   const steps = [...requests.map(requestStep), ...recordedFaults(history).flatMap(faultSteps)]

@@ -1,5 +1,5 @@
 /** Says when a shrunk run still fails in the same way as the original. */
-import { brokenPromiseIn, brokenPromiseKind } from '../../checkers/promises/record.ts';
+import { brokenPromiseIn, promiseCheckerName } from '../../checkers/promises/record.ts';
 import type { Op } from '../../contract/event.ts';
 import type { Trial } from './trial.ts';
 
@@ -13,7 +13,8 @@ export function signatureOf(
   ownCheckers: readonly string[],
 ): string | null {
   if (isAbandoned) return 'abandoned';
-  if (kind === brokenPromiseKind) return `${kind}: ${brokenPromiseIn(history)?.rule}`;
+  if (kind === promiseCheckerName && !ownCheckers.includes(kind))
+    return `${kind}: ${brokenPromiseIn(history)?.rule}`;
   if (kind === 'crash') return crashMessageOf({ explanation });
   return kind !== null && ownCheckers.includes(kind) ? `${kind}: ${wordingOf(explanation, history)}` : kind;
 }

@@ -184,12 +184,12 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     explanation: '',
     unknown: null,
     vacuous: false,
-    ...findingOf(results, simulated),
+    ...findingOf(plan, results, simulated),
   });
 }
 
 /** The fields that depend on the verdict. */
-function findingOf(results: Results, simulated: Simulated): Partial<Trial> {
+function findingOf(plan: TrialPlan, results: Results, simulated: Simulated): Partial<Trial> {
   const reasons = phrasesOf(results, results.reasons);
   switch (standingOf(results)) {
     case 'held':
@@ -201,6 +201,8 @@ function findingOf(results: Results, simulated: Simulated): Partial<Trial> {
     case 'abandoned':
       return withCoded({ unknown: reasons[0]!, isAbandoned: true });
     default:
+      // A generated run may lack any evidence by chance. Its search needs that only of some run.
+      if (plan.actions !== undefined) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
       return withCoded({ unknown: joined(reasons, '; ') });
   }
 }

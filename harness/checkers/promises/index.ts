@@ -6,7 +6,6 @@ import type { Op } from '../../contract/event.ts';
 import { message, withCoded } from '../../contract/messages/index.ts';
 import type { ItemPromise, RuleName, SearchFault, Statement } from '../../contract/statement.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
-import type { Workload } from '../../generator/workload.ts';
 import type { Checker } from '../checker.ts';
 import { conclude } from '../conclude.ts';
 import { indicesOf } from '../describe.ts';
@@ -14,7 +13,7 @@ import { storedData } from '../evidence.ts';
 import { Facts, type Breach, type Cluster, type Rule } from './facts.ts';
 import { answered, recovers, refused, served } from './outcomeRules.ts';
 import { requestPhrase } from './phrases.ts';
-import { brokenPromiseKind, type Request } from './record.ts';
+import { brokenPromiseKind, promiseCheckerName, type Request } from './record.ts';
 import {
   agreed,
   clocks,
@@ -83,10 +82,9 @@ function isInForce({ after, unless = [] }: ItemPromise, atMs: number, { faults }
   return (after?.some(hasHappened) ?? true) && !unless.some(hasHappened);
 }
 
-/** The workload with the promises as its only check. */
-export function withPromises(workload: Workload, statement: Statement, cluster: Cluster): Workload {
-  const promises: Checker = {
-    name: 'promises',
+export function promiseChecker(statement: Statement, cluster: Cluster): Checker {
+  return {
+    name: promiseCheckerName,
     ...withCoded({ meaning: message('promise.meaning') }),
     evidence: storedData,
     check: (history) => {
@@ -96,7 +94,6 @@ export function withPromises(workload: Workload, statement: Statement, cluster: 
       });
     },
   };
-  return { ...workload, always: [promises], checker: () => null, entails: {} };
 }
 
 function anomalyOf({ request, what, others = [] }: BrokenPromise): Anomaly {

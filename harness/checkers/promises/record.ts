@@ -13,6 +13,7 @@ export const searchEvents = {
   stopped: 'promise-broken',
 } as const;
 
+export const promiseCheckerName = 'promises';
 export const brokenPromiseKind = 'broken-promise';
 
 export interface RequestDetails {

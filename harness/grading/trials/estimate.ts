@@ -4,6 +4,7 @@ import { directedTestNamed } from '../../directed/index.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { hasOwnGuest, type SimulatedLanguage } from '../simulation/language.ts';
 import { trialsOf, type PlannedTrial } from './plan.ts';
+import { searchTrialsOf } from './searchTrial.ts';
 
 /** How a program's trials are simulated. Without a language, they all run on real processes. */
 export interface SimulationSpeed {
@@ -43,7 +44,7 @@ export function secondsOf(trial: PlannedTrial, { language, workers = 1 }: Simula
 }
 
 export function estimatedSeconds(rubric: Rubric, speed?: SimulationSpeed): number {
-  const trials = rubric.items.flatMap((item) => trialsOf(rubric, item));
+  const trials = [...rubric.items.flatMap((item) => trialsOf(rubric, item)), ...searchTrialsOf(rubric)];
   const isSimulated = speed?.language !== undefined && trials.some(({ runtimes }) => runtimes[0] === 'sim');
   return trials.reduce(
     (sum, trial) => sum + secondsOf(trial, speed),

@@ -16,7 +16,7 @@ import { needsPace, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
 import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
 import { isFunction } from '../rubrics/functions.ts';
-import { searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
+import { promisingItems, searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
@@ -103,6 +103,13 @@ class ItemsRun {
         seconds: secondsOf(trial, { ...context, ...plan }),
       })),
     );
+    for (const program of searchable) {
+      const items = promisingItems(rubric, program).filter(({ id }) => this.runnable.has(id));
+      if (items[0] === undefined) continue;
+      const speed = { ...context, ...this.runnable.get(items[0].id)!.withCrashes };
+      const seconds = secondsOf(searchTrialOf(rubric, items), speed);
+      this.unreported = [...this.unreported, { item: items[0].id, name: searchName, seconds }];
+    }
   }
 
   async grades(): Promise<readonly ItemGrade[] | undefined> {
@@ -176,9 +183,11 @@ class ItemsRun {
   }
 
   private reportProgress(needed: readonly NeededTrial[]): void {
-    const done = this.unreported.filter(
-      ({ item, name }) => !needed.some((one) => one.item === item && one.name === name),
-    );
+    // The marker asks for searches only after all other trials.
+    const awaitsSearches = needed.some(({ name }) => name !== searchName);
+    const done = this.unreported
+      .filter(({ name }) => name !== searchName || !awaitsSearches)
+      .filter(({ item, name }) => !needed.some((one) => one.item === item && one.name === name));
     for (const { seconds } of done) this.context.onTrial?.(seconds);
     this.unreported = this.unreported.filter((planned) => !done.includes(planned));
   }

@@ -91,7 +91,8 @@ async function runSearch(
   trial: PlannedTrial,
   context: ItemContext,
 ): Promise<readonly GradedTrial[] | undefined> {
-  const result = await runOnce(trial, 'sim', context);
+  const ruledOut: NotSimulated = { whyNot: message('promise.only-processes'), repeat: '' };
+  const result = trial.runtimes.includes('sim') ? await runOnce(trial, 'sim', context) : ruledOut;
   if (result === undefined) return undefined;
   if (!('whyNot' in result) && (result.outcome === 'held' || result.brokenPromise !== undefined))
     return [result];

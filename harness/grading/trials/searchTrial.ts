@@ -1,7 +1,7 @@
 /** Plans the search that checks the promises of some of a rubric's items. */
 import type { Rubric, RubricItem } from '../../contract/grading.ts';
 import { searchName, type Conditions, type RuleName, type Statement } from '../../contract/statement.ts';
-import { optionPairs, rulesFor, seedsOf, type PlannedTrial } from './plan.ts';
+import { optionPairs, programsOf, rulesFor, seedsOf, type PlannedTrial } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 
 const runsDefault = 20;
@@ -18,7 +18,7 @@ export function conditionsOf(rubric: Rubric, program: string | undefined): Condi
   return own ?? rubric.conditions;
 }
 
-/** The items of a program whose promises can be checked. A search is always simulated. */
+/** The items of a program that have promises. */
 export function promisingItems(rubric: Rubric, program: string | undefined): readonly RubricItem[] {
   return rubric.items.filter((item) => item.program === program && item.promises !== undefined);
 }
@@ -58,9 +58,17 @@ export function searchTrialOf(rubric: Rubric, items: readonly RubricItem[]): Pla
     simulated: flags,
     hasFaults: true,
     seconds: 0,
-    runtimes: ['sim'],
+    runtimes: rubric.runtime === 'process' ? [] : ['sim'],
     seeds: { first, count: runs },
   };
+}
+
+/** One for each program with promises, as it runs if all items pass. */
+export function searchTrialsOf(rubric: Rubric): readonly PlannedTrial[] {
+  return [...programsOf(rubric).keys()]
+    .map((program) => promisingItems(rubric, program))
+    .filter((items) => items.length > 0)
+    .map((items) => searchTrialOf(rubric, items));
 }
 
 /** The statement travels as a rule, so that a stored run and the command that repeats it need no rubric. */
@@ -72,9 +80,9 @@ export function withStatement(program: TrialOptions, statement: Statement): Tria
 }
 
 /** The same search with the promises of only one rule, which is enough to repeat a run that broke it. */
-export function forRule(program: TrialOptions, rule: string | undefined): TrialOptions {
+export function forRule(program: TrialOptions, rule: string): TrialOptions {
   const { statement } = JSON.parse(program.rules ?? '{}') as { statement?: Statement };
-  if (statement === undefined || rule === undefined) return program;
+  if (statement === undefined) return program;
   return withStatement(program, {
     ...statement,
     promises: statement.promises.filter((each) => each.rule === rule),

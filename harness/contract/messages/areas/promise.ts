@@ -175,6 +175,18 @@ export const promiseMessages = {
     en: ({ limit }) => `the program made more than ${limit} simulated calls`,
     es: ({ limit }) => `el programa hizo más de ${limit} llamadas simuladas`,
   }),
+  'promise.other-failure': entry({
+    en: () => 'a run failed before its promises could be judged',
+    es: () => 'una ejecución falló antes de poder juzgar sus promesas',
+  }),
+  'promise.no-evidence': entry({
+    en: () => 'no run had the successful requests and the faults that a pass needs',
+    es: () => 'ninguna ejecución tuvo las solicitudes atendidas y los fallos necesarios para aprobar',
+  }),
+  'promise.only-processes': entry({
+    en: () => 'it needs the simulator, and the runtime is `process`',
+    es: () => 'necesita el simulador, y el runtime es `process`',
+  }),
   'promise.cut-short': entry<Texts<'why'>>({
     en: ({ why }) => `the search was not completed, so the directed tests alone decide: ${why}`,
     es: ({ why }) => `la búsqueda no se completó, así que deciden solo las pruebas dirigidas: ${why}`,
