@@ -38,6 +38,17 @@ describe('a rubric', () => {
     assert.match(problemsOf(`a: &a [1]\nb: [${'*a, '.repeat(200)}]`), /not a valid rubric:\n.*alias/);
   });
 
+  it('is rejected if its promises cannot be searched', () => {
+    const promising = (promise: string, conditions = 'conditions: {}'): string =>
+      `title: x\n${conditions}\nitems:\n  - { id: a, title: a, points: 1, tests: [stale-read], promises: [${promise}] }`;
+    assert.equal(problemsOf(promising('{ rule: agreed, seconds: 5 }')), '');
+    assert.match(problemsOf(promising('{ rule: agreed }')), /line 4: items.0.promises.0 needs `seconds`/);
+    assert.match(problemsOf(promising('{ rule: agreed }'), 'es'), /línea 4: .* necesita `seconds`/);
+    assert.match(problemsOf(promising('{ rule: fresh }', '')), /items.0.promises needs `conditions`/);
+    assert.match(problemsOf(promising('{ rule: fersh }')), /items.0.promises.0.rule/);
+    assert.match(problemsOf(promising('{ rule: fresh }', 'conditions: { runs: 0 }')), /conditions.runs/);
+  });
+
   it('has its mistakes explained in Spanish, with their lines', () => {
     const withItem = (fields: string): string =>
       problemsOf(`title: x\nitems:\n  - { id: a, title: a, ${fields} }`, 'es');

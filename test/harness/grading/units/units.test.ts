@@ -22,11 +22,34 @@ import { missingPython, pythonWith } from '../../guests/python/running.ts';
 /** A mistake that loses one item also shows that the solution earns the others. */
 const sample: readonly string[] = ['storage-node counts-itself'];
 
+/** For each other unit, a mistake that CI grades on its own item only. */
+const itemSample: Readonly<Record<string, string>> = {
+  'g-counter': 'sends-once',
+  'vector-clocks': 'scalar-clock',
+  'read-write-quorums': 'needs-all',
+  election: 'only-leader-reads',
+};
+
+/** All promises, after only the first item's test. */
+function oneSearchRun(rubric: Rubric): Rubric {
+  const items = rubric.items.map((item) => ({ ...item, tests: rubric.items[0]!.tests! }));
+  return { ...rubric, runtime: 'sim', conditions: { ...rubric.conditions, runs: 1 }, items };
+}
+
+function onlyItem(rubric: Rubric, id: string): Rubric {
+  const { requires: _, promises: __, ...item } = rubric.items.find((each) => each.id === id)!;
+  return { ...rubric, runtime: 'sim', items: [item] };
+}
+
 /** Grades the program as a student hands it in: in the hand-out's folder, under its manifest and its rubric. */
-function gradeInHandout(unit: string, { sources }: UnitProgram): Promise<SubmissionGrade> {
+function gradeInHandout(
+  unit: string,
+  { sources }: UnitProgram,
+  edit = (rubric: Rubric) => rubric,
+): Promise<SubmissionGrade> {
   return withTemporaryFolder('ordeal-unit-', async (out) => {
     const folder = writeHandout({ rubric: unit, template: 'python', language: 'es', out: join(out, 'ana') });
-    const rubric: Rubric = loadRubric(folder);
+    const rubric = edit(loadRubric(folder));
     writeFiles(folder, sources);
     const [graded] = await gradeFolders([folder], rubric, out, { jobs: 1 });
     return graded ?? assert.fail(`${folder} was not graded`);
@@ -101,6 +124,24 @@ for (const unit of unitNames)
       const lost = programs.flatMap(({ losses }) => losses?.must ?? []);
       assert.deepEqual(new Set(lost), new Set(ids.slice(1)));
     });
+
+    it('has a solution that keeps its promises in a generated run', async function () {
+      usePythonFor(unit, this);
+      const solution = programs.find(({ name }) => name === 'solution')!;
+      const { score, items } = await gradeInHandout(unit, solution, oneSearchRun);
+      const search = items.flatMap(({ trials }) => trials).find(({ name }) => name === 'search');
+      assert.deepEqual([score, search?.outcome], [100, 'held'], JSON.stringify(search));
+    });
+
+    if (unit in itemSample)
+      it(`${itemSample[unit]}: fails its own item`, async function () {
+        usePythonFor(unit, this);
+        const mistake = programs.find(({ name }) => name === itemSample[unit])!;
+        const { items } = await gradeInHandout(unit, mistake, (rubric) =>
+          onlyItem(rubric, mistake.losses!.must[0]!),
+        );
+        assert.equal(items[0]!.status, 'failed');
+      });
 
     for (const program of programs) {
       const { name, losses } = program;

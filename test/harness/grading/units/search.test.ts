@@ -1,0 +1,59 @@
+/** A broken promise, from the grading to the commands that show it again. */
+import assert from 'node:assert/strict';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
+import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
+import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
+import { runCommand } from '../../../command.ts';
+import { temporaryFolder } from '../../../e2e/folder.ts';
+import { missingProgram, needs } from '../../../programs.ts';
+
+const item = { title: 'A', points: 1, tests: ['count-and-read'] };
+const rubric: Rubric = {
+  version: 1,
+  title: 'Counter',
+  model: 'crdt',
+  runtime: 'sim',
+  conditions: { runs: 1, data: 'counter', faults: ['partition'] },
+  items: [
+    { ...item, id: 'own', promises: [{ rule: 'own-writes' }] },
+    { ...item, id: 'shares', promises: [{ rule: 'delivered', seconds: 1 }] },
+  ],
+};
+
+describe('the search of a counter that shares nothing', () => {
+  const folder = temporaryFolder();
+
+  it('costs one item, in a few steps that fail again', async function () {
+    needs(this, missingProgram('python3'));
+    const program = join(folder(), 'ana');
+    cpSync(join(builtInUnitFolder('g-counter'), 'starter'), program, { recursive: true });
+    const [graded] = await gradeFolders([program], rubric, folder(), { jobs: 1 });
+    assert.deepEqual(
+      graded!.items.map(({ status }) => status),
+      ['passed', 'failed'],
+    );
+
+    const { why = '', advice, repeat, evidence = '' } = graded!.items[1]!.trials.at(-1)!;
+    const english = /returned\s+0,\s+although\s+increments/;
+    const spanish = /devolvió\s+0,\s+aunque/;
+    assert.match(textIn(why, 'en'), english);
+    assert.match(textIn(why, 'es'), spanish);
+    assert.match(advice!['en']!.map(({ text }) => text).join('\n'), /^.*increment by.*\n.*read of.*$/);
+
+    const run = join(folder(), 'grades', evidence);
+    assert.match(readFileSync(join(run, 'report.html'), 'utf8'), /broke a promise/);
+    const flags = repeat.replace('npx ordeal sim . ', '').replaceAll("'", '').split(' ');
+    const common = ['--jobs', '1', '--out', join(folder(), 'runs')];
+    for (const [args, expected] of [
+      [['sim', program, ...flags, ...common, '--language', 'es'], spanish],
+      [['sim', '--replay', join(run, 'scenario.json'), ...common], english],
+      [['check', run], english],
+    ] as const) {
+      const { code, stdout, stderr } = await runCommand(args);
+      assert.equal(code, 1, stdout + stderr);
+      assert.match(stdout, expected);
+    }
+  });
+});
