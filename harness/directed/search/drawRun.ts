@@ -67,6 +67,18 @@ class Episode {
   *actions(): Actions {
     const { prng } = this;
     yield { faults: this.background };
+    const mayRotate = !this.hasLeader && this.statement.faults?.includes('partition') === true;
+    yield* mayRotate && prng.chance(0.35) ? this.rotation() : this.outages();
+    yield* this.changeTo([], this.busy);
+    // These meet the repairs that are under way.
+    if (this.readsAskPeers && prng.chance(0.5)) yield* this.readBack();
+    if (prng.chance(0.4)) yield* this.trickle();
+    yield answers;
+    yield* this.ending();
+  }
+
+  private *outages(): Actions {
+    const { prng } = this;
     yield* this.requests(true);
     for (let left = prng.int(2, 5); left > 0; left--) {
       const aimed = prng.chance(this.layout.proxy === undefined ? 0.25 : 0.5)
@@ -80,12 +92,38 @@ class Episode {
       if (prng.chance(0.4)) yield* this.quietPeriod();
       if (prng.chance(0.1) && this.layout.proxy === undefined) yield* this.deadlineUnder(outage);
     }
-    yield* this.changeTo([], this.busy);
-    // These meet the repairs that are under way.
-    if (this.readsAskPeers && prng.chance(0.5)) yield* this.readBack();
-    if (prng.chance(0.4)) yield* this.trickle();
-    yield answers;
-    yield* this.ending();
+  }
+
+  /** Each writer is cut off as the last one returns. So what a node has missed can reach it only through a third. */
+  private *rotation(): Actions {
+    const { prng, layout, background } = this;
+    const keys = [this.newKey(), this.newKey(), this.newKey()];
+    for (let left = prng.int(3, 6); left > 0; left--) {
+      for (const key of keys) if (prng.chance(0.7)) yield this.update(key);
+      const away = this.busy;
+      const connected = layout.nodes.filter((node) => node !== away);
+      const faults = [...background, isolation(away, prng.pick(['drop', 'reset']))];
+      this.busy = prng.pick(connected);
+      yield* [answers, { wait: 2 * ordinaryDelayMs }, { faults }];
+      if (!this.readsAskPeers) yield { wait: prng.pick(quietMs) };
+      if (this.readsAskPeers && prng.chance(0.5)) yield* this.races(keys, connected);
+      for (const key of keys) yield { send: 'read', key, at: prng.pick(connected) };
+      // The next writes overlap those reads, or the copies are read first.
+      if (prng.chance(0.4) || !this.readsAskPeers) continue;
+      yield* [answers, { wait: 1000 * (this.statement.deadlines[0] ?? 0) + tickMs }];
+      yield* [...this.look(keys, false), { faults }];
+    }
+  }
+
+  /** A write starts while a read of its key is under way at another node. */
+  private *races(keys: readonly string[], nodes: readonly number[]): Actions {
+    const { prng } = this;
+    const roundTripMs = this.background.some(({ start }) => start === 'slow') ? 2 * ordinaryDelayMs : 2;
+    for (const key of keys) {
+      const [reader, writer] = prng.shuffle(nodes);
+      yield* [{ send: 'read', key, at: reader! } as const, { wait: prng.int(0, roundTripMs) }];
+      yield* [this.update(key, writer), answers];
+    }
   }
 
   /** Idle nodes cost as much to simulate as busy ones. So a deadline is awaited only if a copy is still outdated. */
@@ -96,8 +134,15 @@ class Episode {
     const firstMs = this.readsAskPeers ? lastMs : this.prng.pick(quietMs.slice(-2));
     const look = [...this.look(this.keys, false), { faults: [] }];
     yield* [{ wait: firstMs }, ...look];
-    for (const wait of deadlines.map((seconds) => 1000 * seconds + tickMs).filter((ms) => ms > firstMs))
+    let waitedMs = firstMs;
+    for (const deadlineMs of deadlines
+      .map((seconds) => 1000 * seconds + tickMs)
+      .filter((ms) => ms > firstMs)) {
+      // Behind a proxy, a look cuts links, and so the time starts again.
+      const wait = this.layout.proxy === undefined ? deadlineMs - waitedMs : deadlineMs;
       for (const action of [{ wait }, ...look]) yield { ...action, ifOutdated: true };
+      waitedMs = deadlineMs;
+    }
   }
 
   private get hasLeader(): boolean {
@@ -127,7 +172,8 @@ class Episode {
     } else {
       const key = this.someKey();
       yield* [answers, prng.pick([tick, { wait: prng.pick(quietMs) }]), this.update(key), answers];
-      if (this.layout.proxy === undefined && prng.chance(0.4)) yield* this.look(this.keys.slice(-3), true);
+      if (this.layout.proxy === undefined && prng.chance(0.4))
+        yield* this.look([...new Set([key, ...this.updated.slice(-2)])], true);
       yield { faults: first };
     }
     if (restarts.length > 0) yield { faults };
@@ -203,6 +249,7 @@ class Episode {
   private *readBack(): Actions {
     const { prng, layout } = this;
     const keys = [...new Set(this.updated.toReversed())].slice(0, 3);
+    if (prng.chance(0.4)) yield* this.races(keys, layout.nodes);
     for (const key of keys)
       for (const node of prng.shuffle(layout.nodes).slice(1)) yield this.read(key, node);
   }
@@ -280,7 +327,7 @@ class Episode {
   }
 
   private someKey(): string {
-    return this.prng.chance(this.hasLeader ? 0.6 : 0.4) ? this.newKey() : this.oldKey();
+    return this.prng.chance(this.hasLeader ? 0.6 : 0.25) ? this.newKey() : this.oldKey();
   }
 
   private oldKey(): string {
