@@ -4,7 +4,7 @@
  */
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
-import type { Conditions, ItemPromise, StatedPromise } from './statement.ts';
+import type { Conditions, ItemPromise, RuleName, StatedPromise } from './statement.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
 import type { Problem } from './results.ts';
@@ -82,8 +82,8 @@ export interface RubricItem {
   readonly promises?: readonly StatedPromise[];
   /** Overrides the rubric's, if the item has passed its other trials. */
   readonly conditions?: Conditions;
-  /** No promise of another item depends on it, so the search runs even if it is lost. */
-  readonly independent?: boolean;
+  /** The rules that a mistake in it may break. If it is lost, the search checks only the others. Default: all. */
+  readonly excuses?: readonly RuleName[];
   /** The guarantee to check; by default the model's claim. */
   readonly guarantee?: Guarantee;
   /** Overrides the program's options. */

@@ -77,6 +77,9 @@ const quietAfterMs = 5_000;
 /** The other seeds keep the order of threads that real runs nearly always have. */
 const preemptingShare = 0.4;
 
+/** What a graded or generated run may spend on a storm of requests. In Python that is about 100,000 calls. */
+export const excessMessagesMax = 4000;
+
 /** The mean rate of operations that come in bursts. */
 const burstRate = 10;
 
@@ -276,7 +279,13 @@ export function planTest<Model extends System>(
     ...(latency !== undefined && { travel: networkNamed(latency) }),
   };
   const personality = { ...quietPersonality, network, ...(preempts && { preempts }) };
-  return { ...plan, simProfile: { name: 'directed' }, personality, prng: createPrng(`directed/${seed}`) };
+  return {
+    ...plan,
+    ...(isSearch && { excessMessagesMax }),
+    simProfile: { name: 'directed' },
+    personality,
+    prng: createPrng(`directed/${seed}`),
+  };
 }
 
 function inBursts({ workload, config }: Plan, seconds: number, prng: Prng): Workload {

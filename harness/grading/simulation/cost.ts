@@ -16,9 +16,6 @@ const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
 /** Only the first seeds are weighed. Giving up later would save little. */
 const weighedSeeds = 5;
 
-/** What one run may spend on a storm of requests. In Python that is about half of `runLimit`, so it is reached first. */
-export const excessMessagesMax = 4000;
-
 /** What the runs of a search may cost on average. */
 export const searchCallsPerRun = 30_000;
 

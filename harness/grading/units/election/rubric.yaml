@@ -22,8 +22,6 @@ items:
       es: Arranca y atiende una escritura y una lectura
     points: 5
     tests: [write-and-read]
-    promises:
-      - { rule: written }
     hints:
       - en: A read may go to a follower. How does it learn that a write is confirmed, if no other write follows?
         es: Una lectura puede ir a un seguidor. ¿Cómo sabe este que una escritura está confirmada, si no llega ninguna otra?
@@ -68,6 +66,7 @@ items:
       ]
     requires: [starts]
     promises:
+      - { rule: written }
       - { rule: refused, of: update }
       # 10 s for an election, and 3 s to show a write.
       - { rule: stored, nodes: 1, seconds: 15 }

@@ -69,7 +69,8 @@ items:
     points: 8
     tests: [read-repairs-copies, read-repairs-each-copy]
     requires: [starts]
-    independent: true
+    # A wrong repair, or a wrong hint, may replace a newer value.
+    excuses: [monotonic, own-writes, stored, fresh, delivered]
     promises:
       - { rule: repaired, seconds: 3 }
     hints:
@@ -82,7 +83,7 @@ items:
     points: 8
     tests: [one-and-default, all-and-default, large-write-quorum, large-read-quorum]
     requires: [starts]
-    independent: true
+    excuses: []
     conditions:
       levels: [ONE, QUORUM, ALL]
       options: [{ r: 2, w: 2 }, { r: 1, w: 3 }, { r: 2, w: 2 }, { r: 3, w: 1 }, { r: 2, w: 2 }]
@@ -99,7 +100,7 @@ items:
     points: 8
     tests: [hands-off-in-time]
     requires: [starts]
-    independent: true
+    excuses: [monotonic, own-writes, stored, fresh, repaired]
     promises:
       - { rule: delivered, seconds: 32 }
     hints:

@@ -22,7 +22,6 @@ items:
     points: 8
     tests: [write-and-read]
     promises:
-      - { rule: written }
       - { rule: own-writes, unless: [kill] }
     hints:
       - en: Without a /leer route, each write must be a line of JSON in log_NODE_ID.txt before you respond.
@@ -74,6 +73,7 @@ items:
     tests: [follower-outages, behind-after-restart, overtaken-write]
     requires: [starts]
     promises:
+      - { rule: written }
       - { rule: monotonic }
       - { rule: delivered, seconds: 12, unless: [kill] }
       - { rule: agreed, seconds: 12, unless: [kill] }

@@ -18,8 +18,6 @@ items:
       es: Arranca y atiende una escritura y una lectura
     points: 8
     tests: [write-and-read]
-    promises:
-      - { rule: written }
     hints:
       - en: Start one node with the command of the interface, and send it the two requests by hand. Its peers may not be up yet.
         es: Arranca un nodo con el comando de la interfaz y envíale a mano las dos solicitudes. Puede que los demás aún no estén activos.
@@ -56,6 +54,7 @@ items:
     tests: [later-write-wins, older-arrives, copy-wins]
     requires: [starts]
     promises:
+      - { rule: written }
       - { rule: own-writes }
       - { rule: monotonic }
     hints:

@@ -14,7 +14,7 @@ function item(id: string, fields: Partial<RubricItem> = {}): RubricItem {
 const items = [
   item('a'),
   item('b', { requires: ['a'], policy: { atLeast: 1 } }),
-  item('c', { independent: true }),
+  item('c', { excuses: ['agreed'] }),
 ];
 const rubric: Rubric = { version: 1, title: 'A', model: 'quorum', conditions: {}, items };
 const breaking = (id: string) =>
@@ -45,7 +45,16 @@ describe('marking with a search', () => {
     assert.equal(statuses(breaking('a'), 'b'), 'passed, failed, passed');
   });
 
-  it('searches without the promises of a lost independent item', () => {
+  it('leaves out the rules that a lost item excuses', () => {
+    const both = item('a', { promises: [{ rule: 'agreed' }, { rule: 'fresh' }] });
+    const marking = mark(
+      { ...paper, rubric: { ...rubric, items: items.with(0, both) } },
+      recordsOf({}, 'c').slice(0, -1),
+    );
+    assert.deepEqual('needed' in marking && marking.needed[0]!.searched![0]!.promises, [{ rule: 'fresh' }]);
+  });
+
+  it('searches without the promises of a lost item', () => {
     const marking = mark(paper, recordsOf({}, 'c').slice(0, -1));
     assert.deepEqual('needed' in marking && marking.needed[0]!.searched, items.slice(0, 2));
   });
