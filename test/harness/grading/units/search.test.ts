@@ -47,7 +47,7 @@ describe('the search of a counter that shares nothing', () => {
     const flags = repeat.replace('npx ordeal sim . ', '').replaceAll("'", '').split(' ');
     const common = ['--jobs', '1', '--out', join(folder(), 'runs')];
     for (const [args, expected] of [
-      [['sim', program, ...flags, ...common, '--language', 'es'], spanish],
+      [['sim', program, ...flags, ...common, '--no-shrink', '--language', 'es'], spanish],
       [['sim', '--replay', join(run, 'scenario.json'), ...common], english],
       [['check', run], english],
     ] as const) {
