@@ -85,7 +85,7 @@ export async function referenceSubject(options: CampaignOptions): Promise<SimSub
 }
 
 /**
- * Serves tasks on the subjects that their options select. A subject is opened once, for all its directed tests. `closeAll` tells
+ * Serves tasks on the subjects that their options select. A subject is opened once for all tests that can share it. `closeAll` tells
  * whether the worker may go on to another program.
  */
 export function serveSubjects<T extends { readonly options: Partial<CampaignOptions> }, Result>(
@@ -97,7 +97,10 @@ export function serveSubjects<T extends { readonly options: Partial<CampaignOpti
   const handle = async (task: T): Promise<Result> => {
     const { test, ...shared } = task.options;
     // A function needs less of its subject, which may have no workload at all.
-    const others = functionNamed(test) === undefined ? shared : task.options;
+    // A submission's manifest limits only its random runs.
+    const dependsOnTest =
+      functionNamed(test) !== undefined || (shared.submission ?? shared.manifest) !== undefined;
+    const others = dependsOnTest ? task.options : shared;
     const key = JSON.stringify(others);
     const subject = opened.get(key) ?? (await open({ ...task, options: others }));
     opened.set(key, subject);
