@@ -17,7 +17,7 @@ export interface Outage {
 
 type Mode = NonNullable<DrawnFault['mode']>;
 
-const delayMaxMsDefault = 300;
+export const delayMaxMsDefault = 300;
 
 export function isolation(node: number, mode: Mode): DrawnFault {
   return { start: 'partition', nodes: [node], mode };

@@ -9,7 +9,7 @@ import { ordinaryDelayMs } from '../../checkers/promises/faultTimeline.ts';
 import { tickMs } from '../../checkers/promises/writeOrder.ts';
 import type { Statement } from '../../contract/statement.ts';
 import type { DrawnFault, SearchAction } from './actions.ts';
-import { drawOutage, isolation, type Layout, type Outage } from './drawFaults.ts';
+import { delayMaxMsDefault, drawOutage, isolation, type Layout, type Outage } from './drawFaults.ts';
 import { answers, Clients, quietMs, tick, type Actions } from './drawRequests.ts';
 
 const episodesPerRun = 2;
@@ -50,13 +50,18 @@ class Episode {
 
   *actions(): Actions {
     const { prng, clients } = this;
+    // The last look has cut the links, and a program may take this long to trust them again.
+    if (clients.readsAskPeers) yield { wait: 1000 * this.statement.patience };
     yield { faults: this.background };
     const mayRotate = !clients.hasLeader && this.statement.faults?.includes('partition') === true;
-    yield* mayRotate && prng.chance(0.35) ? this.rotation() : this.outages();
+    if (prng.chance(0.35)) yield* this.briefOutages();
+    else if (this.layout.proxy !== undefined && prng.chance(0.3)) yield* this.failovers();
+    else yield* mayRotate && prng.chance(0.45) ? this.rotation() : this.outages();
     yield* this.changeTo([], clients.busy);
     // These meet the repairs that are under way.
     if (clients.readsAskPeers && prng.chance(0.5)) yield* clients.readBack();
     if (prng.chance(0.4)) yield* clients.trickle();
+    else if (mayRotate && !clients.readsAskPeers && prng.chance(0.6)) yield* this.duringSynchronization();
     yield answers;
     yield* this.ending();
   }
@@ -78,17 +83,69 @@ class Episode {
     }
   }
 
+  /** One outage keeps a request open, and another follows inside it. Each turn has a key of its own, which keeps any damage. */
+  private *briefOutages(): Actions {
+    const { prng, layout, background, clients } = this;
+    const hasProxy = layout.proxy !== undefined;
+    const faultsAt = (node: number): SearchAction => ({
+      faults: [...background, ...drawOutage(node, this.statement, layout, prng).faults],
+    });
+    for (let left = prng.int(4, 8); left > 0; left--) {
+      const key = clients.newKey();
+      if (!clients.hasLeader) clients.busy = prng.pick(layout.nodes);
+      const { busy } = clients;
+      const peer = prng.pick(layout.nodes.filter((node) => node !== busy));
+      yield* [{ ...clients.update(key, peer), ...(hasProxy && { retries: true as const }) }, answers, tick];
+      yield faultsAt(prng.chance(clients.hasLeader ? 0.7 : 0.3) ? busy : peer);
+      // An election may then fall inside the request.
+      if (hasProxy) yield { wait: prng.int(0, 3000) };
+      const isRead = clients.readsAskPeers && prng.chance(0.4);
+      yield isRead
+        ? { send: 'read', key, at: busy }
+        : clients.update(clients.hasLeader ? clients.newKey() : key);
+      yield { wait: prng.pick(hasProxy ? [60, 500, 900, 1400] : [1, 30, 100, 400]) };
+      if (isRead || prng.chance(0.3)) yield* [clients.update(key, prng.pick(layout.nodes)), tick];
+      if (!hasProxy && prng.chance(0.3)) yield answers;
+      yield* [prng.chance(clients.hasLeader ? 0.3 : 0.7) ? faultsAt(busy) : { faults: background }, answers];
+      if (!hasProxy) yield* clients.look(clients.keys.slice(-1), true);
+      if (clients.hasLeader || prng.chance(0.5)) yield { faults: background };
+    }
+  }
+
+  /** Each key's last update comes at another moment, so that one falls inside a synchronization that carries the one before. */
+  private *duringSynchronization(): Actions {
+    const { layout, clients } = this;
+    const { faults = [], delayMaxMs: delayMs = delayMaxMsDefault } = this.statement;
+    if (!faults.includes('slow')) return;
+    const node = [clients.busy];
+    const others = layout.nodes.filter((other) => other !== clients.busy);
+    const keys = Array.from({ length: 5 }, () => clients.newKey());
+    yield {
+      faults: [
+        { start: 'slow', from: node, to: others, delayMs },
+        { start: 'slow', from: others, to: node, delayMs },
+      ],
+    };
+    for (const key of keys) yield clients.update(key);
+    for (const key of keys) yield* [{ wait: 1.5 * delayMs }, clients.update(key)];
+    yield { faults: [] };
+  }
+
   /** Each writer is cut off as the last one returns. So what a node has missed can reach it only through a third. */
   private *rotation(): Actions {
     const { prng, layout, background, clients } = this;
     const keys = [clients.newKey(), clients.newKey(), clients.newKey()];
+    let isFirst = true;
     for (let left = prng.int(3, 6); left > 0; left--) {
       for (const key of keys) if (prng.chance(0.7)) yield clients.update(key);
       const away = clients.busy;
       const connected = layout.nodes.filter((node) => node !== away);
-      const faults = [...background, isolation(away, prng.pick(['drop', 'reset']))];
+      const faults = [...background, isolation(away, prng.pick(['drop', 'reset', 'hold']))];
       clients.busy = prng.pick(connected);
       yield* [answers, { wait: 2 * ordinaryDelayMs }, { faults }];
+      // Only now have the other two been connected for so long that they must serve.
+      if (isFirst) yield* clients.burst();
+      isFirst = false;
       if (!clients.readsAskPeers) yield { wait: prng.pick(quietMs) };
       if (clients.readsAskPeers && prng.chance(0.5)) yield* clients.races(keys, connected);
       for (const key of keys) yield { send: 'read', key, at: prng.pick(connected) };
@@ -96,6 +153,20 @@ class Episode {
       if (prng.chance(0.4) || !clients.readsAskPeers) continue;
       yield* [answers, { wait: 1000 * (this.statement.deadlines[0] ?? 0) + tickMs }];
       yield* [...clients.look(keys, false), { faults }];
+    }
+  }
+
+  /** Each leader is lost just after an acknowledgement, and stays away until another has taken over. */
+  private *failovers(): Actions {
+    const { prng, layout, statement, background, clients } = this;
+    for (let left = prng.int(2, 4); left > 0; left--) {
+      yield* [{ faults: background }, { wait: prng.pick(quietMs.slice(0, 3)) }];
+      yield { ...clients.update(clients.newKey()), retries: true };
+      let outage = drawOutage(1, statement, layout, prng);
+      while (!outage.isMinor) outage = drawOutage(1, statement, layout, prng);
+      const faults = [...background, ...outage.faults];
+      yield* [{ faults: [...faults, ...this.restarts(1)] }, { faults }];
+      yield { ...clients.update(clients.newKey()), retries: true };
     }
   }
 

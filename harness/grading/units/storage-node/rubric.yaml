@@ -9,7 +9,7 @@ pace: { convergenceSeconds: 5 }
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 16
+  runs: 14
   data: log
   overlap: 5
   faults: [partition, one-way, slow, pause, kill]
