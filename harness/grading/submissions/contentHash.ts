@@ -30,7 +30,7 @@ export function hashFolder(folder: string): string {
   const add = (path: string): void => {
     for (const name of readdirSync(path).sort()) {
       const file = join(path, name);
-      if (ignored.has(name)) {
+      if (ignored.has(name) || isGradeFolder(name, file)) {
         checkLinks(file, root);
         continue;
       }
@@ -52,6 +52,11 @@ export function hashFolder(folder: string): string {
   };
   add(folder);
   return hash.digest('hex');
+}
+
+/** `grade .` writes its results inside the submission. If they counted, it could never resume. */
+function isGradeFolder(name: string, path: string): boolean {
+  return name === 'grades' && existsSync(join(path, 'journal.jsonl'));
 }
 
 /** Ignored files are not hashed, but nodes still get a copy of any file that they link to. */

@@ -230,6 +230,8 @@ t.close()`;
 describe('the hash of a submission', () => {
   it('depends on file contents, not on the location of the folder', () => {
     const [ana, bea] = [makeSubmission('ana'), makeSubmission('bea')];
+    mkdirSync(join(bea, 'grades'));
+    writeFileSync(join(bea, 'grades', 'journal.jsonl'), '');
     assert.equal(hashFolder(ana), hashFolder(bea));
     writeFileSync(join(bea, 'node.py'), `${readFileSync(join(ana, 'node.py'), 'utf8')} `);
     assert.notEqual(hashFolder(ana), hashFolder(bea));
