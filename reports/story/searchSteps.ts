@@ -7,7 +7,7 @@ import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
-import { requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
+import { brokenPromiseIn, requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
@@ -44,9 +44,14 @@ function searchRows(history: readonly Op[], config: RunConfig, language: Languag
   const steps = [...requests.map(requestStep), ...recordedFaults(history).flatMap(faultSteps)]
     .filter(({ index }) => index <= endIndex)
     .sort((one, other) => one.index - other.index);
+  const culprit = brokenPromiseIn(history)?.op;
+  const seconds = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
   const rows = steps
     .slice(-stepsMax)
-    .map(({ atMs, text }): [Phrase, Phrase] => [`${(atMs / 1000).toFixed(3)} s`, text]);
+    .map(({ atMs, index, text }): [Phrase, Phrase] => [
+      `${seconds.format(atMs / 1000)} s${index === culprit ? ' ✗' : ''}`,
+      text,
+    ]);
   if (steps.length > stepsMax)
     rows.unshift(['…', message('function.more-steps', { count: steps.length - stepsMax })]);
   const drawn = new Set(config.submission?.manifest.statement?.options?.flatMap((each) => Object.keys(each)));

@@ -71,7 +71,8 @@ export function requestsIn(history: readonly Op[]): readonly Request[] {
 
 /** The promise that ended a run. */
 export interface SearchStop extends Pick<ItemPromise, 'rule' | 'item'> {
-  /** That of the request which broke it. */
+  /** The index of the invocation that broke it, and its key. */
+  readonly op: number;
   readonly key: string;
   /** How many of the run's actions had been played. */
   readonly played: number;

@@ -83,7 +83,14 @@ export class SearchDirector implements Director {
     const broken = firstBroken(this.history, this.statement, this.cluster);
     if (broken === undefined) return;
     const { rule, item } = broken.promise;
-    this.record(searchEvents.stopped, { rule, item, key: broken.request.key, played: this.played });
+    const { key, operation } = broken.request;
+    this.record(searchEvents.stopped, {
+      rule,
+      item,
+      op: operation.invocation.index,
+      key,
+      played: this.played,
+    });
   }
 
   private get proxy(): NodeId | undefined {

@@ -7,12 +7,11 @@ import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { ProgramRules, Rubric, RubricItem } from '../../contract/grading.ts';
 import { inEnglish, joined, message, phrase, type Phrase } from '../../contract/messages/index.ts';
 import { schemaMessages } from '../../contract/schemas/validate.ts';
-import type { RuleName } from '../../contract/statement.ts';
 import { manifestSchemaProblems, manifestProblems } from '../../targets/submission/manifest.ts';
 import { programsOf } from '../trials/plan.ts';
-import { conditionsOf } from '../trials/searchTrial.ts';
 import { hasOnlyFunctions, isFunction } from './functions.ts';
 import { noModelName } from '../../contract/submission.ts';
+import { promiseProblems } from './promiseProblems.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -194,17 +193,4 @@ function trialProblems(path: string, { tests = [], random, policy }: RubricItem,
     ...(seeds > 0 && runs > seeds ? [message('rubric.few-seeds', { path, runs, seeds })] : []),
     ...(needed > trials ? [message('rubric.few-trials', { path, needed, trials })] : []),
   ];
-}
-
-const rulesWithDeadline: readonly RuleName[] = ['answered', 'recovers', 'delivered', 'repaired', 'agreed'];
-
-function promiseProblems(path: string, { promises, program }: RubricItem, rubric: Rubric): Problem[] {
-  if (promises === undefined) return [];
-  if (conditionsOf(rubric, program) === undefined)
-    return [message('promise.no-conditions', { path: `${path}.promises` })];
-  return promises.flatMap(({ rule, seconds }, at) =>
-    rulesWithDeadline.includes(rule) && seconds === undefined
-      ? [message('promise.no-deadline', { path: `${path}.promises.${at}`, rule })]
-      : [],
-  );
 }

@@ -167,6 +167,20 @@ export const promiseMessages = {
     es: ({ path }) =>
       `${path} necesita \`conditions\` en la rúbrica o en su programa, para generar las ejecuciones`,
   }),
+  'promise.no-data': entry<Texts<'path'>>({
+    en: ({ path }) => `${path} needs the type of data in the conditions, such as \`data: counter\``,
+    es: ({ path }) => `${path} necesita el tipo de datos en las condiciones, como \`data: counter\``,
+  }),
+  'promise.too-many-nodes': entry<Texts<'path'> & { nodes: number }>({
+    en: ({ path, nodes }) => `${path} asks for more than the rubric's ${nodes} \`nodes\``,
+    es: ({ path, nodes }) => `${path} pide más de los ${nodes} \`nodes\` de la rúbrica`,
+  }),
+  'promise.never-applies': entry<Texts<'path' | 'field'>>({
+    en: ({ path, field }) =>
+      `${path} can never apply: its \`${field}\` does not fit its rule or the conditions`,
+    es: ({ path, field }) =>
+      `${path} nunca se aplicaría: su \`${field}\` no encaja con su regla o con las condiciones`,
+  }),
   'promise.no-deadline': entry<Texts<'path' | 'rule'>>({
     en: ({ path, rule }) => `${path} needs \`seconds\`, since the rule '${rule}' has a deadline`,
     es: ({ path, rule }) => `${path} necesita \`seconds\`, pues la regla '${rule}' tiene un plazo`,

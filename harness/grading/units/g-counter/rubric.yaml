@@ -34,8 +34,8 @@ items:
       - { rule: own-writes }
       - { rule: monotonic }
     hints:
-      - en: Two isolated nodes count 10 and 100. What must each keep, so that both reach 110 even if an old message arrives? Requests also overlap, and may lack the amount.
-        es: Dos nodos aislados cuentan 10 y 100. ¿Qué debe guardar cada uno para que ambos lleguen a 110, aunque reciban un mensaje antiguo? Además, las solicitudes se solapan y pueden no traer la cantidad.
+      - en: Two isolated nodes count 10 and 100. What must each keep, so that both reach 110 even if an old message arrives? Requests also overlap, and may lack the amount. None should wait for a silent peer.
+        es: Dos nodos aislados cuentan 10 y 100. ¿Qué debe guardar cada uno para que ambos lleguen a 110, aunque reciban un mensaje antiguo? Además, las solicitudes se solapan y pueden no traer la cantidad. Ninguna debe esperar a un nodo que calla.
   - id: once
     title:
       en: A repeated synchronization counts once

@@ -47,6 +47,10 @@ describe('a rubric', () => {
     assert.match(problemsOf(promising('{ rule: fresh }', '')), /items.0.promises needs `conditions`/);
     assert.match(problemsOf(promising('{ rule: fersh }')), /items.0.promises.0.rule/);
     assert.match(problemsOf(promising('{ rule: fresh }', 'conditions: { runs: 0 }')), /conditions.runs/);
+    assert.match(problemsOf(promising('{ rule: stored, nodes: 9 }')), /more than the rubric's 3/);
+    assert.match(problemsOf(promising('{ rule: fresh }', 'model: crdt\nconditions: {}')), /data: counter/);
+    for (const field of ['of: update', 'after: [kill]', 'levels: [ALL]'])
+      assert.match(problemsOf(promising(`{ rule: fresh, ${field} }`)), /can never apply/);
   });
 
   it('has its mistakes explained in Spanish, with their lines', () => {
