@@ -69,6 +69,8 @@ const lapseReductions: readonly Reduction[] = [noSlowSyncs, fewerLapses, fewerNo
 
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
 const retriesByRound = [0, 2, 8, 24];
+/** The steps of a search have to fail when followed by hand, so a candidate that needs much luck is of no use. */
+const searchRetries = [0, 2];
 
 export async function shrink(
   failing: Current,
@@ -110,7 +112,7 @@ export async function shrink(
     return true;
   }
 
-  for (const retries of retriesByRound)
+  for (const retries of failing.scenario.actions === undefined ? retriesByRound : searchRetries)
     for (let before = Infinity; sizeOf(current) < before;) {
       before = sizeOf(current);
       for (const reduce of reductions) {
