@@ -115,6 +115,8 @@ describe('a storage node that has only a log', function () {
         const submission = writeUnitProgram(unit, program, folder());
         const { failures } = await simulate({
           submission,
+          // With the unit's own settings, the check of convergence would report it first.
+          rules: '{"random":{}}',
           profile: 'partition',
           seed: 1,
           seeds: 1,
