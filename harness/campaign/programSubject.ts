@@ -8,12 +8,14 @@ import { ProgramError } from '../contract/exit.ts';
 import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
+import { DebuggedRun } from '../guests/debuggedRun.ts';
 import { Unsupported } from '../guests/machine.ts';
-import { ProgramSimulator } from '../guests/simulateProgram.ts';
+import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { Watchdog } from '../guests/watchdog.ts';
 import { quietPersonality } from '../simulator/personality.ts';
 import type { CallLimit, RunSetup, Simulated } from '../simulator/simulation.ts';
+import { Trace } from '../simulator/trace.ts';
 import { simulatedFunction } from './simulatedFunction.ts';
 import { planTrial, type TrialPlan } from './trials/trialPlan.ts';
 import { timedProfiles } from './trials/profiles.ts';
@@ -28,7 +30,7 @@ export interface ProgramSubject extends SimSubject {
   /** Simulates any kind of run, such as a benchmark's load. */
   readonly simulateRun: (
     plan: Pick<TrialPlan, 'model' | 'config' | 'testFunction'>,
-    setup: RunSetup,
+    setup: ProgramSetup,
   ) => Promise<Simulated>;
 }
 
@@ -80,6 +82,17 @@ export async function programSubject(
     options,
     simulateRun: simulate,
     refuse: (feature) => rethrowUnsupported(new Unsupported(feature), options),
+    async debug(each, request) {
+      const debugged = new DebuggedRun(request);
+      const run = runnerOf(each, { sampling: 'reported' });
+      const setup = { ...runSetupOf(each, run), trace: new Trace(), debugged };
+      try {
+        const { hash } = await simulate(each, setup);
+        return debugged.hasQuit ? null : hash;
+      } finally {
+        await debugged.close();
+      }
+    },
     async simulate(each, trace, onNote) {
       const run = runnerOf(each, { sampling: 'reported' });
       const onStep = onNote && noteTaker(each.config.seed, run, onNote);

@@ -27,6 +27,7 @@ import { sendNote, serveTasks } from '../engine/workerPool.ts';
 import { campaignOf, simReproLine, type CampaignOptions } from './campaign.ts';
 import { hasFallback } from './fallback.ts';
 import { RepeatedFailures } from './repeatedFailures.ts';
+import { debugScenario, type Debugged, type DebugWork } from './replay/debugTask.ts';
 import { runSeed } from './runSeed.ts';
 import type { SimSubject } from './subject.ts';
 import type { Recorded } from '../contract/recorded.ts';
@@ -47,7 +48,10 @@ export type Work =
   | { readonly kind: 'replay'; readonly scenario: Scenario };
 
 /** All tasks of a worker are about one program. `folder` holds the built program, if it has a build. */
-export type Task = Work & { readonly options: CampaignOptions; readonly folder?: string | undefined };
+export type Task = (Work | DebugWork) & {
+  readonly options: CampaignOptions;
+  readonly folder?: string | undefined;
+};
 
 /** One run with everything that its run folder needs. */
 export interface RecordedRun extends Recorded, SimTrace {
@@ -120,7 +124,11 @@ export function serveCampaign(
   serveSubjects((task: Task) => open(task.options, task.folder), performWork);
 }
 
-async function performWork(subject: SimSubject, task: Task): Promise<readonly Trial[] | RecordedRun> {
+async function performWork(
+  subject: SimSubject,
+  task: Task,
+): Promise<readonly Trial[] | RecordedRun | Debugged> {
+  if (task.kind === 'debug') return debugScenario(subject, task);
   if (task.kind === 'record')
     return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
   if (task.kind === 'replay') return record(subject, task.scenario);

@@ -7,7 +7,7 @@ import type { Task } from './serve.ts';
 export type Perform = <Result>(task: Task) => Promise<Result | undefined>;
 
 export function withSoleWorker<T>(
-  program: PoolOptions['program'],
+  options: Omit<PoolOptions, 'workers'>,
   signal: AbortSignal,
   run: (perform: Perform) => Promise<T>,
 ): Promise<T> {
@@ -22,7 +22,7 @@ export function withSoleWorker<T>(
       throw error;
     }
   }
-  return withPool({ program, workers: 1 }, signal, (pool: WorkerPool<Task, unknown>) =>
+  return withPool({ ...options, workers: 1 }, signal, (pool: WorkerPool<Task, unknown>) =>
     run((task) => perform(pool, task)),
   );
 }

@@ -1,6 +1,7 @@
 /** What a worker runs its seeds on. */
 import type { Phrase } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
+import type { DebugRequest } from '../guests/debuggedRun.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { CampaignOptions } from './campaign.ts';
@@ -18,6 +19,8 @@ export interface SimSubject<Model extends System = System> {
     trace?: Trace,
     onNote?: (note: SeedNote) => void,
   ): Simulated | Promise<Simulated>;
+  /** For a user's program: runs it under a debugger. Returns the hash, or null if the user left before the end. */
+  debug?(plan: TrialPlan<Model>, request: DebugRequest): Promise<string | null>;
   /** For a user's program: ends the campaign, because this cannot be simulated. */
   refuse?(feature: Phrase): never;
 }

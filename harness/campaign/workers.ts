@@ -31,6 +31,7 @@ import {
   type CampaignOptions,
 } from './campaign.ts';
 import { withFallback } from './fallback.ts';
+import type { Debugged, DebugWork } from './replay/debugTask.ts';
 import type { SeedRange } from './result.ts';
 import type { RecordedRun, Task, Work } from './serve.ts';
 import type { SeedNote } from './slowSeeds.ts';
@@ -110,7 +111,7 @@ export class Workers {
         folder = await program.build(scratch, signal);
       }
       const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
-      return withSoleWorker(workerProgram(campaign), signal, (perform) =>
+      return withSoleWorker({ program: workerProgram(campaign) }, signal, (perform) =>
         run(new Workers({ ...subject, given, perform }, signal)),
       );
     };
@@ -218,6 +219,14 @@ export class Workers {
     return this.perform(work, work.kind === 'replay' ? work.scenario.seed : work.seed);
   }
 
+  /** Runs in a worker of its own, which gets the user's standard streams. Undefined if the campaign was stopped. */
+  debug(work: DebugWork, onStart: () => void): Promise<Debugged | undefined> {
+    const pool = { program: workerProgram(this.campaign), sharesStdio: true, onNote: onStart };
+    return withSoleWorker(pool, this.signal, (perform) =>
+      new Workers({ ...this.subject, perform }, this.signal).perform<Debugged>(work, work.scenario.seed),
+    );
+  }
+
   private poolFor(seeds: number, jobs: number): PoolOptions {
     return {
       program: workerProgram(this.campaign),
@@ -225,7 +234,7 @@ export class Workers {
     };
   }
 
-  private async perform<Result>(work: Work, seed: number): Promise<Result | undefined> {
+  private async perform<Result>(work: Work | DebugWork, seed: number): Promise<Result | undefined> {
     const { options, folder, perform } = this.subject;
     try {
       return await perform<Result>({ ...work, options, folder });

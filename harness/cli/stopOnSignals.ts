@@ -7,10 +7,14 @@ import { exitCodes } from '../contract/exit.ts';
 /** One key press may arrive twice: from the terminal, and forwarded by npm. */
 const samePressMs = 500;
 
-export function stopOnSignals(onFirst: () => void): { readonly signal: AbortSignal; release(): void } {
+export function stopOnSignals(
+  onFirst: () => void,
+  isIgnored?: (signal: NodeJS.Signals) => boolean,
+): { readonly signal: AbortSignal; release(): void } {
   const controller = new AbortController();
   let firstMs = -Infinity;
-  const onSignal = (): void => {
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (isIgnored?.(signal) === true) return;
     if (!controller.signal.aborted) {
       firstMs = performance.now();
       onFirst();

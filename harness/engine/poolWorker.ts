@@ -30,10 +30,14 @@ const resetTimeoutMs = 30_000;
 /** These simulate users' programs. */
 const programsWithGuests = ['programMain.cjs', 'gradeSimMain.cjs'];
 
-export function startWorker<Task, Result>(program: string, onNote?: OnNote): PoolWorker<Task, Result> {
+export function startWorker<Task, Result>(
+  program: string,
+  onNote?: OnNote,
+  sharesStdio = false,
+): PoolWorker<Task, Result> {
   const child = fork(program, [String(process.pid)], {
     execArgv: nodeArguments(program),
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc', ...(sharesStdio ? [0, 1, 2] : [])],
   });
   const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
   const send = connectTo(child, onNote);

@@ -2,6 +2,7 @@
 import type { Prng } from '../base/prng.ts';
 import { CodedError } from '../contract/exit.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import type { DebugSession, NodeDebugger } from './debugging.ts';
 import type { VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Peek } from './nodeFolders.ts';
@@ -24,6 +25,8 @@ export interface Language {
   precompile?(): Promise<unknown>;
   /** Throws Unsupported, or ProgramError if the script does not compile. */
   load(script: string, origin: Origin, precompiled?: unknown): Promise<LoadedScript>;
+  /** Starts a debugger for one node, before the run. Throws UsageError. */
+  debug?(session: DebugSession, launch: Launch): NodeDebugger;
 }
 
 /** Creates the guests that run a script. */
@@ -106,6 +109,8 @@ export interface Machine extends Launch {
   readonly preempts: boolean;
   /** Whether the run is recorded, so that the guest should note the lines behind its messages and errors. */
   readonly tracesLines: boolean;
+  /** What `Language.debug` returned, if this node is debugged. */
+  readonly debugger?: NodeDebugger | undefined;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
   /** As in `Personality`. */

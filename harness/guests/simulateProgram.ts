@@ -7,6 +7,7 @@ import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Personality } from '../simulator/personality.ts';
 import { Simulation, type RunSetup, type Simulated } from '../simulator/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
+import type { DebuggedRun } from './debuggedRun.ts';
 import { firstDataOf } from './firstData.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { FunctionProcess, type LoadedFunction } from './functionProcess.ts';
@@ -37,6 +38,11 @@ type LoadedNode = Pick<
 > & {
   readonly language: Language;
 };
+
+export interface ProgramSetup extends RunSetup {
+  /** The caller closes it. */
+  readonly debugged?: DebuggedRun;
+}
 
 interface StartPlan {
   readonly program: VirtualProgram;
@@ -77,16 +83,15 @@ export class ProgramSimulator {
   async simulate(
     config: RunConfig,
     nodes: readonly NodeId[],
-    setup: RunSetup,
+    setup: ProgramSetup,
     test?: LoadedFunction,
   ): Promise<Simulated> {
-    const losesPower = config.schedule.some(isPowerLoss);
-    const sharedFolder = this.program.sharesFolder === true ? {} : undefined;
-    if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
+    const disks = disksOf(this.program, config);
     const loaded = await this.load(nodes, config);
     const createClient = await (this.loadedClient ??= this.program.loadClient?.());
-    const turns = new Turns(this.watchdog);
-    const { run, personality, prng, trace } = setup;
+    const { run, personality, prng, trace, debugged } = setup;
+    debugged?.open(loaded);
+    const turns = new Turns(debugged ? undefined : this.watchdog);
     this.ownFiles ??= ownFilesOf(this.program, loaded);
     const executed = new Executed(this.ownFiles, trace?.source);
     const { program } = this;
@@ -107,15 +112,14 @@ export class ProgramSimulator {
       const onTooManyThreads = (node: NodeId): void => limited.storms.onTooManyThreads(node);
       const world = {
         ...rulesOf(personality),
-        losesPower,
-        sharedFolder,
+        ...disks,
         executed,
         excusesExit,
         onSync,
         onTooManyThreads,
       };
       processes = loaded.map(
-        (one) => new VirtualProcess({ ...one, ...shared, ...world, ...chanceAt(one.node, sim, setup) }),
+        (one) => new VirtualProcess({ ...one, ...shared, ...world, ...partsOf(one.node, sim, setup) }),
       );
       client =
         createClient &&
@@ -136,7 +140,7 @@ export class ProgramSimulator {
     const limited: LimitedRun = new LimitedRun(simulation, config, setup, nodes.length);
     limited.watchNetwork((to) => sampler?.soon(to));
     const ended = await turns
-      .run(() => limited.step())
+      .run(() => (debugged ? debugged.step(simulation, () => limited.step()) : limited.step()))
       .then(() => resultOf(simulation, transport, wait))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
@@ -186,13 +190,14 @@ function ownFilesOf({ folder, isFolderGuessed }: VirtualProgram, nodes: readonly
   return new OwnFiles(isFolderGuessed === true ? dirname(scripts[0]!) : folder, scripts);
 }
 
-/** The random parts of one node. */
-function chanceAt(
+/** What a node does not share with the others. */
+function partsOf(
   node: NodeId,
   simulation: Simulation,
-  { run, personality: { slowSyncs }, prng }: RunSetup,
-): Pick<ProcessSetup, 'prng' | 'slowDisk'> {
+  { run, personality: { slowSyncs }, prng, debugged }: ProgramSetup,
+): Pick<ProcessSetup, 'prng' | 'slowDisk' | 'debugged'> {
   return {
+    debugged: debugged?.node === node ? debugged : undefined,
     prng: prng.fork(node),
     slowDisk:
       slowSyncs && new SlowDisk({ ...slowSyncs, node, run, simulation, prng: prng.fork(`disk-${node}`) }),
@@ -246,6 +251,17 @@ function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   // It may be what caused a stall.
   const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
   return { ...result, failure: first, sampled };
+}
+
+/** Throws Unsupported. */
+function disksOf(
+  program: VirtualProgram,
+  config: RunConfig,
+): Pick<ProcessSetup, 'losesPower' | 'sharedFolder'> {
+  const losesPower = config.schedule.some(isPowerLoss);
+  const sharedFolder = program.sharesFolder === true ? {} : undefined;
+  if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
+  return { losesPower, sharedFolder };
 }
 
 function isPowerLoss({ fault }: ScheduleEntry): boolean {

@@ -8,9 +8,10 @@ import type { Variables } from '../contract/variables.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
+import type { DebuggedRun } from './debuggedRun.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
-import type { Guest, Launch, Machine } from './machine.ts';
+import type { Guest, Launch, Machine, OutputStream } from './machine.ts';
 import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
 import type { SlowDisk } from './slowDisk.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
@@ -50,6 +51,8 @@ export interface ProcessSetup
   readonly transport: Pick<GuestTransport, 'started' | 'ended' | 'stdout' | 'sockets'>;
   readonly turns: Turns;
   readonly trace: Trace | undefined;
+  /** Set if this node is debugged. */
+  readonly debugged?: DebuggedRun | undefined;
   /** Absent for a client. */
   readonly executed?: Executed;
   /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */
@@ -155,6 +158,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     const changed = env && this.setup.launchWith?.(env);
     instance.guest = this.lastGuest = create({ ...this.machineOf(instance), ...changed, prepared });
     this.hasNewDisk = false;
+    this.setup.debugged?.onStart(this.incarnations);
     this.schedule(0, () => instance.guest?.run());
     if (stdin !== undefined) this.input(stdin);
     if (instance.guest.endInput !== undefined && transport.stdout === undefined)
@@ -266,6 +270,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (instance === null) return;
     this.instance = null;
     this.setup.slowDisk?.recover();
+    this.setup.debugged?.onEnd();
     instance.guest?.ended?.();
     this.setup.transport.ended(this);
   }
@@ -277,6 +282,13 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     // The line at which a loop was stopped is a matter of chance, so it is kept out of the hash.
     simulation.fail(kind, node, '');
     Object.assign(simulation.failure ?? {}, withCoded({ explanation: phrase`${node} ${storedPhrase(why)}` }));
+  }
+
+  private log(stream: OutputStream, text: string): void {
+    // Many servers log every request.
+    if (this.observedAt !== null && text.includes(this.observedAt)) return;
+    this.setup.trace?.log(this.node, stream, text);
+    this.setup.debugged?.onOutput(text);
   }
 
   private machineOf(instance: Instance): Machine {
@@ -303,6 +315,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       hasNewDisk: this.hasNewDisk,
       preempts: this.setup.preempts,
       tracesLines: trace !== undefined,
+      debugger: this.setup.debugged?.debugger,
       losesPower: this.setup.losesPower,
       syncsDirectWrites: this.setup.syncsDirectWrites,
       hasFreeRetries: this.setup.hasFreeRetries,
@@ -324,8 +337,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       isRead: (stream) => trace !== undefined || isMessage(stream),
       write: whileAlive((stream, text) => {
         if (isMessage(stream)) transport.stdout?.(this, text);
-        // Many servers log every request.
-        else if (this.observedAt === null || !text.includes(this.observedAt)) trace?.log(node, stream, text);
+        else this.log(stream, text);
       }),
       note: (note) => this.setup.executed?.note(node, note),
       countCalls: (count) => void (simulation.calls += count),

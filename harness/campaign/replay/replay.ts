@@ -25,17 +25,26 @@ export interface ReplayOptions extends FindingOptions, Pick<CampaignOptions, 'is
 
 /** A run that fails is stored, with its new logs. Rejects with UsageError or ProgramError. */
 export async function replayScenario(path: string, options: ReplayOptions): Promise<SimResult> {
+  const { scenario, flags } = openReplay(path, options);
+  return Workers.use(flags, options.signal, async (workers) =>
+    scenario.moves === undefined
+      ? withCaveat(await replayFailure(path, scenario, workers, options), workers.fallback)
+      : replayPlayground(path, scenario, workers, options),
+  );
+}
+
+/** The stored scenario, and the options of its workers. Throws UsageError. */
+export function openReplay(
+  path: string,
+  options: ReplayOptions,
+): { readonly scenario: Scenario; readonly flags: CampaignOptions } {
   const stored = readScenario(path);
   const { scenario } = stored;
   const flags = {
     ...originalOptions(path, stored),
     ...(options.isolation && { isolation: options.isolation }),
   };
-  return Workers.use(flags, options.signal, async (workers) =>
-    scenario.moves === undefined
-      ? withCaveat(await replayFailure(path, scenario, workers, options), workers.fallback)
-      : replayPlayground(path, scenario, workers, options),
-  );
+  return { scenario, flags };
 }
 
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */

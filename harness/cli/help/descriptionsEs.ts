@@ -136,6 +136,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'mix of faults: {}': 'mezcla de fallos: {}',
   'with --replay: do not try the original seed and other timings after a pass':
     'con --replay: si la prueba se supera, no intenta la semilla original ni otros tiempos',
+  'with --replay: run this node under gdb, or under pdb for Python':
+    'con --replay: ejecuta este nodo con gdb, o con pdb si es Python',
   'where the first failure is stored': 'dónde se guarda la primera ejecución fallida',
   'store the first failure without shrinking it': 'guarda la primera ejecución fallida sin reducirla',
   'do not shrink or store the first failure': 'no reduce ni guarda la primera ejecución fallida',

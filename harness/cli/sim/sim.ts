@@ -19,6 +19,7 @@ import { addFlags, commonFlags, flag } from '../sharedFlags.ts';
 import { spelled } from '../spelling.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { clearStatus } from '../terminal.ts';
+import { runDebugger } from './debug.ts';
 import { progressPrinter } from './progress.ts';
 import { printSuite } from './suite.ts';
 import { printCampaign } from './summary.ts';
@@ -26,6 +27,7 @@ import { printTests } from './tests.ts';
 
 interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly sandbox?: boolean;
+  readonly debug?: string;
 }
 
 export function simCommand(): Command {
@@ -90,6 +92,7 @@ function addSimFlags(command: Command): Command {
       flag('jobs', { byDefault: 'one per core' }),
       flag('shard'),
       new Option('--exact', 'with --replay: do not try the original seed and other timings after a pass'),
+      new Option('--debug <node>', 'with --replay: run this node under gdb, or under pdb for Python'),
     ],
     'Output:': [
       flag('out', { help: 'where the first failure is stored', byDefault: 'runs' }),
@@ -108,6 +111,7 @@ const examples = `Examples:
   npm run sim -- test/submissions/quorum-python-wrong --test all
   npm run sim -- --system etcd --seeds 20
   npm run sim -- --replay runs/latest
+  npm run sim -- --replay runs/latest --debug n1
   npm run sim -- --replay runs
   npm run -s sim -- --model raft --seeds 9000 --seed 1 --shard 1/3 --json >1.json
   npm run sim -- merge 1.json 2.json 3.json
@@ -118,10 +122,11 @@ Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
-  const { json, language, reporter, sandbox = false, ...flags } = given;
+  const { json, language, reporter, debug, sandbox = false, ...flags } = given;
   const output = { json, language, reporter };
   const selected = argumentSettings(command);
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
+  if (debug !== undefined) return runDebugger(debug, options, output);
   const why = sandbox ? whyNoOfflineSandbox() : null;
   if (why !== null) throw new UsageError(message('cli.no-sandbox', { why }));
   const stop = stopOnSignals(clearStatus);

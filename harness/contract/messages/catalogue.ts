@@ -8,6 +8,7 @@ import { calibrationMessages } from './areas/calibration.ts';
 import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
+import { debuggerMessages } from './areas/debugger.ts';
 import { doctorMessages } from './areas/doctor.ts';
 import { gapMessages } from './areas/gap.ts';
 import { generalMessages } from './areas/general.ts';
@@ -61,6 +62,7 @@ export const catalogue = {
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,
+  ...debuggerMessages,
   ...selfCheckMessages,
   ...memberMessages,
   ...ownTestMessages,

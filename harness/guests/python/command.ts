@@ -32,6 +32,11 @@ export function parseCommand([first = '', ...rest]: readonly string[], folder: s
   return parseOptions(interpreter ?? 'python3', [...flags, path, ...rest], folder);
 }
 
+/** Whether this executable is the interpreter, or a script for it. */
+export function namesPython(path: string): boolean {
+  return interpreterName.test(basename(path)) || interpreterOf(path).length > 0;
+}
+
 function onPath(name: string): string | undefined {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   return folders.map((folder) => resolve(folder, name)).find((path) => existsSync(path));

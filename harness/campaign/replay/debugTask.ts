@@ -1,0 +1,60 @@
+/** The worker's side of `sim --debug`: one run finds the hash and the moment of the failure, and a second one is debugged. */
+import type { NodeId } from '../../base/ids.ts';
+import type { Language } from '../../contract/language.ts';
+import { phrase, phraseOf } from '../../contract/messages/index.ts';
+import type { Results } from '../../contract/results.ts';
+import { sendNote } from '../../engine/workerPool.ts';
+import type { ExpectedFailure } from '../../guests/debuggedRun.ts';
+import { decidingVerdicts } from '../../results/standing.ts';
+import type { Simulated } from '../../simulator/simulation.ts';
+import { Trace } from '../../simulator/trace.ts';
+import type { SimSubject } from '../subject.ts';
+import { planScenario, type Scenario } from '../trials/scenario.ts';
+import { judgeTrial, trialOf, type Trial } from '../trials/trial.ts';
+
+export interface DebugWork {
+  readonly kind: 'debug';
+  readonly scenario: Scenario;
+  readonly node: NodeId;
+  readonly language: Language;
+}
+
+export interface Debugged {
+  /** The run without a debugger. */
+  readonly trial: Trial;
+  /** That of the debugged run; null if the user left before its end. */
+  readonly hash: string | null;
+}
+
+/** Sends a note just before the debugger starts. */
+export async function debugScenario(subject: SimSubject, work: DebugWork): Promise<Debugged> {
+  const { scenario, node, language } = work;
+  const plan = planScenario(subject.campaign, scenario);
+  const simulated = await subject.simulate(plan, new Trace());
+  const results = judgeTrial(plan, simulated);
+  const trial = trialOf(plan, simulated, results);
+  const failure =
+    trial.kind === null
+      ? undefined
+      : {
+          explanation: phrase`${trial.kind}: ${phraseOf(trial, trial.explanation)}`,
+          hasHappened: momentOf(results, simulated),
+        };
+  sendNote('debugging');
+  const hash = await subject.debug!(planScenario(subject.campaign, scenario), { node, language, failure });
+  return { trial, hash };
+}
+
+/** An anomaly happens when the last operation of its proof ends. */
+function momentOf(results: Results, { history, timeNs }: Simulated): ExpectedFailure['hasHappened'] {
+  const { internalFailure } = results;
+  // A crash ends the run, and other steps may precede it at the same time.
+  if (internalFailure?.timeNs === timeNs) return () => false;
+  if (internalFailure !== undefined) return ({ nowNs }) => nowNs >= internalFailure.timeNs;
+  const [, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
+  const last = anomalies[0]?.ops.at(-1);
+  if (last === undefined) return () => false;
+  const { process } = history[last]!;
+  const completion = history.slice(last).find((op) => op.process === process && op.type !== 'invoke');
+  return (simulation) => simulation.history.length > (completion?.index ?? last);
+}

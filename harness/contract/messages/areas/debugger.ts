@@ -1,0 +1,86 @@
+/** `sim --debug`. */
+import { entry, type Texts } from '../message.ts';
+
+export const debuggerMessages = {
+  'debug.needs-replay': entry({
+    en: () => '--debug needs a stored run: find a failure with sim first, then add --replay runs/latest',
+    es: () =>
+      '--debug necesita una ejecución guardada: busque primero un fallo con sim, y luego añada --replay runs/latest',
+  }),
+  'debug.needs-one-run': entry<Texts<'path'>>({
+    en: ({ path }) => `--debug plays one run, but ${path} is a folder of runs: give --replay one of them`,
+    es: ({ path }) =>
+      `--debug reproduce una sola ejecución, pero ${path} es una carpeta de ejecuciones: indique una de ellas en --replay`,
+  }),
+  'debug.omit': entry<Texts<'flag'>>({
+    en: ({ flag }) => `--debug cannot be combined with ${flag}: omit one of them`,
+    es: ({ flag }) => `--debug no se puede combinar con ${flag}: omita una de las dos opciones`,
+  }),
+  'debug.sandbox': entry({
+    en: () => '--debug does not work in a sandbox. If you trust the program, omit --sandbox',
+    es: () => '--debug no funciona en un entorno aislado. Si confía en el programa, omita --sandbox',
+  }),
+  'debug.stored-sandbox': entry({
+    en: () =>
+      'this run was isolated, as with --sandbox, and --debug cannot isolate it. If you trust the program, remove "isolation" from the run\'s scenario.json',
+    es: () =>
+      'esta ejecución estaba aislada, como con --sandbox, y --debug no puede aislarla. Si confía en el programa, quite "isolation" del scenario.json de la ejecución',
+  }),
+  'debug.no-node': entry<Texts<'name' | 'nodes'>>({
+    en: ({ name, nodes }) => `this run has no node ${name}: give --debug one of ${nodes}`,
+    es: ({ name, nodes }) => `esta ejecución no tiene el nodo ${name}: indique en --debug uno de ${nodes}`,
+  }),
+  'debug.reference-model': entry({
+    en: () => "--debug is not offered for reference models. The run's report shows their messages and states",
+    es: () =>
+      '--debug no se ofrece para los modelos de referencia. El informe de la ejecución muestra sus mensajes y estados',
+  }),
+  'debug.not-offered': entry<Texts<'language'>>({
+    en: ({ language }) =>
+      `--debug is not offered for ${language}. Print what you need to stderr and replay without --debug: the run folder keeps the output of each node`,
+    es: ({ language }) =>
+      `--debug no se ofrece para ${language}. Escriba lo que necesite en stderr y reproduzca sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
+  }),
+  'debug.native-python': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `pdb is not offered here, because ${node} is simulated at its system calls (--native). Print what you need to stderr and replay without --debug: the run folder keeps the output of each node`,
+    es: ({ node }) =>
+      `aquí no se ofrece pdb, porque ${node} se simula en sus llamadas al sistema (--native). Escriba lo que necesite en stderr y reproduzca sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
+  }),
+  'debug.no-failure': entry({
+    en: () =>
+      'This scenario does not fail with the current code. Without --debug, a replay also tries other timings.',
+    es: () =>
+      'Este escenario no falla con el código actual. Sin --debug, la reproducción también prueba otros tiempos.',
+  }),
+  'debug.starts': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} starts`,
+    es: ({ node }) => `${node} arranca`,
+  }),
+  'debug.restarts': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} starts again`,
+    es: ({ node }) => `${node} vuelve a arrancar`,
+  }),
+  'debug.ended': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} has ended`,
+    es: ({ node }) => `${node} ha terminado`,
+  }),
+  'debug.failure': entry<Texts<'explanation'>>({
+    en: ({ explanation }) => `The run fails here. ${explanation}`,
+    es: ({ explanation }) => `La ejecución falla aquí. ${explanation}`,
+  }),
+  'debug.left': entry({
+    en: () => 'You left the debugger before the end of the run.',
+    es: () => 'Salió del depurador antes del final de la ejecución.',
+  }),
+  'debug.same-hash': entry<Texts<'hash'>>({
+    en: ({ hash }) => `The run was the same as without the debugger (hash ${hash}).`,
+    es: ({ hash }) => `La ejecución fue la misma que sin el depurador (hash ${hash}).`,
+  }),
+  'debug.other-hash': entry<Texts<'hash' | 'expected'>>({
+    en: ({ hash, expected }) =>
+      `The run changed under the debugger (hash ${hash} instead of ${expected}). Setting a variable or calling a function can cause that.`,
+    es: ({ hash, expected }) =>
+      `La ejecución cambió con el depurador (hash ${hash} en lugar de ${expected}). Puede deberse a asignar una variable o llamar a una función.`,
+  }),
+};

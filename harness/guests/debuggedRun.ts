@@ -1,0 +1,127 @@
+/** A run with one node under its debugger. It tells the user what happens to the node, and the debugger when the run fails. */
+import { basename } from 'node:path';
+import type { NodeId } from '../base/ids.ts';
+import { UsageError } from '../contract/exit.ts';
+import type { Language } from '../contract/language.ts';
+import { message, phraseIn, type Phrase } from '../contract/messages/index.ts';
+import { userStdio, writeToUser } from '../runtime/userStdio.ts';
+import type { Simulation } from '../simulator/simulation.ts';
+import type { DebugSession, NodeDebugger } from './debugging.ts';
+import { javascript } from './javascript/language.ts';
+import { native } from './native/language.ts';
+import type { NodeLaunch } from './nodeLaunch.ts';
+import { namesPython } from './python/command.ts';
+import { legible } from '../../reports/data/text.ts';
+
+/** How the same run fails without a debugger. */
+export interface ExpectedFailure {
+  readonly explanation: Phrase;
+  /** Asked after each step. If it never holds, the moment is the end of the run. */
+  hasHappened(simulation: Pick<Simulation, 'history' | 'nowNs'>): boolean;
+}
+
+export interface DebugRequest {
+  readonly node: NodeId;
+  readonly language: Language;
+  readonly failure: ExpectedFailure | undefined;
+}
+
+type DebuggedLaunch = Pick<NodeLaunch, 'node' | 'language' | 'script' | 'args'>;
+
+export class DebuggedRun implements DebugSession {
+  readonly node: NodeId;
+  readonly stdio = userStdio;
+  debugger: NodeDebugger | undefined;
+  hasQuit = false;
+  private readonly language: Language;
+  /** Undefined once it has happened. */
+  private failure: ExpectedFailure | undefined;
+  private simulation: Simulation | undefined;
+  private hasStoppedAtCrash = false;
+  private isInterrupted = false;
+
+  constructor({ node, language, failure }: DebugRequest) {
+    this.node = node;
+    this.language = language;
+    this.failure = failure;
+  }
+
+  /** Starts the node's debugger. Throws UsageError if it has none. */
+  open(launches: readonly DebuggedLaunch[]): void {
+    const launch = launches.find(({ node }) => node === this.node)!;
+    const refusal = refusalOf(launch);
+    if (refusal !== undefined) throw new UsageError(refusal);
+    if (this.failure === undefined) this.say(message('debug.no-failure'));
+    this.debugger = launch.language.debug?.(this, launch);
+    process.on('SIGINT', this.onInterrupt);
+  }
+
+  async close(): Promise<void> {
+    process.off('SIGINT', this.onInterrupt);
+    await this.debugger?.close?.();
+  }
+
+  /** Returns false once the run is over, or the user has quit. */
+  step(simulation: Simulation, takeStep: () => boolean): boolean {
+    this.simulation = simulation;
+    this.hasStoppedAtCrash = false;
+    const goesOn = takeStep() && !simulation.isOver;
+    if (this.hasQuit) return false;
+    if (this.failure !== undefined && (!goesOn || this.failure.hasHappened(simulation))) {
+      this.say(message('debug.failure', { explanation: this.failure.explanation }));
+      this.failure = undefined;
+      if (goesOn || !this.hasStoppedAtCrash) this.debugger?.atFailure();
+    } else if (this.isInterrupted) {
+      this.isInterrupted = false;
+      this.debugger?.interrupt?.();
+    }
+    return goesOn && !this.hasQuit;
+  }
+
+  onStart(incarnation: number): void {
+    this.say(message(incarnation === 1 ? 'debug.starts' : 'debug.restarts', { node: this.node }));
+  }
+
+  onEnd(): void {
+    if (!this.hasQuit && this.simulation?.isOver === false)
+      this.say(message('debug.ended', { node: this.node }));
+  }
+
+  onOutput(text: string): void {
+    if (!this.hasQuit) writeToUser(legible(text));
+  }
+
+  time(): string {
+    return `${((this.simulation?.nowNs ?? 0) / 1e9).toFixed(6)} s`;
+  }
+
+  translate(phrase: Phrase): string {
+    return phraseIn(phrase, this.language);
+  }
+
+  say(phrase: Phrase): void {
+    writeToUser(`[${this.time()}] ${legible(this.translate(phrase))}\n`);
+  }
+
+  stoppedAtCrash(): void {
+    this.hasStoppedAtCrash = true;
+  }
+
+  quit(): void {
+    this.hasQuit = true;
+  }
+
+  private readonly onInterrupt = (): void => {
+    this.isInterrupted = true;
+  };
+}
+
+/** The native guest also runs interpreters, in which gdb would show none of the program's lines. */
+function refusalOf({ node, language, script }: DebuggedLaunch): Phrase | undefined {
+  const name = basename(script);
+  if (language === javascript || /^node(js)?$|\.[cm]?[jt]s$/.test(name))
+    return message('debug.not-offered', { language: 'JavaScript' });
+  if (name === 'java') return message('debug.not-offered', { language: 'Java' });
+  if (language === native && namesPython(script)) return message('debug.native-python', { node });
+  return undefined;
+}
