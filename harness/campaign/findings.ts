@@ -40,6 +40,10 @@ export interface FindingOptions extends Storage {
 /** Failures that cannot be run a second time. */
 const unrepeatable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
+export function isRepeatable({ kind }: Pick<SimFailure, 'kind'>): boolean {
+  return !unrepeatable.has(kind ?? '');
+}
+
 /** Stores and shrinks the first failure. Without one, stores the first seed that was abandoned, as it is. */
 export async function storeFirstFinding(
   result: SimResult,
@@ -48,7 +52,7 @@ export async function storeFirstFinding(
 ): Promise<SimResult> {
   const { shrink = false, store = shrink, signal } = options;
   const [first, ...others] = result.failures;
-  if (!store || unrepeatable.has(first?.kind ?? '') || signal?.aborted) return result;
+  if (!store || (first !== undefined && !isRepeatable(first)) || signal?.aborted) return result;
   if (first === undefined) return storeAbandoned(result, workers, options);
   const stored = shrink
     ? await storeAndShrink(first, workers, options)

@@ -54,19 +54,32 @@ export interface PlaygroundReplay
   readonly moves: number;
 }
 
-/** What a replay ran. It stops after the scenario if that fails. */
+/** What a replay ran. It stops once the stored failure has shown. */
 export interface Replay {
   /** The seed that the scenario came from. */
   readonly seed: number;
   readonly tried: readonly ReplayStage[];
+  /** The program, if it is not the one at the stored path. */
+  readonly program?: string;
+  /** The kind of the stored failure. Absent if the scenario does not say. */
+  readonly expected?: string;
+  /**
+   * `present`: some run showed the stored failure. `replaced`: none did, but some showed another. `gone`: no run failed.
+   * Absent if the runs do not tell.
+   */
+  readonly outcome?: 'present' | 'replaced' | 'gone';
 }
 
 export interface ReplayStage extends Pick<Summary, 'unknown' | 'vacuous'> {
   /** The stored scenario, other timings of it, the original seed, or other timings of that. */
   readonly what: 'scenario' | 'timings' | 'seed' | 'seed-timings';
   readonly runs: number;
-  /** The kind of failure that ended the stage; null if there was none. */
+  /** The kind of the stored failure if that ended the stage, or else of its first failure; null if there was none. */
   readonly failure: string | null;
+  /** Whether its last run showed the stored failure. Absent if the scenario does not say how it failed. */
+  readonly showsStoredFailure?: boolean;
+  /** The kind of failure in each run that failed in another way. Absent if none did. */
+  readonly otherFailures?: readonly string[];
 }
 
 /** The data that `mergeShards` needs from one part of a campaign. */

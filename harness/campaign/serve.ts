@@ -8,6 +8,7 @@ import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
 import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { sessionsFor } from '../run/sessions.ts';
+import { storedFailuresOf, type StoredFailure } from './stored/failures.ts';
 import type { Constraints } from './trials/reductions.ts';
 import {
   planScenario,
@@ -57,6 +58,8 @@ export type Task = (Work | DebugWork) & {
 export interface RecordedRun extends Recorded, SimTrace {
   readonly scenario: Scenario;
   readonly trial: Trial;
+  /** Each failure of `trial`, the main one first. */
+  readonly storedFailures: readonly StoredFailure[];
   readonly config: RunConfig;
   /** Set if the user's own checkers judged the run. They may read variables that only this process has seen change. */
   readonly results?: Results;
@@ -268,7 +271,8 @@ export async function record<Model extends System>(
     const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
     if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
   }
-  const run = { ...simulated, ...trace.recorded(), scenario, trial, config: plan.config };
+  const storedFailures = storedFailuresOf(trial, simulated.history, ownCheckersOf(plan));
+  const run = { ...simulated, ...trace.recorded(), scenario, trial, storedFailures, config: plan.config };
   if (ownCheckersOf(plan).length === 0) return run;
   const { inCampaign: _, ...alone } = plan;
   return { ...run, results: resultsOf(alone, run) };

@@ -1,25 +1,21 @@
 /** Checks that a campaign will test what its options say. Stored scenarios do not pass through here. */
-import { resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../contract/exit.ts';
 import { rejectMaelstromSettings } from '../targets/index.ts';
 import { withBugNeeds, type GivenFaults } from '../engine/bugNeeds.ts';
 import { flagArgs } from '../text/flags.ts';
 import { scheduledFaults } from '../engine/scheduleFile.ts';
 import { campaignOf, selectsProgram } from './campaign.ts';
-import { readScenario } from './failureFolder.ts';
+import { readScenario } from './stored/scenarioFile.ts';
 import { isFolderOfRuns } from './replay/storedFailures.ts';
 import type { SimOptions } from './simulate.ts';
 import { faultsOfProfile } from './trials/ownFaults.ts';
 import { simProfiles } from './trials/profiles.ts';
 import { planScenario } from './trials/scenario.ts';
 
-/** The options that a scenario fixes, besides `set` and `args`. */
-const pathOptions = ['system', 'submission', 'manifest', 'maelstrom'] as const;
+/** The options that a scenario fixes, besides `set`. Its program may be replaced (replay/replacement.ts). */
 const plainOptions = [
   'model',
   'bug',
-  'rules',
   'native',
   'challenge',
   'topology',
@@ -63,9 +59,8 @@ function profileFaults({ profile: name, seeds }: SimOptions): GivenFaults | unde
 
 function rejectAnyChange(given: SimOptions): void {
   const changes = [
-    ...flagArgs(given, [...pathOptions, ...plainOptions, 'set']),
+    ...flagArgs(given, [...plainOptions, 'set']),
     ...(given.shard === undefined ? [] : ['--shard']),
-    ...(given.args ?? []),
   ];
   if (changes.length > 0)
     throw new UsageError(`--replay repeats each scenario as it was stored: omit ${changes.join(' ')}`);
@@ -79,15 +74,11 @@ function rejectChanges(path: string, given: SimOptions): void {
   // A model's default workload is not stored.
   if (given.workload !== undefined && stored.workload === undefined && !selectsProgram(stored))
     replayed = { ...replayed, workload: planScenario(campaignOf(stored), scenario).config.workload };
-  const otherPaths = pathOptions.filter(
-    (name) => ![given[name], resolve(given[name] ?? '')].includes(stored[name]),
-  );
   const otherValues = plainOptions.filter((name) => given[name] !== replayed[name]);
   const changes = [
-    ...flagArgs(given, [...otherPaths, ...otherValues]),
+    ...flagArgs(given, otherValues),
     ...flagArgs({ set: given.set?.filter((pair) => !stored.set.includes(pair)) }, ['set']),
     ...(given.shard === undefined ? [] : ['--shard']),
-    ...(isDeepStrictEqual(given.args, stored.args) ? [] : (given.args ?? [])),
   ];
   if (changes.length > 0)
     throw new UsageError(

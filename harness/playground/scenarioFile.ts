@@ -1,5 +1,5 @@
 /** A session as the scenario.json that `sim --replay` reads. */
-import type { ScenarioFile } from '../campaign/failureFolder.ts';
+import type { ScenarioFile } from '../campaign/stored/scenarioFile.ts';
 import type { Playground } from './playground.ts';
 
 export function scenarioFileOf({ session, run: { plan } }: Playground): ScenarioFile {

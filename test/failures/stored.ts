@@ -10,7 +10,7 @@ import {
   originalSchedulePath,
   readScenario,
   type ScenarioFile,
-} from '../../harness/campaign/failureFolder.ts';
+} from '../../harness/campaign/stored/scenarioFile.ts';
 import { scenarioPath } from '../../harness/store/runFolder.ts';
 import type { SimResult } from '../../harness/campaign/result.ts';
 import { simulate, type SimOptions } from '../../harness/campaign/simulate.ts';

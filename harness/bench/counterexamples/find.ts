@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { NodeModel } from '../../../nodes/kernel/model.ts';
 import type { BenchVerdict, Counterexample } from '../../contract/bench.ts';
-import type { ScenarioFile } from '../../campaign/failureFolder.ts';
+import type { ScenarioFile } from '../../campaign/stored/scenarioFile.ts';
 import { referenceSubject, shrinkSeed, type SimSubject } from '../../campaign/serve.ts';
 import { planScenario, type Scenario } from '../../campaign/trials/scenario.ts';
 import { runTrial, simulatePlan, trialOf } from '../../campaign/trials/trial.ts';

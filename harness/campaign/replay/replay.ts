@@ -1,50 +1,57 @@
 /** `sim --replay` of one scenario, with the current code. It passes only if the failure cannot be brought back. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { UsageError } from '../../contract/exit.ts';
 import { distinct, message, phrasesOf, withCoded } from '../../contract/messages/index.ts';
 import { stoppedGaps } from '../../results/evidence/campaign.ts';
 import type { CampaignOptions } from '../campaign.ts';
-import { originalSchedulePath, readScenario, type ScenarioFile } from '../failureFolder.ts';
-import { replayLine } from '../../store/runFolder.ts';
+import {
+  originalSchedulePath,
+  readScenario,
+  type OpenedScenario,
+  type ScenarioFile,
+} from '../stored/scenarioFile.ts';
 import { withCaveat } from '../fallback.ts';
-import { storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
-import { perMinute, simResultOf, withRepro, summaryOf, type ReplayStage, type SimResult } from '../result.ts';
+import { isRepeatable, storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
+import { perMinute, simResultOf, withRepro, summaryOf, type SimResult } from '../result.ts';
 import { gaveUpIn } from '../trials/gaveUp.ts';
-import type { Scenario } from '../trials/scenario.ts';
+import { planScenario } from '../trials/scenario.ts';
 import type { Summary } from '../trials/tally.ts';
 import { Workers } from '../workers.ts';
+import { failureInResults, reportedRun, reportOn, type ReportedRun } from './outcome.ts';
 import { replayPlayground } from './playground.ts';
-import { hasFailed, retry, runUntilFailure, type Stage } from './retries.ts';
+import { programPathOf, replayCommand, withReplacement, type Replacement } from './replacement.ts';
+import { retry, runUntilFound, type Stage } from './retries.ts';
 
-export interface ReplayOptions extends FindingOptions, Pick<CampaignOptions, 'isolation'> {
+export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
   /** Replay only the scenario, even if it passes. */
   readonly exact?: boolean;
-  /** Called if the scenario did not fail, before the other runs start. */
+  /** Called if the scenario did not show its failure, before the other runs start. */
   readonly onRetry?: () => void;
 }
 
 /** A run that fails is stored, with its new logs. Rejects with UsageError or ProgramError. */
 export async function replayScenario(path: string, options: ReplayOptions): Promise<SimResult> {
-  const { scenario, flags } = openReplay(path, options);
-  return Workers.use(flags, options.signal, async (workers) =>
-    scenario.moves === undefined
-      ? withCaveat(await replayFailure(path, scenario, workers, options), workers.fallback)
-      : replayPlayground(path, scenario, workers, options),
-  );
+  const stored = openReplay(path, options);
+  const { scenario, flags } = stored;
+  return Workers.use(flags, options.signal, async (workers) => {
+    if (scenario.moves !== undefined) return replayPlayground(path, scenario, workers, options);
+    if (otherProgramOf(stored, workers) !== undefined) requireSameWorkload(stored, workers);
+    return withCaveat(await replayFailure(path, stored, workers, options), workers.fallback);
+  });
 }
 
 /** The stored scenario, and the options of its workers. Throws UsageError. */
 export function openReplay(
   path: string,
   options: ReplayOptions,
-): { readonly scenario: Scenario; readonly flags: CampaignOptions } {
+): OpenedScenario & { readonly flags: CampaignOptions } {
   const stored = readScenario(path);
-  const { scenario } = stored;
   const flags = {
-    ...originalOptions(path, stored),
+    ...withReplacement(originalOptions(path, stored), options),
     ...(options.isolation && { isolation: options.isolation }),
   };
-  return { scenario, flags };
+  return { ...stored, flags };
 }
 
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */
@@ -56,36 +63,68 @@ function originalOptions(path: string, { options, scenario }: ScenarioFile): Cam
   return { ...options, profile: scenario.profile, ...(existsSync(schedule) && { schedule }) };
 }
 
+/** The program that runs, unless it is the one at the stored path. */
+function otherProgramOf(stored: OpenedScenario, { options }: Workers): string | undefined {
+  const program = programPathOf(options);
+  return stored.hasMoved || program !== programPathOf(stored.options) ? program : undefined;
+}
+
+/** The checkers of another workload would misread the scenario's operations. */
+function requireSameWorkload({ workload: stored, scenario }: OpenedScenario, { campaign }: Workers): void {
+  const { workload } = planScenario(campaign, scenario).config;
+  if (stored !== undefined && stored !== workload)
+    throw new UsageError(message('cli.replay-other-workload', { stored, workload }));
+}
+
 async function replayFailure(
   path: string,
-  scenario: Scenario,
+  stored: OpenedScenario,
   workers: Workers,
   options: ReplayOptions,
 ): Promise<SimResult> {
+  const { scenario } = stored;
+  const expected = stored.failure ?? failureInResults(path);
   const startedMs = performance.now();
-  const exact = await runUntilFailure('scenario', [scenario], workers);
+  const exact = await runUntilFound('scenario', [scenario], { workers, expected });
   const speed = perMinute(exact.trials.length, startedMs);
-  const needsRetries =
-    !options.exact && exact.trials.some(({ kind, isAbandoned }) => kind === null && !isAbandoned);
+  const isMissed =
+    exact.found === undefined && exact.trials.some((one) => !one.isAbandoned && isRepeatable(one));
+  const needsRetries = isMissed && !options.exact;
   if (needsRetries) options.onRetry?.();
-  const retries = needsRetries ? await retry(scenario, workers) : [];
+  const retries = needsRetries ? await retry(scenario, { workers, expected }) : [];
   const stages = [exact, ...retries].filter(({ trials }) => trials.length > 0);
-  const summary = combined(exact, stages, options.signal?.aborted === true);
+  const isStopped = options.signal?.aborted === true;
+  const summary = combined(exact, stages, isStopped);
+  const judged = simResultOf(summary, speed, workers.options);
+  const program = otherProgramOf(stored, workers);
+  const repro = replayCommand(path, options);
   const result = {
-    ...simResultOf(summary, speed, workers.options),
-    ...(summary.firstUnknown && { unknownRepro: replayLine(path) }),
-    replay: { seed: scenario.seed, tried: stages.map(reportOf) },
+    ...judged,
+    ...(summary.firstUnknown && { unknownRepro: repro }),
+    replay: {
+      seed: scenario.seed,
+      ...(program !== undefined && { program }),
+      ...reportOn(stages, expected, isStopped ? 'unknown' : judged.valid),
+    },
   };
-  const failing = stages.find(hasFailed);
-  if (failing === undefined) return result;
+  const failing = reportedRun(stages);
+  return failing === undefined ? result : storeFailure(result, { ...failing, repro }, workers, options);
+}
+
+async function storeFailure(
+  result: SimResult,
+  { what, recorded, repro }: ReportedRun & { readonly repro: string },
+  workers: Workers,
+  options: ReplayOptions,
+): Promise<SimResult> {
   const { store = true } = options;
-  if (failing.what === 'seed') return storeFirstFinding(result, workers, { ...options, store });
-  const form = failing.what === 'seed-timings' ? 'unshrunk' : 'shrunk';
+  if (what === 'seed') return storeFirstFinding(result, workers, { ...options, store });
+  const form = what === 'seed-timings' ? 'unshrunk' : 'shrunk';
   const stored =
-    store && failing.failed
-      ? await storeRun(failing.failed, form, workers, options).catch(warn(message('run-not-stored'), options))
+    store && recorded
+      ? await storeRun(recorded, form, workers, options).catch(warn(message('run-not-stored'), options))
       : undefined;
-  return withRepro({ ...result, failures: [{ ...result.failures[0]!, ...stored }] }, replayLine(path));
+  return withRepro({ ...result, failures: [{ ...result.failures[0]!, ...stored }] }, repro);
 }
 
 /** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */
@@ -102,18 +141,14 @@ export function combined(exact: Stage, stages: readonly Stage[], isStopped: bool
   // The other runs can supply the evidence that a few steps lack.
   const all = summaryOf(trials);
   const gaps = own.gaps.length === 0 ? [] : all.gaps;
+  const failing = reportedRun(stages);
   return withCoded({
     ...own,
     caveats: distinct([...phrasesOf(own, own.caveats), ...gaveUpIn(trials)]),
-    failures: trials.filter(({ kind }) => kind !== null).slice(0, 1),
+    failures: failing === undefined ? [] : [failing.trial],
     unknown: firstUnknown === null ? 0 : 1,
     firstUnknown,
     notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
     gaps: isStopped ? stoppedGaps(message('replay-stopped')) : gaps,
   });
-}
-
-function reportOf({ what, trials }: Stage): ReplayStage {
-  const { failures, unknown, vacuous } = summaryOf(trials);
-  return { what, runs: trials.length, failure: failures[0]?.kind ?? null, unknown, vacuous };
 }

@@ -2,19 +2,34 @@
  * Looks for a failure that its scenario no longer shows. A shrunk scenario is fitted to the timing of the old code, so almost
  * any edit can make it pass.
  */
+import { isRepeatable } from '../findings.ts';
 import type { ReplayStage } from '../result.ts';
 import type { RecordedRun } from '../serve.ts';
+import { includesFailure, type StoredFailure } from '../stored/failures.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { Trial } from '../trials/trial.ts';
 import { RunawayProgram, type Workers } from '../workers.ts';
 import { otherTimings } from './timings.ts';
 
+export interface ReplayedRun {
+  readonly trial: Trial;
+  /** Absent for the original seed, and for a program that had to be stopped. */
+  readonly recorded?: RecordedRun;
+}
+
 export interface Stage {
   readonly what: ReplayStage['what'];
-  /** They end with the first that fails. */
   readonly trials: readonly Trial[];
-  /** The run of that one, if it was recorded. */
-  readonly failed?: RecordedRun;
+  /** The run that showed the expected failure, which is the last. */
+  readonly found?: ReplayedRun;
+  /** The first run that failed in another way. */
+  readonly other?: ReplayedRun | undefined;
+}
+
+export interface Search {
+  readonly workers: Pick<Workers, 'options' | 'campaign' | 'record' | 'runSeed'>;
+  /** Undefined if the scenario does not say how it failed. Any failure then ends the search. */
+  readonly expected: StoredFailure | undefined;
 }
 
 /** How many other timings each stage gets. A directed test may be a long sweep, and hardly depends on luck. */
@@ -22,53 +37,72 @@ const counts = { scenario: 21, seed: 4, test: 5 };
 const slowCounts = { scenario: 14, seed: 2, test: 3 };
 
 /** Ends early if the workers are stopped. */
-export async function retry(scenario: Scenario, workers: Workers): Promise<readonly Stage[]> {
+export async function retry(scenario: Scenario, search: Search): Promise<readonly Stage[]> {
+  const { workers } = search;
   const { seed } = scenario;
   const { isSlow, concurrency } = workers.options;
   const count = isSlow ? slowCounts : counts;
   if (workers.campaign.test !== undefined && scenario.actions === undefined) {
     // The scenario was the original seed, and a test's seeds differ only in their timing.
     const seeds = Array.from({ length: count.test }, (_, at) => ({ ...scenario, seed: seed + at + 1 }));
-    return [await runUntilFailure('timings', seeds, workers)];
+    return [await runUntilFound('timings', seeds, search)];
   }
-  const timings = await runUntilFailure(
-    'timings',
-    otherTimings(scenario, count.scenario, concurrency),
-    workers,
-  );
-  const trials = await workers.runSeed(seed);
-  const stages: Stage[] = [timings, { what: 'seed', trials }];
-  if (stages.some(hasFailed) || trials.some(({ unknown }) => unknown !== null)) return stages;
+  const timings = await runUntilFound('timings', otherTimings(scenario, count.scenario, concurrency), search);
+  const original = await runOriginalSeed(seed, search);
+  const stages = [timings, original];
+  if (stages.some(({ found }) => found !== undefined) || !original.trials.every(isWorthRetiming))
+    return stages;
   const whole = await workers.record({ kind: 'record', seed });
   if (whole === undefined) return stages;
-  return [
-    ...stages,
-    await runUntilFailure('seed-timings', otherTimings(whole.scenario, count.seed, concurrency), workers),
-  ];
+  const retimed = otherTimings(whole.scenario, count.seed, concurrency);
+  return [...stages, await runUntilFound('seed-timings', retimed, search)];
 }
 
-export function hasFailed({ trials }: Stage): boolean {
-  return trials.some(({ kind }) => kind !== null);
+function isWorthRetiming(trial: Trial): boolean {
+  return trial.unknown === null && isRepeatable(trial);
 }
 
-export async function runUntilFailure(
+async function runOriginalSeed(seed: number, { workers, expected }: Search): Promise<Stage> {
+  const trials = await workers.runSeed(seed);
+  const [trial] = trials;
+  if (trial === undefined || trial.kind === null) return { what: 'seed', trials };
+  let failures: readonly StoredFailure[] = [{ kind: trial.kind }, ...(trial.others ?? [])];
+  // Only a recorded run has signatures.
+  if (expected !== undefined && includesFailure(failures, expected) && isRepeatable(trial))
+    failures = (await workers.record({ kind: 'record', seed }))?.storedFailures ?? [];
+  return { what: 'seed', trials, [includesFailure(failures, expected) ? 'found' : 'other']: { trial } };
+}
+
+export async function runUntilFound(
   what: Stage['what'],
   scenarios: readonly Scenario[],
-  workers: Workers,
+  { workers, expected }: Search,
 ): Promise<Stage> {
   const trials: Trial[] = [];
+  let other: ReplayedRun | undefined;
   for (const scenario of scenarios) {
-    try {
-      const run = await workers.record({ kind: 'replay', scenario });
-      if (run === undefined) break;
-      trials.push(run.trial);
-      if (run.trial.kind !== null) return { what, trials, failed: run };
-      // The program is in a message loop, which makes every run slow.
-      if (run.trial.isAbandoned) break;
-    } catch (error) {
-      if (!(error instanceof RunawayProgram)) throw error;
-      return { what, trials: [...trials, error.trial] };
+    const run = await play(scenario, workers);
+    if (run === undefined) break;
+    const { trial, recorded } = run;
+    trials.push(trial);
+    if (trial.kind !== null) {
+      const failures = recorded?.storedFailures ?? [{ kind: trial.kind }];
+      if (includesFailure(failures, expected)) return { what, trials, found: run, other };
+      other ??= run;
     }
+    // The program is in a loop, which makes every run slow.
+    if (trial.isAbandoned || recorded === undefined) break;
   }
-  return { what, trials };
+  return { what, trials, other };
+}
+
+/** Undefined if the workers were stopped. */
+async function play(scenario: Scenario, workers: Search['workers']): Promise<ReplayedRun | undefined> {
+  try {
+    const recorded = await workers.record({ kind: 'replay', scenario });
+    return recorded && { trial: recorded.trial, recorded };
+  } catch (error) {
+    if (error instanceof RunawayProgram) return { trial: error.trial };
+    throw error;
+  }
 }

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { orElse } from '../../base/orElse.ts';
 import { readResults, runPaths, scenarioPath } from '../../store/runFolder.ts';
 import { textOf } from '../../text/encoding.ts';
-import { readScenario } from '../failureFolder.ts';
+import { readScenario } from '../stored/scenarioFile.ts';
 
 export interface SkippedRun {
   readonly path: string;

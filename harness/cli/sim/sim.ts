@@ -91,7 +91,7 @@ function addSimFlags(command: Command): Command {
     'Execution:': [
       flag('jobs', { byDefault: 'one per core' }),
       flag('shard'),
-      new Option('--exact', 'with --replay: do not try the original seed and other timings after a pass'),
+      new Option('--exact', 'with --replay: do not try the original seed and other timings'),
       new Option('--debug <node>', 'with --replay: run this node under gdb, or under pdb for Python'),
     ],
     'Output:': [

@@ -1,5 +1,6 @@
 /** `ordeal sim --replay` of a folder of runs: prints each stored failure as it ends, then the totals. */
 import { caseOfText, type Case } from '../../../reports/ci/cases.ts';
+import { replayCommand } from '../../campaign/replay/replacement.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
@@ -8,7 +9,7 @@ import type { ReplayOptions } from '../../campaign/replay/replay.ts';
 import type { SkippedRun } from '../../campaign/replay/storedFailures.ts';
 import { replaySuite, type SuiteResult, type SuiteRun } from '../../campaign/replay/suite.ts';
 import type { SimResult } from '../../campaign/result.ts';
-import { replayLine, runPaths } from '../../store/runFolder.ts';
+import { runPaths } from '../../store/runFolder.ts';
 import { type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { paragraph } from '../summary.ts';
@@ -26,7 +27,7 @@ export async function printSuite(
 ): Promise<void> {
   const cases: Case[] = [];
   const suite = await replaySuite(folder, options, (run) => {
-    const details = runLines(run, language);
+    const details = runLines(run, replayCommand(run.path, options), language);
     if (!json) print(paragraph(run.valid, run.path, details));
     cases.push(
       caseOfText(run.path, run.valid, 'result' in run ? secondsOf(run.result) : 0, details.join('\n')),
@@ -45,13 +46,13 @@ function suiteJson(suite: SuiteResult): string {
   return JSON.stringify({ ...suite, runs });
 }
 
-function runLines(given: SuiteRun, language: Language): readonly string[] {
+function runLines(given: SuiteRun, command: string, language: Language): readonly string[] {
   const run = localized(given, language);
   if ('error' in run) return [`${simWords[language].suite.notReplayed}: ${spelled(run.error)}`];
-  return resultLines(run.path, run.result, language);
+  return resultLines(command, run.result, language);
 }
 
-function resultLines(path: string, result: SimResult, language: Language): readonly string[] {
+function resultLines(command: string, result: SimResult, language: Language): readonly string[] {
   const tried = result.replay === undefined ? [] : triedLines(result.replay, language);
   const [failure] = result.failures;
   if (failure === undefined)
@@ -64,7 +65,7 @@ function resultLines(path: string, result: SimResult, language: Language): reado
     ...tried,
     `${failure.kind}: ${failure.explanation}`,
     ...(failure.folder === undefined ? [] : [reportLine(runPaths(failure.folder).report, language)]),
-    commandLine('replay', spelled(replayLine(path)), language),
+    commandLine('replay', spelled(command), language),
   ];
 }
 

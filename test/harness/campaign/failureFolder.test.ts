@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readScenario } from '../../../harness/campaign/failureFolder.ts';
+import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
 describe('a scenario file', () => {

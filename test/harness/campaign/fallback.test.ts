@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readScenario } from '../../../harness/campaign/failureFolder.ts';
+import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
 import type { SimResult } from '../../../harness/campaign/result.ts';
 import { mergeShards } from '../../../harness/campaign/shards.ts';
 import { simulate, type SimOptions } from '../../../harness/campaign/simulate.ts';

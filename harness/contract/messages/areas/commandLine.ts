@@ -94,6 +94,24 @@ export const commandLineMessages = {
     es: ({ error }) =>
       `--replay necesita una carpeta de ejecución escrita por sim, o un archivo de escenario: ${error}`,
   }),
+  'cli.replay-other-kind': entry<Texts<'stored' | 'given'>>({
+    en: ({ stored, given }) =>
+      `this scenario was stored for ${stored}, and takes only a program of the same kind: omit ${given}`,
+    es: ({ stored, given }) =>
+      `este escenario se guardó para ${stored}, y solo admite un programa del mismo tipo: omite ${given}`,
+  }),
+  'cli.replay-other-workload': entry<Texts<'stored' | 'workload'>>({
+    en: ({ stored, workload }) =>
+      `this scenario has the workload ${stored}, but the program has ${workload}: give a program with the same workload`,
+    es: ({ stored, workload }) =>
+      `este escenario tiene la carga ${stored}, pero el programa tiene ${workload}: indica un programa con la misma carga`,
+  }),
+  'cli.replay-lost-program': entry<Texts<'path' | 'flag'>>({
+    en: ({ path, flag }) =>
+      `this scenario names ${path}, which does not exist: say where it is now with ${flag} PATH`,
+    es: ({ path, flag }) =>
+      `este escenario nombra ${path}, que no existe: indica dónde está ahora con ${flag} RUTA`,
+  }),
   'cli.no-history': entry<Texts<'path'>>({
     en: ({ path }) => `${path} does not exist; expected a history file or a run folder`,
     es: ({ path }) => `${path} no existe; se esperaba un archivo de historial o una carpeta de ejecución`,

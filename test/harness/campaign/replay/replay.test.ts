@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { campaignJson, campaignSummary } from '../../../../harness/cli/sim/summary.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { readScenario, type ScenarioFile } from '../../../../harness/campaign/failureFolder.ts';
+import { readScenario, type ScenarioFile } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import type { SimResult } from '../../../../harness/campaign/result.ts';
 import { simulate } from '../../../../harness/campaign/simulate.ts';
 import { itLong } from '../../../depth.ts';

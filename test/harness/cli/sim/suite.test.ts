@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { exitCodes } from '../../../../harness/contract/exit.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
-import { readScenario } from '../../../../harness/campaign/failureFolder.ts';
+import { readScenario } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import { replaySuite, type SuiteResult } from '../../../../harness/campaign/replay/suite.ts';
 import { effectiveOptions } from '../../../../harness/campaign/userOptions.ts';
 import { readResults } from '../../../../harness/store/runFolder.ts';

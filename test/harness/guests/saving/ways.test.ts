@@ -1,7 +1,7 @@
 /** One table of ways to save a file, against every runtime. */
 import assert from 'node:assert/strict';
 import { delimiter, dirname, join } from 'node:path';
-import { readScenario } from '../../../../harness/campaign/failureFolder.ts';
+import { readScenario } from '../../../../harness/campaign/stored/scenarioFile.ts';
 import { missingForPowerLoss } from '../../../../harness/runtime/power/unplug.ts';
 import { runCommand, type CommandResult } from '../../../command.ts';
 import { isLong, itLong } from '../../../depth.ts';

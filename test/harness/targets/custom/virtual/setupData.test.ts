@@ -1,6 +1,6 @@
 /** As in a real run, a power loss spares what a test's nodes wrote before the cluster was ready. */
 import assert from 'node:assert/strict';
-import { readScenario } from '../../../../../harness/campaign/failureFolder.ts';
+import { readScenario } from '../../../../../harness/campaign/stored/scenarioFile.ts';
 import { simulate } from '../../../../../harness/campaign/simulate.ts';
 import { itLong } from '../../../../depth.ts';
 import { temporaryFolder } from '../../../../e2e/folder.ts';

@@ -1,0 +1,111 @@
+/** The scenario.json of a simulated run, which `sim --replay` reads back. */
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { messageOf, UsageError } from '../../contract/exit.ts';
+import { functionNamed } from '../../contract/functionName.ts';
+import { message } from '../../contract/messages/index.ts';
+import { schemaProblems } from '../../contract/schemas/validate.ts';
+import { scenarioPath } from '../../store/runFolder.ts';
+import { simulatedReference } from '../../targets/reference/simulated.ts';
+import { textOf } from '../../text/encoding.ts';
+import { selectsProgram, type CampaignOptions } from '../campaign.ts';
+import type { RecordedRun } from '../serve.ts';
+import { sessionIn } from '../session/parse.ts';
+import { planSession } from '../session/sessionPlan.ts';
+import type { Scenario } from '../trials/scenario.ts';
+import type { StoredFailure } from './failures.ts';
+import { originOf, relocated, type Origin } from './origin.ts';
+
+export interface ScenarioFile {
+  readonly version: 1;
+  readonly options: CampaignOptions;
+  /** Where it was written, if it names a program. Earlier releases wrote neither this field nor the next two. */
+  readonly origin?: Origin;
+  /** The workload of its operations. The options leave that to the program, unless the user chose it. */
+  readonly workload?: string;
+  readonly failure?: StoredFailure;
+  readonly scenario: Scenario;
+}
+
+/** A scenario file whose options name the program where it is now. */
+export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
+  /** The program was found in another place than the one that was stored. */
+  readonly hasMoved?: true;
+}
+
+/** `folder` is the run's folder, which must exist. */
+export function scenarioFileFor(run: RecordedRun, given: CampaignOptions, folder: string): ScenarioFile {
+  const options = absoluteOptions(given, run);
+  const origin = originOf(options, realpathSync(folder));
+  const [failure] = run.storedFailures;
+  return {
+    version: 1,
+    options,
+    ...(origin && { origin }),
+    workload: run.config.workload,
+    ...(failure && { failure }),
+    scenario: run.scenario,
+  };
+}
+
+/** `path` is a run folder or a scenario file. Throws UsageError. */
+export function readScenario(path: string): OpenedScenario {
+  let file = path;
+  let stored: unknown;
+  try {
+    if (statSync(path).isDirectory()) file = scenarioPath(path);
+    stored = JSON.parse(textOf(readFileSync(file)));
+  } catch (error) {
+    if (error instanceof SyntaxError) throw new UsageError(`${file} is not JSON: ${error.message}`);
+    throw new UsageError(message('cli.nothing-to-replay', { error: messageOf(error) }));
+  }
+  const problems = schemaProblems('scenario', stored);
+  if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
+  try {
+    return withProgramFound(withValidSession(stored as ScenarioFile), file);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`${file} is malformed: ${error.message}`) : error;
+  }
+}
+
+function withProgramFound({ origin, ...stored }: ScenarioFile, file: string): OpenedScenario {
+  const options = origin && relocated(stored.options, origin, dirname(realpathSync(file)));
+  return options === undefined ? stored : { ...stored, options, hasMoved: true };
+}
+
+/** People pass sessions around, so one keeps only the playground's options. Others could build a program or read a file. */
+function withValidSession(stored: ScenarioFile): ScenarioFile {
+  const { options, scenario } = stored;
+  if (scenario.moves === undefined) return stored;
+  if (selectsProgram(options))
+    throw new UsageError('only a reference model can replay the moves of a playground');
+  const session = sessionIn(options, scenario);
+  planSession(simulatedReference(session.setup), session);
+  const { seed: _, ...setup } = session.setup;
+  return { ...stored, options: { ...setup, timeLimit: Math.ceil(scenario.timeLimitMs / 1000) } };
+}
+
+/** The campaign's `--schedule`, without which the original seed could not be run again. */
+export function originalSchedulePath(folder: string): string {
+  return join(folder, 'original-schedule.json');
+}
+
+/**
+ * Makes the options independent of the working directory, and drops the schedule file, which the scenario replaces.
+ */
+function absoluteOptions(
+  { schedule: _schedule, ...options }: CampaignOptions,
+  { config }: RecordedRun,
+): CampaignOptions {
+  const { submission, manifest, maelstrom } = options;
+  return {
+    ...options,
+    ...(config.system && { system: config.system.given }),
+    ...(submission !== undefined && { submission: resolve(submission) }),
+    ...(manifest !== undefined && { manifest: resolve(manifest), submission: resolve(submission ?? '.') }),
+    ...(functionNamed(options.test) && { testFolder: resolve(options.testFolder ?? '.') }),
+    ...(options.rules !== undefined && { rules: JSON.stringify(config.submission?.rules ?? {}) }),
+    ...(maelstrom !== undefined &&
+      config.maelstrom && { maelstrom: config.maelstrom.program, args: config.maelstrom.args }),
+  };
+}
