@@ -8,7 +8,7 @@ import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
 import { stallKind, type Results } from '../contract/results.ts';
 import type { SimTrace } from '../contract/trace.ts';
 import { sessionsFor } from '../run/sessions.ts';
-import { storedFailuresOf, type StoredFailure } from './stored/failures.ts';
+import { includesFailure, storedFailuresOf, type StoredFailure } from './stored/failures.ts';
 import type { Constraints } from './trials/reductions.ts';
 import {
   planScenario,
@@ -71,6 +71,9 @@ const shrinkBudget = { attempts: 1500, steps: 1_000_000 };
 /** The start of a cluster of real servers would use up the steps in a few attempts, so they get this many in any case. */
 const serverAttemptsMin = 60;
 
+/** Free output changes the run of a program that prints already, so a shrunk failure gets this many timings to show again. */
+const freeOutputTimings = 8;
+
 /** The cost of a simulated run, in steps of a reference model. A slow program also takes time to start. */
 function costOf({ campaign, options }: SimSubject, { steps }: Simulated, scenario: Scenario): number {
   if (campaign.target.isSimulatable) return steps;
@@ -132,10 +135,9 @@ async function performWork(
   task: Task,
 ): Promise<readonly Trial[] | RecordedRun | Debugged> {
   if (task.kind === 'debug') return debugScenario(subject, task);
-  if (task.kind === 'record')
-    return record(subject, await shrinkSeed(subject, task.seed, { attempts: 0, steps: 0 }));
+  if (task.kind === 'record') return recordNew(subject, task.seed, { attempts: 0, steps: 0 });
   if (task.kind === 'replay') return record(subject, task.scenario);
-  if (task.kind === 'shrink') return record(subject, await shrinkSeed(subject, task.seed));
+  if (task.kind === 'shrink') return recordNew(subject, task.seed, shrinkBudget);
   const noting = { ...subject, simulate: (plan: TrialPlan) => subject.simulate(plan, undefined, sendNote) };
   // A task that is no part of a search asks about its own seeds, whatever came before.
   const earlier = task.provenStalls === undefined ? undefined : repeatedFailuresOf(subject);
@@ -147,6 +149,24 @@ async function performWork(
       ),
     );
   return trials;
+}
+
+/** Shrinks a seed and records it, with free output if the same failure shows that way. */
+async function recordNew(subject: SimSubject, seed: number, budget: ShrinkBudget): Promise<RecordedRun> {
+  const recorded = recordSeed(subject.campaign, seed);
+  const { plan } = recorded;
+  const original = await subject.simulate(plan);
+  const scenario = await shrinkRun(subject, recorded, original, budget);
+  const [failure] = storedFailuresOf(trialOf(plan, original), original.history, ownCheckersOf(plan));
+  if (failure === undefined || original.timesOutput !== true) return record(subject, scenario);
+  // A seed that is stored whole keeps its timing.
+  const timings = budget.attempts === 0 ? 1 : freeOutputTimings;
+  for (let shift = 0; shift < timings; shift++) {
+    const free = { ...scenario, hasFreeOutput: true, timing: scenario.timing + shift };
+    const run = await unlessRefused(() => record(subject, free));
+    if (run !== undefined && includesFailure(run.storedFailures.slice(0, 1), failure)) return run;
+  }
+  return record(subject, scenario);
 }
 
 /** Each task of a directed test has a new subject, so all of its failures are repeated. */
@@ -195,7 +215,7 @@ export async function shrinkRun<Model extends System>(
   const attempt = async (scenario: Scenario, isHurried = false): Promise<Attempt> => {
     const planned = planScenario(campaign, scenario);
     const candidate = isHurried ? hurried(planned) : planned;
-    const simulated = await unlessRefused(subject, candidate);
+    const simulated = await unlessRefused(() => subject.simulate(candidate));
     if (simulated === undefined)
       return { hasFailed: false, history: [], steps: costOf(subject, original, scenario) };
     const { history, failure } = simulated;
@@ -227,12 +247,9 @@ function endsInEpilogue({ kind, isAbandoned }: Trial, { failure, epilogueFromNs 
 }
 
 /** A smaller run may reach code that needs the native guest. The failure that was found without it stands. */
-async function unlessRefused<Model extends System>(
-  subject: SimSubject<Model>,
-  plan: TrialPlan<Model>,
-): Promise<Simulated | undefined> {
+async function unlessRefused<Result>(run: () => Result | Promise<Result>): Promise<Result | undefined> {
   try {
-    return await subject.simulate(plan);
+    return await run();
   } catch (error) {
     if (hasFallback(error)) return undefined;
     throw error;

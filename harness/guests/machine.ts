@@ -117,6 +117,8 @@ export interface Machine extends Launch {
   readonly syncsDirectWrites?: boolean | undefined;
   /** As in `Personality`. */
   readonly hasFreeRetries?: boolean | undefined;
+  /** Printing takes no virtual time and no random number. */
+  readonly hasFreeOutput?: boolean | undefined;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */
   readonly sharedFolder?: object | undefined;
   /** 1 for the node's first start in this run. */

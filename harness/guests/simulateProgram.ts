@@ -16,6 +16,7 @@ import { HookedNode } from './hookedNode.ts';
 import { rethrowForFallback } from './languages.ts';
 import { Unsupported, type Language, type Launch, type Origin } from './machine.ts';
 import { native } from './native/language.ts';
+import { python } from './python/language.ts';
 import type { GuestTransport, VirtualProgram } from './transport.ts';
 import { Turns } from './turns.ts';
 import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
@@ -144,8 +145,14 @@ export class ProgramSimulator {
       .then(() => resultOf(simulation, transport, wait))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
+    const timesOutput = loaded.some(({ language }) => language === native || language === python);
     const { calls } = simulation;
-    const result = { ...withNotes(ended, executed), calls, ...(isNative && { isNative }) };
+    const result = {
+      ...withNotes(ended, executed),
+      calls,
+      ...(isNative && { isNative }),
+      ...(timesOutput && { timesOutput }),
+    };
     return simulation.isOver ? withSamples(result, setup) : { ...result, ...limited.whyAbandoned() };
   }
 
@@ -363,7 +370,10 @@ function clusterOf(
 /** The parts of a personality that act inside a process. */
 function rulesOf(
   personality: Personality,
-): Pick<ProcessSetup, 'preempts' | 'revertsFiles' | 'syncsDirectWrites' | 'hasFreeRetries'> {
-  const { preempts = false, revertsFiles, syncsDirectWrites, hasFreeRetries } = personality;
-  return { preempts, revertsFiles, syncsDirectWrites, hasFreeRetries };
+): Pick<
+  ProcessSetup,
+  'preempts' | 'revertsFiles' | 'syncsDirectWrites' | 'hasFreeRetries' | 'hasFreeOutput'
+> {
+  const { preempts = false, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput } = personality;
+  return { preempts, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput };
 }

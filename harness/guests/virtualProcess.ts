@@ -30,6 +30,7 @@ export interface ProcessSetup
       | 'losesPower'
       | 'syncsDirectWrites'
       | 'hasFreeRetries'
+      | 'hasFreeOutput'
       | 'sharedFolder'
     > {
   readonly node: NodeId;
@@ -319,6 +320,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       losesPower: this.setup.losesPower,
       syncsDirectWrites: this.setup.syncsDirectWrites,
       hasFreeRetries: this.setup.hasFreeRetries,
+      hasFreeOutput: this.setup.hasFreeOutput,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,
       pid: 1000 * incarnation + Number(node.slice(1)),

@@ -38,6 +38,8 @@ export interface Personality {
   readonly hasLenientSockets?: boolean;
   /** For earlier scenarios: a busy loop of failed connections is not slowed down. */
   readonly hasFreeRetries?: boolean;
+  /** For stored failures: printing takes no virtual time and no random number. */
+  readonly hasFreeOutput?: boolean;
   /** For scenarios that were stored before any program had `hasDurableSetup`. */
   readonly hasVolatileSetup?: boolean;
   /** For scenarios that were stored when a power loss struck on time, and returned each file to its last synced content. */

@@ -72,6 +72,8 @@ export interface Simulated extends Recorded {
   readonly statements?: readonly FileStatements[];
   /** Whether some node was simulated only at its system calls. */
   readonly isNative?: true;
+  /** Whether printing can change the timing of some node, unless the run has `hasFreeOutput`. */
+  readonly timesOutput?: true;
   /** The work of a user's program, as `CallLimit` counts it. */
   readonly calls?: number;
   /** It was abandoned for its `callLimit`. */

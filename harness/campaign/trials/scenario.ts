@@ -66,6 +66,8 @@ export interface Scenario {
   readonly losesDirectWrites?: boolean;
   /** Whether a busy loop of failed connections is slowed down. Absent in scenarios from before it was. */
   readonly slowsRetries?: boolean;
+  /** Whether printing takes no virtual time and no random number, so that an added log line leaves the run as it is. */
+  readonly hasFreeOutput?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
   readonly slowSyncs?: SlowSyncs;
   /** They replace the schedule and the operations. */
@@ -156,6 +158,7 @@ export function planScenario<Model extends System>(
     hasLenientSockets: scenario.hasStrictSockets !== true,
     hasVolatileSetup: scenario.hasDurableSetup !== true,
     hasFreeRetries: scenario.slowsRetries !== true,
+    hasFreeOutput: scenario.hasFreeOutput === true,
     revertsFiles: scenario.breaksFiles !== true,
     syncsDirectWrites: scenario.losesDirectWrites !== true,
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,

@@ -28,7 +28,14 @@ type Constant =
 /** The parts of a `Machine` that never change. */
 export interface MachineFacts extends Pick<
   Machine,
-  Constant | 'preempts' | 'losesPower' | 'syncsDirectWrites' | 'tracesLines' | 'hasEndlessInput'
+  | Constant
+  | 'preempts'
+  | 'losesPower'
+  | 'syncsDirectWrites'
+  | 'tracesLines'
+  | 'hasEndlessInput'
+  | 'hasFreeRetries'
+  | 'hasFreeOutput'
 > {
   readonly seed: string;
   readonly hasSlowSyncs: boolean;

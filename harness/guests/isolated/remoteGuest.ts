@@ -139,6 +139,8 @@ function factsOf(machine: Machine): MachineFacts {
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     subfolder: machine.subfolder,
+    hasFreeRetries: machine.hasFreeRetries,
+    hasFreeOutput: machine.hasFreeOutput,
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, syncsDirectWrites, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,

@@ -181,7 +181,7 @@ export class NativeGuest implements Guest {
 
   private output(stream: OutputStream): Output {
     const decoder = new StringDecoder();
-    return new Output((bytes) => {
+    const output = new Output((bytes) => {
       const text = decoder.write(bytes);
       if (stream === 'stderr') {
         this.lastWords.add(text);
@@ -189,5 +189,8 @@ export class NativeGuest implements Guest {
       }
       if (this.machine.isRead(stream)) this.machine.write(stream, text);
     });
+    const carriesMessages = stream === 'stdout' && this.machine.hasEndlessInput;
+    output.isFree = this.machine.hasFreeOutput === true && !carriesMessages;
+    return output;
   }
 }

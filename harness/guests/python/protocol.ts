@@ -44,6 +44,7 @@ export interface LifeSettings {
   readonly hostname: string;
   readonly preempts: boolean;
   readonly slowsRetries: boolean;
+  readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;

@@ -71,6 +71,7 @@ export class PythonGuest implements Guest {
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
+      hasFreeOutput: machine.hasFreeOutput === true,
       slowsRetries: machine.hasFreeRetries !== true,
       tracesLines: machine.tracesLines,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },

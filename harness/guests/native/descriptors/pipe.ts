@@ -95,6 +95,8 @@ export class PipeWriter extends WritingEnd {
 
 /** A pipe to the simulator, which reads everything at once. */
 export class Output extends WritingEnd {
+  /** A write takes no virtual time (../kernel/freeOutput.ts). */
+  isFree = false;
   private readonly consume: (bytes: Buffer) => void;
 
   constructor(consume: (bytes: Buffer) => void) {

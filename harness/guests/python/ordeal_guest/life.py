@@ -10,7 +10,7 @@ import sys
 from typing import Any, NoReturn
 
 from . import failed_calls, files, host, kernel, names, preemption, program, randomness, retries, signals
-from . import sites, statements, threads, tracebacks
+from . import log_lines, sites, statements, threads, tracebacks
 from .settings import LifeSettings
 
 # The server's own `__main__` is still running, and must outlive its replacement.
@@ -49,6 +49,8 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
     files.start(settings["folder"], file_settings)
     os.chdir(settings["subfolder"])
     retries.are_slowed = settings["slowsRetries"]
+    if settings["hasFreeOutput"]:
+        log_lines.make_free()
     preemption.start(settings["preempts"])
     if settings["tracesLines"]:
         sites.start(settings["hasMessagesOnStdout"])

@@ -12,7 +12,7 @@ import threading
 import types
 import weakref
 
-from . import host, kernel, statements
+from . import host, kernel, log_lines, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -29,6 +29,7 @@ IDLE_LAPS_MIN = 5_000
 LAPS_PER_NAP = 100_000
 
 _LAP, _TICK, _IS_ON = "__ordeal_lap__", "__ordeal_tick__", "__ordeal_preempts__"
+_LOG_TICK = "__ordeal_log_tick__"
 # `inspect.CO_OPTIMIZED`
 _HAS_FAST_LOCALS = 1
 _SCALARS = int, bool, str, bytes
@@ -55,7 +56,7 @@ _is_observed = False
 
 def install() -> None:
     """In the fork server, before any library is imported."""
-    vars(builtins).update({_LAP: _lap, _TICK: _tick, _IS_ON: False})
+    vars(builtins).update({_LAP: _lap, _TICK: _tick, _LOG_TICK: _log_tick, _IS_ON: False})
     host.handlers["observed"] = _on_observed
 
 
@@ -112,7 +113,8 @@ def _with_tick(statement: ast.stmt) -> list[ast.stmt]:
     # A docstring has to stay first.
     if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
         return [statement]
-    tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(_TICK)], [])
+    name = _LOG_TICK if log_lines.is_log_line(statement) else _TICK
+    tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(name)], [])
     return [ast.copy_location(tick, statement), statement]
 
 
@@ -150,6 +152,11 @@ def _tick() -> None:
     stretch.preemptions += 1
     kernel.preempt(kernel.dice.random() * LOST_SECONDS_MAX)
     stretch.turn = kernel.current.turn
+
+
+def _log_tick() -> None:
+    if not log_lines.is_next_free():
+        _tick()
 
 
 def _lap() -> None:

@@ -31,6 +31,7 @@ class LifeSettings(TypedDict):
     hostname: str
     preempts: bool
     slowsRetries: bool
+    hasFreeOutput: bool
     tracesLines: bool
     isRead: dict[str, bool]
     hasMessagesOnStdout: bool

@@ -1,0 +1,30 @@
+/**
+ * Lets a stored failure survive an added log line. A system call usually advances the clock, counts towards a time slice and may
+ * draw a random number, which changes the rest of the run.
+ */
+import { Output } from '../descriptors/pipe.ts';
+import { callNumbers } from '../x64/callNumbers.ts';
+import type { Thread } from './tasks.ts';
+
+/** Their first argument is a descriptor. Before its first write, a C library asks what kind of file that is. */
+const outputCalls = new Set<number>([
+  callNumbers.write,
+  callNumbers.writev,
+  callNumbers.fstat,
+  callNumbers.newfstatat,
+  callNumbers.ioctl,
+]);
+
+/** In a row. Further calls count as usual, so that a loop which only prints still yields. */
+const freeCallsMax = 1000;
+
+/** Counts the call at which the thread has stopped, and returns whether it is free. */
+export function takeFreeCall(thread: Thread): boolean {
+  const { tracee, process } = thread;
+  const file = outputCalls.has(tracee.callNumber)
+    ? process.descriptors.find(tracee.intArgument(0))
+    : undefined;
+  const isOutput = file instanceof Output && file.isFree;
+  thread.outputCalls = isOutput ? thread.outputCalls + 1 : 0;
+  return isOutput && thread.outputCalls <= freeCallsMax;
+}
