@@ -1,9 +1,9 @@
 /** Groups the failures of a campaign by kind, so that one shallow bug does not hide the rest. */
 import { withCoded, type Coded } from '../contract/messages/index.ts';
-import { crashMessageOf } from './trials/signature.ts';
+import { crashSignatureOf } from './trials/signature.ts';
 import type { Finding, Trial } from './trials/trial.ts';
 
-/** One kind of failure; crashes with different messages are several. The explanation and the command are those of its first seed. */
+/** One kind of failure; crashes with different causes or places are several. The explanation and the command are those of its first seed. */
 export interface FailureKind extends Coded {
   readonly kind: string;
   /** A checker found it in the history. The others were seen inside the cluster. */
@@ -33,12 +33,12 @@ export function kindsOf(
 ): readonly FailureKind[] {
   const all = failures.flatMap((trial) => findingsOf(trial).map((finding) => ({ trial, finding })));
   const crashes = all.filter(({ finding }) => finding.kind === 'crash');
-  const messages = [...new Set(crashes.map(({ finding }) => crashMessageOf(finding)))].slice(
+  const messages = [...new Set(crashes.map(({ finding }) => crashSignatureOf(finding)))].slice(
     0,
     crashMessagesMax,
   );
   const groupOf = (finding: Finding): string =>
-    finding.kind === 'crash' ? `crash ${messages.indexOf(crashMessageOf(finding))}` : finding.kind;
+    finding.kind === 'crash' ? `crash ${messages.indexOf(crashSignatureOf(finding))}` : finding.kind;
   const kinds = [...new Set(all.map(({ finding }) => groupOf(finding)))].map((group): FailureKind => {
     const same = all.filter(({ finding }) => groupOf(finding) === group);
     const { trial, finding } = same[0]!;
@@ -64,7 +64,7 @@ export function isOnlyInState(trial: Trial): boolean {
 
 /** A name for each kind of failure in the seed, the main one first. Findings with the same name are always listed together. */
 export function kindNamesOf(trial: Trial): readonly string[] {
-  return findingsOf(trial).map((one) => (one.kind === 'crash' ? `crash ${crashMessageOf(one)}` : one.kind));
+  return findingsOf(trial).map((one) => (one.kind === 'crash' ? `crash ${crashSignatureOf(one)}` : one.kind));
 }
 
 function findingsOf(trial: Trial): readonly Finding[] {

@@ -120,7 +120,13 @@ export async function functionSubject(options: CampaignOptions): Promise<SimSubj
 function withEveryFailure(simulated: Simulated, { stall, states }: PlannedRun): Simulated {
   const isChecked = simulated.failure !== null && simulated.sampled !== undefined;
   const brokenInvariants = isChecked ? states?.brokenInvariants() : undefined;
-  return { ...simulated, ...(stall && { stall }), ...(brokenInvariants && { brokenInvariants }) };
+  const failure = simulated.failure && withEarlier(simulated.failure, brokenInvariants ?? []);
+  return { ...simulated, failure, ...(stall && { stall }), ...(brokenInvariants && { brokenInvariants }) };
+}
+
+/** A crash ends the run, and so is its failure. Its cause may be an invariant that broke before. */
+function withEarlier(failure: InternalFailure, broken: readonly InternalFailure[]): InternalFailure {
+  return failure.kind === 'crash' && broken.length > 0 ? { ...failure, earlier: broken } : failure;
 }
 
 function withBuild(program: VirtualProgram, folder: string | undefined): VirtualProgram {

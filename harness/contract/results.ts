@@ -1,4 +1,5 @@
 /** The verdict of a run: results.json. */
+import type { Crash } from './crash.ts';
 import type { Need } from './evidence.ts';
 import type { FailoverReport } from './failover.ts';
 import type { TestEnding } from './functionEvents.ts';
@@ -105,6 +106,10 @@ export interface InternalFailure extends Coded {
   readonly explanation: string;
   /** Set for a stall in which writes succeed, but `node` does not catch up. */
   readonly isLeftBehind?: true;
+  /** Set for the crash of an executable. */
+  readonly crash?: Crash;
+  /** For a crash: the invariants that were broken by then, the earliest first. */
+  readonly earlier?: readonly InternalFailure[];
 }
 
 /**

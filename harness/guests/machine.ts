@@ -1,5 +1,6 @@
 /** The interface between the simulator and a language. A guest is one incarnation of a user's program, in virtual time. */
 import type { Prng } from '../base/prng.ts';
+import type { Crash } from '../contract/crash.ts';
 import { CodedError } from '../contract/exit.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import type { DebugSession, NodeDebugger } from './debugging.ts';
@@ -154,8 +155,8 @@ export interface Machine extends Launch {
   sockets(): Sockets;
   /** From now on, a step lasts until no real immediate is pending. Node's `http2` continues its work in them. */
   awaitImmediates(): void;
-  /** `why` completes "n1 …". */
-  exit(why: string): void;
+  /** `why` completes "n1 …", and is hashed. `crash` is not, and replaces all but its first line in the explanation. */
+  exit(why: string, crash?: Crash): void;
   /** Fails the run, for a guest with its own watchdog. `why` completes "n1 …", and may differ between equal runs. */
   exceeded(kind: WatchdogReport['kind'], why: Phrase): void;
   /** Ends the process, which has more than `threadsMax` threads, and abandons the run. */

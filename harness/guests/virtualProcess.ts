@@ -1,6 +1,7 @@
 /** One node that runs a user's program: its incarnations, clocks and files, and the effects of faults. */
 import type { NodeId } from '../base/ids.ts';
 import { seedOf, type Prng } from '../base/prng.ts';
+import type { Crash } from '../contract/crash.ts';
 import { message, phrase, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { storedPhrase } from '../contract/messages/stored.ts';
 import type { Damage } from '../contract/runtime.ts';
@@ -9,6 +10,7 @@ import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
 import type { DebuggedRun } from './debuggedRun.ts';
+import { explainCrash } from './crashText.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine, OutputStream } from './machine.ts';
@@ -276,6 +278,16 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.setup.transport.ended(this);
   }
 
+  private failByCrash(why: string, crash: Crash | undefined): void {
+    const { node, simulation } = this.setup;
+    if (simulation.failure !== null) return;
+    simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
+    if (crash === undefined) return;
+    // A recorded run knows more than a search, and must have the same hash.
+    const headline = phrase`${node} ${storedPhrase(why.split('\n', 1)[0]!)}`;
+    Object.assign(simulation.failure ?? {}, withCoded({ crash, explanation: explainCrash(headline, crash) }));
+  }
+
   private failAtLimit(kind: string, why: Phrase): void {
     const { node, simulation } = this.setup;
     this.end();
@@ -345,11 +357,11 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       countCalls: (count) => void (simulation.calls += count),
       sockets: () => sockets ?? turns.unsupported(message('sockets-in-maelstrom')),
       awaitImmediates: () => turns.awaitImmediates(),
-      exit: whileAlive((why) => {
+      exit: whileAlive((why, crash) => {
         this.end();
         if (instance.isTerminating) return;
         if (this.setup.excusesExit(storedPhrase(why))) scheduler.after(0, () => this.start(() => undefined));
-        else simulation.fail('crash', node, phrase`${node} ${storedPhrase(why)}`);
+        else this.failByCrash(why, crash);
       }),
       exceeded: whileAlive((kind, why) => this.failAtLimit(kind, why)),
       tooManyThreads: whileAlive(() => {

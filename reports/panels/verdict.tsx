@@ -96,6 +96,7 @@ export function VerdictHeader({
           {explanation?.invariant !== undefined && (
             <p class="lead invariant">{visible(explanation.invariant, 600)}</p>
           )}
+          <EarlierFailures view={view} />
           <Challenge results={results} />
         </div>
       </div>
@@ -126,6 +127,19 @@ export function VerdictHeader({
   );
 }
 
+/** The invariants that broke before a crash. */
+function EarlierFailures({ view: { results, language = 'en' } }: Pick<VerdictProps, 'view'>): JSX.Element {
+  return (
+    <>
+      {results.internalFailure?.earlier?.map((failure) => (
+        <p key={failure.kind} class="lead invariant">
+          {visible(`${failureHeadline(failure, language)}. ${failure.explanation}`, 600)}
+        </p>
+      ))}
+    </>
+  );
+}
+
 /** For a failure inside the cluster, which has no explanation. */
 function SituationOfFailure({ view }: Pick<VerdictProps, 'view'>): JSX.Element | null {
   const { results, history, language = 'en' } = view;
@@ -153,7 +167,7 @@ function leadOf({ results, bands, language = 'en' }: HistoryView, isRun: boolean
   // This reason starts with the program's name, which must not be capitalised.
   if (results.problem !== undefined)
     return `${visible(results.problem.explanation.split('\n', 1)[0]!, 300)}.`;
-  if (results.internalFailure?.kind === stallKind)
+  if (results.internalFailure?.kind === stallKind || results.internalFailure?.crash)
     return `${visible(results.internalFailure.explanation.split('\n', 1)[0]!, 600)}.`;
   if (results.internalFailure)
     return visible(results.internalFailure.explanation.replaceAll(/\n\s*/g, ' '), 600);

@@ -15,6 +15,7 @@ import {
 import type { InternalFailure, Ledger, Results } from '../../contract/results.ts';
 import { specOfWorkload } from '../../generator/workload.ts';
 import { apiProfileOf } from '../../client/profiles/index.ts';
+import type { Crash } from '../../contract/crash.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { rosterOf } from '../../contract/roster.ts';
@@ -52,6 +53,7 @@ export interface Finding extends Coded {
   readonly explanation: string;
   /** A checker found it in the history. */
   readonly isSeenByClients?: true;
+  readonly crash?: Crash;
 }
 
 /** The outcome of one seed. */
@@ -63,6 +65,7 @@ export interface Trial extends Coded {
   /** A sentence or two about the violation; empty if there is none. */
   readonly explanation: string;
   readonly isSeenByClients?: true;
+  readonly crash?: Crash;
   /** Its failures of other kinds, if it has any. */
   readonly others?: readonly Finding[];
   /** Why there is no verdict; null if there is one. */
@@ -232,5 +235,5 @@ function violationIn(results: Results): Finding {
 function internalFinding(failure: InternalFailure): Finding {
   const text = phraseOf(failure, failure.explanation);
   const explanation = message('at-time', { text, ms: Math.round(failure.timeNs / 1e6) });
-  return withCoded({ kind: failure.kind, explanation });
+  return withCoded({ kind: failure.kind, explanation, ...(failure.crash && { crash: failure.crash }) });
 }

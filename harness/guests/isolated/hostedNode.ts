@@ -150,7 +150,7 @@ export class HostedNode {
       countCalls: (count) => line.emit('calls', count),
       sockets: () => (incarnation.sockets ??= openSockets()),
       awaitImmediates: () => turns.awaitImmediates(),
-      exit: (why) => endWith('exit', why),
+      exit: (why, crash) => (crash ? endWith('crash', why, crash) : endWith('exit', why)),
       exceeded: (kind, why) => endWith('exceeded', kind, inEnglish(why)),
       tooManyThreads: () => endWith('tooManyThreads'),
       abort: (error) => this.abort(error),

@@ -1,4 +1,5 @@
 /** The worker's stand-in for a guest that runs in a host (hostedNode.ts). Each call blocks until the host has finished it. */
+import type { Crash } from '../../contract/crash.ts';
 import { seedOf } from '../../base/prng.ts';
 import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
 import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
@@ -30,6 +31,10 @@ export class RemoteGuest implements Guest {
   constructor(machine: Machine, host: Host) {
     this.machine = machine;
     this.host = host;
+    const exit = (why: string, crash?: Crash): void => {
+      this.hasEnded = true;
+      machine.exit(why.slice(0, explanationMax), crash);
+    };
     this.effects = {
       ...socketEffects(machine, (event) => this.call(event)),
       flush: () => undefined,
@@ -39,10 +44,8 @@ export class RemoteGuest implements Guest {
       fileCall: () => machine.losesPowerAtCall(),
       syncDelay: (isNew: boolean) => machine.syncDelayUs?.(isNew) ?? 0,
       calls: (count: number) => machine.countCalls(count),
-      exit: (why: string) => {
-        this.hasEnded = true;
-        machine.exit(why.slice(0, explanationMax));
-      },
+      exit,
+      crash: exit,
       exceeded: (kind: WatchdogReport['kind'], why: string) => {
         this.hasEnded = true;
         machine.exceeded(kind, why.slice(0, explanationMax));

@@ -1,4 +1,5 @@
 /** Checks what a host or a Python process in it sends. The program runs there, so it can send anything. */
+import { crashLimits } from '../../contract/crash.ts';
 import { Garbled } from '../pipePair.ts';
 import type { LifeReply } from '../python/protocol.ts';
 import type { LifePaths } from '../python/pythonProcess.ts';
@@ -23,6 +24,28 @@ const isTuple =
   (...checks: readonly Check[]): Check =>
   (value) =>
     Array.isArray(value) && value.length === checks.length && checks.every((check, at) => check(value[at]));
+const isListOf =
+  (check: Check, lengthMax: number): Check =>
+  (value) =>
+    Array.isArray(value) && value.length <= lengthMax && value.every(check);
+/** An object with some of these fields, and no others. */
+const hasOnly =
+  (fields: Readonly<Record<string, Check>>): Check =>
+  (value) =>
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    Object.entries(value).every(([name, field]) => Object.hasOwn(fields, name) && fields[name]!(field));
+
+const isFrame = hasOnly({ name: isName, file: isName, line: isCount, binary: isName, address: isCount });
+const isCrash = hasOnly({
+  signal: isName,
+  cause: isName,
+  lastLines: isListOf(isName, crashLimits.lastLines),
+  frame: isFrame,
+  stack: isListOf(isFrame, crashLimits.frames),
+  whyNoStack: isOneOf('gdb-missing', 'gdb-failed'),
+});
 
 const commonEffects: EffectDetails = {
   flush: [],
@@ -57,6 +80,7 @@ const hostEffects: EffectDetails = {
   ...commonEffects,
   schedule: [isId, Number.isFinite],
   calls: [isCount],
+  crash: [isText, isCrash],
   exceeded: [isOneOf('endless-loop', 'out-of-memory'), isText],
 };
 const lifeEffects: EffectDetails = {

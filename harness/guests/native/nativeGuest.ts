@@ -8,6 +8,7 @@ import { Unsupported, type Guest, type Machine, type OutputStream } from '../mac
 import type { Peek } from '../nodeFolders.ts';
 import { holdCpu, releaseCpu } from './affinity.ts';
 import { dispatch } from './calls/index.ts';
+import { crashOf } from './crashes/crashOf.ts';
 import { Output, PipeReader } from './descriptors/pipe.ts';
 import { Disk, programDirectory, type DiskSettings } from './disk/disk.ts';
 import { isWithin } from './disk/paths.ts';
@@ -152,7 +153,10 @@ export class NativeGuest implements Guest {
     const omission = kernel.omissions.behind(lastWords.lines().join('\n'), withheld);
     const isExpected = this.isTerminating || (this.isMeantToEnd && status === 0);
     if (omission !== undefined && !isExpected) throw new Unsupported(omission);
-    machine.exit(lastWords.explain(status));
+    const why = lastWords.explain(status);
+    if (isExpected || status === 0) return machine.exit(why);
+    const remains = { status, lastWords, fatalSignal: kernel.fatalSignal };
+    machine.exit(why, crashOf(remains, machine.workingDirectory, this.settings.scratch));
   }
 
   /** Paths in the program's folder are moved to the node's copy. */

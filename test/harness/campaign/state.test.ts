@@ -98,6 +98,26 @@ describe('a program that serves its state', function () {
     assert.match(replayed.stdout, /n\d sent its last message at \w+\.mjs:\d+/);
   });
 
+  it('shows the invariant that broke before a crash', async () => {
+    const source = `
+      require('node:http')
+        .createServer((request, response) => response.end('{"role": "leader", "term": 9, "value": null}'))
+        .listen(process.argv[2]);
+      setTimeout(() => process.exit(3), 700);`;
+    const manifest = { model: 'raft', run: ['node', 'leader.cjs', '{port}'], state: '/state' };
+    const submission = programWith({ 'leader.cjs': source }, manifest);
+    const out = join(folder(), 'runs');
+    const { failures, kinds } = await simulate({ ...quick, submission, faults: 'none', store: true, out });
+    assert(kinds?.some(({ kind }) => kind === 'election-safety'));
+    const run = failures[0]?.folder;
+    const { internalFailure } = JSON.parse(read(run, 'results.json')) as Results;
+    assert.deepEqual(
+      [internalFailure?.kind, internalFailure?.earlier?.[0]?.kind],
+      ['crash', 'election-safety'],
+    );
+    assert.match(read(run, 'report.html'), /class="lead invariant">Invariant violated: [^<]*term 9/);
+  });
+
   it('passes with harmless habits, and says what was checked', async () => {
     const submission = raft('placeholder,votes-for-leader,clears-vote');
     const { failures, invariants } = await simulate({ ...quick, submission, seeds: isLong ? 6 : 2 });

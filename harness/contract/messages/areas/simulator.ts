@@ -202,6 +202,22 @@ export const simulatorMessages = {
     en: ({ seed }) => `seed ${seed} was not shrunk`,
     es: ({ seed }) => `no se redujo la semilla ${seed}`,
   }),
+  'crash-frame': entry<Texts<'frame'>>({
+    en: ({ frame }) => `at ${frame}`,
+    es: ({ frame }) => `en ${frame}`,
+  }),
+  'crash-without-lines': entry({
+    en: () => 'For source lines, build that code with -g, or install its debug symbols.',
+    es: () => 'Para ver las líneas, compila ese código con -g o instala sus símbolos de depuración.',
+  }),
+  'crash-gdb-missing': entry({
+    en: () => 'For its stack, install gdb (apt-get install gdb) and replay the run.',
+    es: () => 'Para ver su pila, instala gdb (apt-get install gdb) y repite la ejecución.',
+  }),
+  'crash-gdb-failed': entry({
+    en: () => 'gdb could not read its stack. Replay the run with --debug to inspect it.',
+    es: () => 'gdb no pudo leer su pila. Repite la ejecución con --debug para examinarla.',
+  }),
   'unshrunk-kept': entry({
     en: () => 'the unshrunk run was not removed',
     es: () => 'no se eliminó la ejecución sin reducir',

@@ -1,6 +1,8 @@
 /** The state of one incarnation of a node, on which system calls act, and the beginning and end of its processes. */
 import type { Machine } from '../../machine.ts';
 import { has, ints, longAt } from '../bytes.ts';
+import type { FatalSignal } from '../crashes/crashOf.ts';
+import { dumpOf } from '../crashes/dump.ts';
 import type { Disk } from '../disk/disk.ts';
 import { refuseCall } from '../errors.ts';
 import type { SharedPage } from '../sharedPage.ts';
@@ -41,6 +43,8 @@ export class Kernel {
   current: Thread | undefined;
   /** Oldest first, including those that have ended but have not been waited for. */
   processes: readonly Process[] = [];
+  /** The latest one. */
+  fatalSignal: FatalSignal | undefined;
   private readonly events: KernelEvents;
   private nextId: number;
 
@@ -77,6 +81,12 @@ export class Kernel {
     // Linux has done this for any other thread.
     if (thread.tracee === process.leader) process.leader.memory.write(exitFutex, ints(0));
     this.futexes.wake({ process, address: exitFutex, isPrivate: true }, 1);
+  }
+
+  /** Ends the process of a thread that has no handler for this signal. */
+  endBySignal(thread: Thread, number: number): void {
+    this.fatalSignal = { number, dump: this.machine.tracesLines ? dumpOf(thread) : undefined };
+    this.endProcess(thread.process, number);
   }
 
   endProcess(process: Process, status: number): void {

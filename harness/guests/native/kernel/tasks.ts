@@ -126,6 +126,8 @@ export class Thread {
   /** It was stopped where it would not have waited. */
   isPreempted = false;
   hasEnded = false;
+  /** Its stack pointer at the last fault that had a handler, which may run on another stack. */
+  faultStackAddress: number | undefined;
   private held: OpenFile | undefined;
 
   constructor(id: number, tracee: Tracee, process: Process) {

@@ -67,7 +67,7 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
 export function raise(kernel: Kernel, thread: Thread, signal: Signal, mask?: bigint): void {
   const { tracee, process } = thread;
   dequeue(thread, signal);
-  if (effectOf(process, signal.number) !== 'handle') return kernel.endProcess(process, signal.number);
+  if (effectOf(process, signal.number) !== 'handle') return kernel.endBySignal(thread, signal.number);
   hostCall('tgkill', tracee.pid, tracee.tid, signal.number);
   // This returns at once, and makes Linux restore the usual mask after the handler.
   if (mask !== undefined) tracee.perform([kernel.page.pass(encodeSignalSet(mask)), 8], 'rt_sigsuspend');
@@ -91,11 +91,15 @@ function parkIfSpinning({ tracee, process }: Thread): boolean {
 }
 
 /** Returns the signal to deliver, or 0. */
-function onFault(kernel: Kernel, { tracee, process }: Thread, number: number): number {
+function onFault(kernel: Kernel, thread: Thread, number: number): number {
+  const { tracee, process } = thread;
   const isFromOutside = tracee.signalInfo.readInt32LE(8) <= SI.USER;
   if (isFromOutside) return 0;
-  if (effectOf(process, number) === 'handle') return enterHandler(process, number);
-  kernel.endProcess(process, number);
+  if (effectOf(process, number) === 'handle') {
+    thread.faultStackAddress = tracee.stackAddress;
+    return enterHandler(process, number);
+  }
+  kernel.endBySignal(thread, number);
   return 0;
 }
 

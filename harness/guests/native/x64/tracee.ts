@@ -205,6 +205,11 @@ export class Tracee {
     this.enabledBreakpoints = places.length;
   }
 
+  /** A `struct user_regs_struct`. */
+  get generalRegisters(): Buffer {
+    return Buffer.from(this.registers);
+  }
+
   /** The registers and the top of the stack. States sort by the depth of the stack, and then by instruction. */
   state(): string {
     const general = this.registers.subarray(0, 8 * register.call);

@@ -64,7 +64,7 @@ describe('a Linux program in the simulator', () => {
 
   it('is quoted when it crashes', async () => {
     const { failure } = await outcomeOf('fputs("no quorum\\n", stderr); abort();');
-    assert.equal(failure?.explanation, 'n1 was ended by SIGABRT\n  no quorum');
+    assert.deepEqual(failure?.explanation.split('\n', 2), ['n1 was ended by SIGABRT', '  no quorum']);
   });
 
   it('is blamed for a file that the real machine lacks too', async () => {
