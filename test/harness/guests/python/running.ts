@@ -58,7 +58,11 @@ export function missingPython(...modules: readonly string[]): readonly string[] 
  * Runs the program once for each seed, until it exits. Every third seed pre-empts threads. The node's own port never
  * opens, which ends the run after a minute.
  */
-export async function simulated(program: Program, seeds: readonly number[] = [1]): Promise<Outcome[]> {
+export async function simulated(
+  program: Program,
+  seeds: readonly number[] = [1],
+  { hasFreeOutput = false } = {},
+): Promise<Outcome[]> {
   const { folder, command, stdin = '', env = {} } = program;
   const simulator = new ProgramSimulator({
     ...{ folder, isResizable: false, readyMs: 60_000 },
@@ -70,7 +74,7 @@ export async function simulated(program: Program, seeds: readonly number[] = [1]
   try {
     for (const seed of seeds) {
       const trace = new Trace();
-      const personality = { ...quietPersonality, preempts: seed % 3 === 0 };
+      const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput };
       const setup = { run: { on: () => [] }, personality, limitMs: 1000, trace };
       const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
       const {
