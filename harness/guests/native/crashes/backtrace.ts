@@ -36,7 +36,10 @@ export function backtraceOf(dump: Dump, scratch: string): Pick<Crash, 'frame' | 
   const all = framesIn(output.slice(output.lastIndexOf('\n#0 ') + 1), dump.binaries);
   // A handler that reports a fault and aborts, as Rust's does for a stack overflow, is not where the mistake is.
   const handlerDepth = dump.hasHandledFault ? all.findIndex(({ name }) => name === signalFrame) + 1 : 0;
-  const stack = all.slice(handlerDepth, crashLimits.frames);
+  const mainDepth = all.findLastIndex(({ name }) => name === 'main');
+  const stack = all
+    .slice(handlerDepth, mainDepth < 0 ? undefined : mainDepth + 1)
+    .slice(0, crashLimits.frames);
   if (stack.length === 0) return { whyNoStack: 'gdb-failed' };
   const frame = firstOwnFrame(stack);
   return { stack, ...(frame && { frame }) };

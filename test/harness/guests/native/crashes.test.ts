@@ -134,6 +134,18 @@ describe('the crash of an executable', function () {
     assert.equal(searched.hash, recorded.hash);
   });
 
+  it('says what to install if gdb is missing', async () => {
+    const folder = built(cc);
+    const { PATH } = process.env;
+    process.env['PATH'] = folder;
+    try {
+      const { failure } = await simulated({ folder, command: ['./main', 'divide'], isolation: undefined });
+      assert.match(failure!.explanation, /SIGFPE\n.*apt-get install gdb/);
+    } finally {
+      process.env['PATH'] = PATH;
+    }
+  });
+
   it('folds a recursion, and says how to get source lines', async () => {
     const { explanation } = await failureOf(cc.replace('-g', ''), './main descend');
     assert.match(explanation, /#1–63 main\+0x\w+ \(descend\)\n.* -g/);
