@@ -7,6 +7,8 @@ import { missingProgram } from './programs.ts';
 const folders = {
   'harness/guests/python': ['main.py', 'ordeal_guest'],
   'harness/grading/catalogue/programs': ['.'],
+  // It imports gdb's module, which has no types.
+  'harness/guests/native/debugger': [],
   // Written for beginners, without annotations.
   'harness/grading/units': [],
   'test/examples/job-queue': [],

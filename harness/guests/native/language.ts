@@ -8,6 +8,7 @@ import { Unsupported, type Guest, type Language, type Machine } from '../machine
 import { forgetFilesIn, isLeftOut, isSharedFolder } from '../nodeFiles.ts';
 import { binaries, type Binaries } from './binaries.ts';
 import { isBuildTool, refuseBuildTool } from './buildTools.ts';
+import { GdbDebugger } from './debugger/gdbDebugger.ts';
 import { commonVariables, searchedFolders } from './environment.ts';
 import { installation, missingForNative } from './installation.ts';
 import { NativeGuest } from './nativeGuest.ts';
@@ -23,6 +24,7 @@ export const native: Language = {
     return { script: resolve(folder, onPath ?? program), args };
   },
   precompile: binaries,
+  debug: (session) => new GdbDebugger(session),
   async load(script, { command, folder, isFolderGuessed = false, runsInPlace = false }, precompiled) {
     if (!isFolderGuessed && isSharedFolder(realpathSync(folder)))
       throw new Unsupported(message('native-in-shared-folder', { folder }));

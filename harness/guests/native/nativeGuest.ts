@@ -9,6 +9,7 @@ import type { Peek } from '../nodeFolders.ts';
 import { holdCpu, releaseCpu } from './affinity.ts';
 import { dispatch } from './calls/index.ts';
 import { crashOf } from './crashes/crashOf.ts';
+import { GdbDebugger } from './debugger/gdbDebugger.ts';
 import { Output, PipeReader } from './descriptors/pipe.ts';
 import { Disk, programDirectory, type DiskSettings } from './disk/disk.ts';
 import { isWithin } from './disk/paths.ts';
@@ -46,7 +47,6 @@ export class NativeGuest implements Guest {
   private readonly stdin = new PipeReader();
   private readonly lastWords = new LastWords();
   private readonly exceptions = new PrintedExceptions((note) => this.machine.note(note));
-  private isTerminating = false;
   private hasEnded = false;
 
   constructor(machine: Machine, settings: NativeSettings) {
@@ -56,6 +56,7 @@ export class NativeGuest implements Guest {
       onInput: this.step,
       onExit: (status) => this.exited(status),
     });
+    if (machine.debugger instanceof GdbDebugger) this.kernel.observer = machine.debugger;
     this.scheduler = new ThreadScheduler(this.kernel, dispatch);
     this.alarm = new Alarm(machine, this.step);
     holdCpu();
@@ -91,7 +92,7 @@ export class NativeGuest implements Guest {
 
   /** As in a real run, every process gets the signal. One without a handler ends by itself. */
   terminate(): boolean {
-    this.isTerminating = true;
+    this.kernel.isTerminating = true;
     for (const process of this.kernel.processes)
       this.kernel.signal(process, { number: signals.SIGTERM, code: SI.USER, sender: 1 });
     this.step();
@@ -151,7 +152,7 @@ export class NativeGuest implements Guest {
     const inherited = machine.hasEndlessInput ? Object.keys(process.env) : [];
     const withheld = inherited.filter((name) => !(name in env));
     const omission = kernel.omissions.behind(lastWords.lines().join('\n'), withheld);
-    const isExpected = this.isTerminating || (this.isMeantToEnd && status === 0);
+    const isExpected = kernel.isTerminating || (this.isMeantToEnd && status === 0);
     if (omission !== undefined && !isExpected) throw new Unsupported(omission);
     const why = lastWords.explain(status);
     if (isExpected || status === 0) return machine.exit(why);

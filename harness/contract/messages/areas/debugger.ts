@@ -83,4 +83,40 @@ export const debuggerMessages = {
     es: ({ hash, expected }) =>
       `La ejecución cambió con el depurador (hash ${hash} en lugar de ${expected}). Puede deberse a asignar una variable o llamar a una función.`,
   }),
+  'gdb.missing': entry<Texts<'program' | 'name'>>({
+    en: ({ program, name }) => `--debug needs ${program} for a compiled program: apt-get install ${name}`,
+    es: ({ program, name }) =>
+      `--debug necesita ${program} para un programa compilado: apt-get install ${name}`,
+  }),
+  'gdb.ended-early': entry({
+    en: () =>
+      'gdb ended before it reached the node. Check that gdb starts by itself, and what ~/.gdbinit does',
+    es: () =>
+      'gdb terminó antes de conectarse al nodo. Compruebe que gdb arranca por sí solo, y qué hace ~/.gdbinit',
+  }),
+  'gdb.welcome': entry<Texts<'node'>>({
+    en: ({ node }) => `${node} is stopped in gdb. Set breakpoints, or type continue to go to the failure.`,
+    es: ({ node }) =>
+      `${node} está detenido en gdb. Ponga puntos de interrupción, o escriba continue para ir al fallo.`,
+  }),
+  'gdb.monitor': entry({
+    en: () => "The only command is monitor time, which prints the report's time.",
+    es: () => 'La única orden es monitor time, que muestra el tiempo del informe.',
+  }),
+  'gdb.exits': entry<Texts<'node'> & { readonly code: number }>({
+    en: ({ node, code }) => `${node} is about to exit with code ${code}`,
+    es: ({ node, code }) => `${node} está a punto de terminar con el código ${code}`,
+  }),
+  'gdb.down': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `${node} is down, so gdb cannot stop it here. Set an earlier breakpoint, or debug another node.`,
+    es: ({ node }) =>
+      `${node} está caído, así que gdb no puede detenerlo aquí. Ponga antes un punto de interrupción, o depure otro nodo.`,
+  }),
+  'gdb.no-program': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `gdb did not start: ${node} ran only programs of the system, and none of them listened on a socket.`,
+    es: ({ node }) =>
+      `gdb no arrancó: ${node} solo ejecutó programas del sistema, y ninguno escuchó en un socket.`,
+  }),
 };

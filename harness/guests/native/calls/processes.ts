@@ -110,6 +110,7 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
   process.ioContexts.clear();
   thread.exitFutex = 0;
   thread.robustList = 0;
+  kernel.observer?.onExec(kernel, thread);
   return 'proceed';
 }
 

@@ -204,7 +204,10 @@ export const socketCalls: Calls = {
   bind: call([addressedSocket, pointer, int], (caller, socket, address, length) =>
     socket.bind(addressAt(caller, address, length)),
   ),
-  listen: call([anySocket], (_, socket) => socket.listen()),
+  listen: call([anySocket], ({ kernel, process }, socket) => {
+    kernel.observer?.onListen(process);
+    return socket.listen();
+  }),
   accept: call([anySocket, pointer, pointer], accept),
   accept4: call([anySocket, pointer, pointer, flagsAmong(O.NONBLOCK | O.CLOEXEC)], accept),
   connect: call([addressedSocket, pointer, int], connect),

@@ -23,6 +23,17 @@ export interface KernelEvents {
   readonly onExit: (status: number) => void;
 }
 
+/** What a debugger is told. */
+export interface TaskObserver {
+  /** The thread has run no instruction yet. */
+  onThread(kernel: Kernel, thread: Thread): void;
+  /** The thread has loaded another executable. */
+  onExec(kernel: Kernel, thread: Thread): void;
+  onListen(process: Process): void;
+  /** The process is about to end with this wait status, other than by `shutDown`. */
+  onEnding(kernel: Kernel, process: Process, status: number): void;
+}
+
 /** A thread that keeps polling waits longer each time, or a virtual second would take millions of calls. */
 const polling = { free: 8, firstNs: 1000, growth: 1.3, longestNs: 5e6 } as const;
 
@@ -45,6 +56,9 @@ export class Kernel {
   processes: readonly Process[] = [];
   /** The latest one. */
   fatalSignal: FatalSignal | undefined;
+  /** The node has been asked to end. */
+  isTerminating = false;
+  observer: TaskObserver | undefined;
   private readonly events: KernelEvents;
   private nextId: number;
 
@@ -69,6 +83,7 @@ export class Kernel {
     const thread = new Thread(this.nextId++, tracee, process);
     process.threads.push(thread);
     this.threads = [...this.threads, thread];
+    this.observer?.onThread(this, thread);
     return thread;
   }
 
@@ -90,6 +105,7 @@ export class Kernel {
   }
 
   endProcess(process: Process, status: number): void {
+    this.observer?.onEnding(this, process, status);
     const isFirst = process === this.processes[0];
     const { threads } = process;
     if (!isFirst) threads.forEach(requireNoRobustMutex);

@@ -4,7 +4,8 @@ import { Unsupported } from '../../machine.ts';
 import { guestLimits } from '../../watchdog.ts';
 import { has } from '../bytes.ts';
 import { hostCall, turnCpuMs } from '../tracer.ts';
-import { breakpointsMax, stops } from '../x64/tracee.ts';
+import { breakpointsMax } from '../x64/debugRegisters.ts';
+import { stops } from '../x64/tracee.ts';
 import type { Kernel } from './kernel.ts';
 import { dequeue, effectOf, encodeSignal, encodeSignalSet, SA, SI, signals } from './signals.ts';
 import { findSpin, isSpinningAgain } from './spins.ts';
@@ -46,7 +47,7 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
     } else if (stop === signals.SIGSTOP) {
       // When this stop comes is a matter of chance, so it must leave no trace.
       if (expected === undefined && parkIfSpinning(thread)) return 'spinning';
-      cpuMs += turnCpuMs;
+      if (tracee.supervisor === undefined) cpuMs += turnCpuMs;
       enforceLimits(kernel, process, cpuMs);
     } else if (stop === signals.SIGTRAP && spin !== undefined) {
       if (isSpinningAgain(tracee, spin)) return 'spinning';

@@ -1,4 +1,5 @@
 /** Takes the real sources of time and chance from a program that Linux has just loaded, before its first instruction. */
+import { readFileSync } from 'node:fs';
 import { message } from '../../../contract/messages/index.ts';
 import { Unsupported } from '../../machine.ts';
 import { longAt, longs } from '../bytes.ts';
@@ -42,6 +43,14 @@ export function prepareImage(tracee: Tracee, random: Buffer, filter?: number): v
   if (filter === undefined) return;
   perform('prctl', PR_SET_TSC, PR_TSC_SIGSEGV);
   perform('seccomp', SECCOMP_SET_MODE_FILTER, 0, filter);
+}
+
+/** The auxiliary vector as the program has it. Linux's copy still names the real vDSO. */
+export function currentAuxiliaryVector({ pid }: Tracee): Buffer {
+  const vector = readFileSync(`/proc/${pid}/auxv`);
+  for (let at = 0; at < vector.length; at += 16)
+    if (longAt(vector, at) === AT.SYSINFO_EHDR) vector.set(longs(sharedAddress), at + 8);
+  return vector;
 }
 
 /** The address of a value in the auxiliary vector, which follows the arguments and the variables on the stack. */

@@ -5,9 +5,9 @@ import { Unsupported } from '../../machine.ts';
 import { Memory } from '../memory.ts';
 import { hostCall, tracer } from '../tracer.ts';
 import { callNumbers, type CallName } from './callNumbers.ts';
+import { breakpointsMax, DebugRegisters, type HardwareBreakpoint } from './debugRegisters.ts';
 
 const PTRACE = {
-  POKEUSER: 6,
   CONT: 7,
   SINGLESTEP: 9,
   GETFPREGS: 14,
@@ -27,12 +27,10 @@ export const stops = { callBoundary: 0x85, exec: 0x405, exit: 0x605, call: 0x705
 const register = { rax: 10, rcx: 11, rdx: 12, call: 15, rip: 16, cs: 17, rsp: 19, count: 27 } as const;
 /** rdi, rsi, rdx, r10, r8 and r9. */
 const argumentRegisters = [14, 13, 12, 7, 9, 8] as const;
-/** Offsets in `struct user`. */
-const debugRegister = { address: 848, control: 904 } as const;
-export const breakpointsMax = 4;
 const codeSegment64 = 0x33;
 
 export const syscallInstruction = Buffer.from([0x0f, 0x05]);
+export const trapInstruction = Buffer.from([0xcc]);
 const rdtsc = Buffer.from([0x0f, 0x31]);
 const rdtscp = Buffer.from([0x0f, 0x01, 0xf9]);
 
@@ -43,19 +41,28 @@ const { SIGSTOP, SIGTRAP } = constants.signals;
 /** By position. Those that are undefined keep the program's value. */
 export type Arguments = readonly (number | undefined)[];
 
+/** How a thread is to run its own code. */
+export interface Motion {
+  /** What it gets first, or 0. */
+  readonly signal: number;
+  /** It stops after one instruction. */
+  readonly isStep: boolean;
+}
+
 export class Tracee {
   readonly pid: number;
   readonly tid: number;
   readonly memory: Memory;
+  /** A debugger's replacement for `move`. */
+  supervisor: ((motion: Motion) => number) | undefined;
   /** Each register as two halves. */
   private readonly words = new Int32Array(2 * register.count);
   private readonly savedWords = new Int32Array(2 * register.count);
   private readonly registers = Buffer.from(this.words.buffer);
   private areChanged = false;
   private stop = 0;
-  /** What the debug registers hold, and how many of them are enabled. */
-  private breakpoints: number[] = [];
-  private enabledBreakpoints = 0;
+  private debugRegisters: DebugRegisters;
+  private breakpoints: readonly HardwareBreakpoint[] = [];
   private knownMask: bigint | undefined;
 
   /** Waits for the first stop of a new thread. */
@@ -63,6 +70,7 @@ export class Tracee {
     this.pid = pid;
     this.tid = tid;
     this.memory = new Memory(pid);
+    this.debugRegisters = new DebugRegisters(tid);
     this.resume(0);
   }
 
@@ -116,7 +124,21 @@ export class Tracee {
 
   /** Returns one of `stops`, or the signal that the thread is about to get. */
   run(signal = 0): number {
-    return this.resume(PTRACE.CONT, signal);
+    return this.moveSupervised({ signal, isStep: false });
+  }
+
+  /** Returns the same as `run`. The `watchpoints` get the debug registers that `setBreakpoints` has left. */
+  move({ signal, isStep }: Motion, watchpoints?: readonly HardwareBreakpoint[]): number {
+    const { breakpoints } = this;
+    this.debugRegisters.set(
+      watchpoints ? [...breakpoints, ...watchpoints].slice(0, breakpointsMax) : breakpoints,
+    );
+    return this.resume(isStep ? PTRACE.SINGLESTEP : PTRACE.CONT, signal);
+  }
+
+  /** After a `trapInstruction`: goes back to the instruction that it stood for. */
+  undoTrap(): void {
+    this.set(register.rip, this.instructionAddress - trapInstruction.length);
   }
 
   /** Lets Linux perform the current call, and keeps whatever that does to the registers. */
@@ -145,7 +167,7 @@ export class Tracee {
     if (this.runToBoundary() === stops.exec) {
       this.runToBoundary();
       this.breakpoints = [];
-      this.enabledBreakpoints = 0;
+      this.debugRegisters = new DebugRegisters(this.tid);
       return 0;
     }
     const result = this.get(register.rax);
@@ -187,22 +209,18 @@ export class Tracee {
   step(): boolean {
     if (this.isAt(syscallInstruction)) return false;
     this.setBreakpoints([]);
-    while (this.resume(PTRACE.SINGLESTEP) === SIGSTOP);
+    while (this.moveSupervised({ signal: 0, isStep: true }) === SIGSTOP);
     return this.stop === SIGTRAP;
   }
 
   /** Hardware breakpoints, which raise SIGTRAP. */
-  setBreakpoints(places: readonly { readonly address: number }[]): void {
-    let control = 0;
-    for (const [at, { address }] of places.entries()) {
-      if (this.breakpoints[at] !== address)
-        this.ptrace(PTRACE.POKEUSER, debugRegister.address + 8 * at, address);
-      this.breakpoints[at] = address;
-      control |= 1 << (2 * at);
-    }
-    if (places.length !== this.enabledBreakpoints)
-      this.ptrace(PTRACE.POKEUSER, debugRegister.control, control);
-    this.enabledBreakpoints = places.length;
+  setBreakpoints(places: readonly HardwareBreakpoint[]): void {
+    this.breakpoints = places;
+  }
+
+  /** After SIGTRAP: the addresses of the hardware breakpoints and watchpoints that raised it. */
+  get hardwareHits(): readonly number[] {
+    return this.debugRegisters.hits();
   }
 
   /** A `struct user_regs_struct`. */
@@ -210,13 +228,22 @@ export class Tracee {
     return Buffer.from(this.registers);
   }
 
+  /** A `struct user_fpregs_struct`. */
+  get floatRegisters(): Buffer {
+    return this.fetch(PTRACE.GETFPREGS, 512);
+  }
+
   /** The registers and the top of the stack. States sort by the depth of the stack, and then by instruction. */
   state(): string {
     const general = this.registers.subarray(0, 8 * register.call);
-    const vectors = this.fetch(PTRACE.GETFPREGS, 512).subarray(160, 416);
+    const vectors = this.floatRegisters.subarray(160, 416);
     const rest = Buffer.concat([general, vectors, this.memory.readUpTo(this.stackAddress, 64)]);
     const place = [2 ** 47 - this.stackAddress, this.instructionAddress];
     return place.map((value) => value.toString(16).padStart(12, '0')).join('') + rest.toString('latin1');
+  }
+
+  private moveSupervised(motion: Motion): number {
+    return this.supervisor === undefined ? this.move(motion) : this.supervisor(motion);
   }
 
   private isAt(instruction: Buffer): boolean {
