@@ -7,6 +7,7 @@ import { forgetFilesIn, isSharedFolder } from '../nodeFiles.ts';
 import { keepBytecode } from './bytecode.ts';
 import { parseCommand, type PythonLaunch } from './command.ts';
 import { ForkServer } from './forkServer.ts';
+import { PdbSession } from './pdbSession.ts';
 import { pythonLimits } from './protocol.ts';
 import { PythonGuest } from './pythonGuest.ts';
 import { ForkedProcess } from './pythonProcess.ts';
@@ -16,6 +17,7 @@ const servers = new Set<ForkServer>();
 export const python: Language = {
   parse: parseCommand,
   precompile: keepBytecode,
+  debug: (session) => new PdbSession(session),
   async load(script, { command, folder, subfolder = '.', env }) {
     const launch = parseCommand(command, join(folder, subfolder)) as PythonLaunch;
     const { module, args } = launch;

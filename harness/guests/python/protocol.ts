@@ -46,6 +46,7 @@ export interface LifeSettings {
   readonly slowsRetries: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;
+  readonly isDebugged: boolean;
   readonly isRead: Readonly<Record<OutputStream, boolean>>;
   readonly hasMessagesOnStdout: boolean;
   /** The node's copy of the program's folder. */

@@ -8,6 +8,7 @@ import { withRealData } from '../nodeFiles.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import { dataDirectory } from '../virtualProcess.ts';
+import { PdbSession } from './pdbSession.ts';
 import type { LifeSettings } from './protocol.ts';
 import type { Exchange, LifePaths, PythonProcess } from './pythonProcess.ts';
 import type { SourceNote } from '../source/notes.ts';
@@ -50,7 +51,9 @@ export class PythonGuest implements Guest {
     // Python knows which of its ports are taken, but not which one is picked for port 0.
     const onTaken = (): never => machine.unsupported(message('ephemeral-port').text);
     this.socketCalls = socketEffects(machine, (event) => this.step(event), onTaken);
+    const pdb = machine.debugger instanceof PdbSession ? machine.debugger : undefined;
     this.effects = {
+      ...pdb?.attach({ inspect: () => this.inspect(), end: () => machine.exit('') }),
       ...this.socketCalls,
       sync: (inode: string | null) => this.process.onDisk(['sync', inode]),
       resized: (inode: string, size: number) => this.process.onDisk(['resized', inode, size]),
@@ -74,6 +77,7 @@ export class PythonGuest implements Guest {
       hasFreeOutput: machine.hasFreeOutput === true,
       slowsRetries: machine.hasFreeRetries !== true,
       tracesLines: machine.tracesLines,
+      isDebugged: pdb !== undefined,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
       hasMessagesOnStdout: machine.hasEndlessInput,
       folder: paths.folder,
@@ -130,11 +134,25 @@ export class PythonGuest implements Guest {
     if (!(error instanceof Unsupported)) this.machine.abort(error);
   }
 
-  private step(...events: readonly Message[]): void {
+  private inspect(): boolean {
+    if (this.paths === undefined) return false;
+    this.send('inspect');
+    return true;
+  }
+
+  private step(...given: readonly Message[]): void {
     if (this.paths === undefined) return;
+    const { machine, isObserved } = this;
+    const events = isObserved === this.knowsObserved ? given : [['observed', isObserved], ...given];
+    this.knowsObserved = isObserved;
+    const nowUs = machine.monotonicUs();
+    this.send([nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events]);
+  }
+
+  private send(order: unknown): void {
     this.process.step((exchange) => {
       try {
-        this.converse(exchange, events);
+        this.converse(exchange, order);
       } catch (error) {
         // The machine has recorded a refusal, which is no reason to end a host.
         if (!(error instanceof Unsupported)) throw error;
@@ -142,12 +160,9 @@ export class PythonGuest implements Guest {
     });
   }
 
-  private converse(exchange: Exchange, given: readonly Message[]): void {
-    const { machine, isObserved } = this;
-    const events = isObserved === this.knowsObserved ? given : [['observed', isObserved], ...given];
-    this.knowsObserved = isObserved;
-    const nowUs = machine.monotonicUs();
-    let message: unknown = [nowUs, Math.round(machine.wallMs() * 1000 - nowUs), events];
+  private converse(exchange: Exchange, order: unknown): void {
+    const { machine } = this;
+    let message = order;
     while (this.paths !== undefined) {
       const reply = exchange(message);
       if (reply === undefined) return this.process.reportDeath();

@@ -69,6 +69,26 @@ export const debuggerMessages = {
     en: ({ explanation }) => `The run fails here. ${explanation}`,
     es: ({ explanation }) => `La ejecución falla aquí. ${explanation}`,
   }),
+  'debug.pdb-hint': entry({
+    en: () =>
+      'This is pdb. "b FILE:LINE" sets a breakpoint, "c" continues to it or to the failure, "h" lists the commands, and "q" quits.',
+    es: () =>
+      'Esto es pdb. "b ARCHIVO:LÍNEA" pone un punto de interrupción, "c" continúa hasta él o hasta el fallo, "h" lista las órdenes y "q" sale.',
+  }),
+  'debug.busy': entry<Texts<'node' | 'seconds'>>({
+    en: ({ node, seconds }) => `${node} has computed for ${seconds} s without waiting`,
+    es: ({ node, seconds }) => `${node} lleva ${seconds} s calculando sin esperar`,
+  }),
+  'debug.uncaught': entry<Texts<'node' | 'error'>>({
+    en: ({ node, error }) => `${node} did not catch ${error}`,
+    es: ({ node, error }) => `${node} no capturó ${error}`,
+  }),
+  'debug.no-process': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `${node} is down now, so there is nothing to inspect. Set a breakpoint to stop it earlier.`,
+    es: ({ node }) =>
+      `${node} está caído ahora, así que no hay nada que inspeccionar. Ponga un punto de interrupción para detenerlo antes.`,
+  }),
   'debug.left': entry({
     en: () => 'You left the debugger before the end of the run.',
     es: () => 'Salió del depurador antes del final de la ejecución.',

@@ -88,6 +88,10 @@ def end_step(wake_us: int | None) -> Any:
     """Returns the next step: the monotonic time, the wall clock's offset from it, and the events."""
     watchdog.disarm()
     step = _exchange(wake_us)
+    # The debugger looks at the life between two steps. That must not count as one.
+    while step == "inspect":
+        handlers["inspect"]()
+        step = _exchange(wake_us)
     watchdog.arm()
     return step
 

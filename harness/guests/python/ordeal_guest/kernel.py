@@ -18,6 +18,7 @@ from typing import Any, Callable, Sequence
 from . import host, statements, watchdog
 
 _real_lock, _start_real_thread = _thread.allocate_lock, _thread.start_new_thread
+real_ident = _thread.get_ident
 
 STEPS_PER_COLLECTION = 2000
 STEPS_PER_THREAD_COUNT = 16
@@ -88,6 +89,8 @@ reading_us = 0
 # For the simulator's own choices. The program's randomness has another source.
 dice = random.Random(0)
 ready: list[Strand] = []
+# While the debugger has control, no strand may wait or be switched.
+is_frozen = False
 
 _idents = itertools.count(1)
 _timer_numbers = itertools.count()
@@ -97,6 +100,7 @@ _steps = 0
 
 # They run between strands, so they must not wait.
 before_step_ends: list[Callable[[], None]] = []
+before_strand_runs: list[Callable[[], None]] = []
 current = main = Strand(None)
 main.carrier = _Carrier(is_started=True)
 # A woken thread must not take the GIL before its predecessor has gone to sleep.
@@ -112,7 +116,7 @@ def spawn(run: Callable[[], object]) -> Strand:
 
 def give_way(to: Strand | None = None) -> None:
     """Lets a ready strand run, by default any. No time passes."""
-    if ready and host.is_connected():
+    if ready and host.is_connected() and not is_frozen:
         ready.append(current)
         _switch(current.carrier, to)
 
@@ -137,6 +141,8 @@ def wait(holds: Callable[[], Any], lists: Sequence[list[Strand]] = (), seconds: 
         return False
     if not host.is_connected():
         raise host.NotInServer("nothing can wait yet")
+    if is_frozen:
+        raise RuntimeError("this call would wait, but time stands still in the debugger")
     # Rounded up, or a wait for less than a microsecond would be repeated for ever.
     due_us = None if seconds is None else max(now_us, reading_us) + math.ceil(min(seconds, 1e9) * 1e6)
     me = current
@@ -166,7 +172,7 @@ def preempt(seconds: float) -> None:
 
 def nap() -> None:
     """Charges time to a strand that spins, or none would ever pass. The longer it has spun, the more."""
-    if not host.is_connected():
+    if not host.is_connected() or is_frozen:
         return
     me = current
     napped_us = me.napped_us
@@ -195,6 +201,8 @@ def _park(me: Strand, lists: Sequence[list[Strand]], due_us: int | None) -> None
 
 def _run_current() -> None:
     strand = current
+    for prepare in before_strand_runs:
+        prepare()
     if strand.run is not None:
         strand.run()
     strand.run = None

@@ -10,7 +10,7 @@ import sys
 from typing import Any, NoReturn
 
 from . import failed_calls, files, host, kernel, names, preemption, program, randomness, retries, signals
-from . import log_lines, sites, statements, threads, tracebacks
+from . import log_lines, sites, statements, threads, tracebacks, uncaught, watchdog
 from .settings import LifeSettings
 
 # The server's own `__main__` is still running, and must outlive its replacement.
@@ -40,6 +40,8 @@ def live() -> NoReturn:
 
 
 def _set_up(settings: LifeSettings, file_settings: Any) -> None:
+    if settings["isDebugged"]:
+        _start_debugger()
     os.environ.clear()
     os.environ.update(settings["env"])
     host.is_read.update(settings["isRead"])
@@ -57,11 +59,24 @@ def _set_up(settings: LifeSettings, file_settings: Any) -> None:
         failed_calls.start()
 
 
+def _start_debugger() -> None:
+    """Comes before the life is seeded, since the modules behind pdb may draw random numbers."""
+    from .debugger import console
+
+    watchdog.allow_debugger()
+    with console.apart_from_run():
+        from .debugger.tracer import Tracer
+
+        Tracer().start()
+
+
 def _run_main(settings: LifeSettings) -> str:
     """Returns what completes "n1 …"."""
     try:
         program.run(settings["folder"], settings["subfolder"], settings["args"])
     except SystemExit as request:
+        if request.code:
+            uncaught.tell_listeners(request, is_fatal=True)
         if request.code is None or isinstance(request.code, int):
             return f"exited with code {(request.code or 0) & 255}"
         print(request.code, file=sys.stderr)
@@ -70,6 +85,7 @@ def _run_main(settings: LifeSettings) -> str:
         error.__traceback__ = tracebacks.without_guest_frames(error.__traceback__)
         with contextlib.suppress(BaseException):
             sys.excepthook(type(error), error, error.__traceback__)
+        uncaught.tell_listeners(error, is_fatal=True)
         failed_calls.note_crash(error)
         return f"crashed with {tracebacks.describe(error)}"
     return "exited with code 0"

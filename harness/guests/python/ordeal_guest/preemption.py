@@ -12,7 +12,7 @@ import threading
 import types
 import weakref
 
-from . import host, kernel, log_lines, statements
+from . import breakpoints, host, kernel, log_lines, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
@@ -114,6 +114,9 @@ def _with_tick(statement: ast.stmt) -> list[ast.stmt]:
     if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
         return [statement]
     name = _LOG_TICK if log_lines.is_log_line(statement) else _TICK
+    # One that is added after a failure was stored must not change its run.
+    if breakpoints.is_breakpoint(statement):
+        return [statement]
     tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(name)], [])
     return [ast.copy_location(tick, statement), statement]
 
@@ -140,7 +143,7 @@ def _refuel() -> None:
 
 def _tick() -> None:
     global _statements_left
-    if _is_observed:
+    if _is_observed or kernel.is_frozen:
         return
     _statements_left -= 1
     if _statements_left >= 0:
@@ -161,6 +164,8 @@ def _log_tick() -> None:
 
 def _lap() -> None:
     global _laps_left
+    if kernel.is_frozen:
+        return
     _laps_left -= 1
     if _laps_left > 0:
         return

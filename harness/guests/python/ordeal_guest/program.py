@@ -71,6 +71,15 @@ def imports(package: str) -> bool:
     return package in _imported
 
 
+def compiled_files() -> list[str]:
+    return list(_compiled)
+
+
+def original_of(path: str) -> str:
+    """For a file in the node's copy of the program. Any other is its own original."""
+    return _moved(os.path.abspath(path), _copy, _settings["folder"])
+
+
 def run(copy: str, subfolder: str, args: list[str]) -> None:
     """Runs the program in a node's copy of its folder, as `__main__`."""
     global _copy
@@ -110,7 +119,7 @@ def _install_loader() -> None:
     real = importlib.machinery.SourceFileLoader.get_code
 
     def get_code(loader: Any, name: str) -> types.CodeType | None:
-        path = _moved(os.path.abspath(loader.path), _copy, _settings["folder"])
+        path = original_of(loader.path)
         if not patching.is_own_file(path) or not os.path.exists(path):
             return real(loader, name)
         if path not in _compiled:

@@ -61,14 +61,14 @@ def _prepare(settings: ServerSettings) -> Callable[[], NoReturn]:
 def _simulate_system() -> None:
     """The order matters: a module of the standard library binds what it needs when it is first imported."""
     from . import clocks, descriptors, failed_calls, files, libraries, locks, ordering, polling, preemption
-    from . import randomness, refusals, signals, sockets, statements, stdio, threads, uncaught
+    from . import breakpoints, randomness, refusals, signals, sockets, statements, stdio, threads, uncaught
 
     for name in list(sys.modules):
         if name.partition(".")[0] in _IMPORTED_TOO_EARLY:
             del sys.modules[name]
     for part in (clocks, locks, threads, randomness, ordering, signals, descriptors, stdio, polling, sockets):
         part.install()
-    for part in (refusals, libraries, files, preemption, statements, failed_calls, uncaught):
+    for part in (refusals, libraries, files, preemption, statements, failed_calls, uncaught, breakpoints):
         part.install()
 
 

@@ -33,6 +33,7 @@ class LifeSettings(TypedDict):
     slowsRetries: bool
     hasFreeOutput: bool
     tracesLines: bool
+    isDebugged: bool
     isRead: dict[str, bool]
     hasMessagesOnStdout: bool
     folder: str

@@ -71,7 +71,7 @@ def is_generated(path: str) -> bool:
 
 def written_in(tree: ast.Module) -> list[ast.stmt]:
     """In the order of the source. Call it before anything is added to the tree."""
-    found = [one for block in _blocks_of(tree) for one in block if _is_executable(one)]
+    found = [one for block in _blocks_of(tree) for one in block if is_executable(one)]
     return sorted(found, key=lambda one: one.lineno)
 
 
@@ -112,7 +112,7 @@ def _blocks_of(node: ast.AST) -> Iterator[list[ast.stmt]]:
             yield from _blocks_of(child)
 
 
-def _is_executable(statement: ast.stmt) -> bool:
+def is_executable(statement: ast.stmt) -> bool:
     """Docstrings and imports from `__future__` also have to stay first."""
     if isinstance(statement, ast.Expr):
         return not isinstance(statement.value, ast.Constant)

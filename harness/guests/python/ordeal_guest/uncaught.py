@@ -7,7 +7,7 @@ from __future__ import annotations
 import sys
 import traceback
 import weakref
-from typing import Any, Tuple
+from typing import Any, Callable, Tuple
 
 from . import failed_calls, host, kernel, sites
 from .patching import replace, when_imported
@@ -29,6 +29,9 @@ class _Held:
         self.is_asked = False
 
 
+# The debugger's. Each gets an exception, and whether it has ended the main thread.
+listeners: list[Callable[[BaseException, bool], None]] = []
+
 _noted: set[Description] = set()
 _tasks: list[weakref.ref[Any]] = []
 _held: list[_Held] = []
@@ -40,8 +43,21 @@ _swept_us = 0
 
 def note(error: BaseException | None) -> None:
     """An exit or a cancellation is no error."""
-    if isinstance(error, Exception):
-        _emit(_describe(error))
+    if not isinstance(error, Exception):
+        return
+    description = _describe(error)
+    if description not in _noted:
+        tell_listeners(error, is_fatal=False)
+    _emit(description)
+
+
+def tell_listeners(error: BaseException, is_fatal: bool) -> None:
+    for listener in listeners:
+        listener(error, is_fatal)
+
+
+def unfinished_tasks() -> list[Any]:
+    return [reference() for reference in _tasks if _is_running(reference)]
 
 
 def _note_of_handler(error: BaseException | None) -> None:

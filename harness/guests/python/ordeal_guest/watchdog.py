@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import errno
 import faulthandler
+import math
 import os
 import resource
 from signal import ITIMER_PROF, ITIMER_REAL, SIGALRM, SIGPROF, SIGSYS, SIGUSR1, setitimer
 from signal import SIG_DFL, SIGXFSZ, signal
-from time import monotonic
+from time import monotonic, process_time
 
 from . import seccomp
 from .settings import Limits
@@ -19,12 +20,17 @@ from .settings import Limits
 IMPORT_WALL_SECONDS = 300
 # Setting the CPU timer costs more than a short step, so it is set at most this often, with as much to spare.
 REARM_SECONDS = 0.05
+# Tracing slows a program down, so the step of a debugged life may compute this many times as long.
+DEBUGGED_CPU_FACTOR = 20
 _AF_UNIX = 1
 
 _stat = os.stat
 _limits: Limits
 _step = 0
 _rearm_at = 0.0
+_is_debugged = False
+# In a debugged life, the CPU time at which the step passes the usual limit.
+_busy_at = math.inf
 # Its one item is the number of the current step, or 0. The guardian reads it, to limit the wall time.
 _shown_step: memoryview
 
@@ -53,6 +59,9 @@ def start_life(shown_step: memoryview) -> None:
 def arm() -> None:
     global _step, _rearm_at
     _step += 1
+    if _is_debugged:
+        restart_step()
+        return
     _shown_step[0] = _step
     if _step == 1:
         setitimer(ITIMER_PROF, _limits["startCpuSeconds"])
@@ -63,6 +72,30 @@ def arm() -> None:
 
 def disarm() -> None:
     _shown_step[0] = 0
+
+
+def allow_debugger() -> None:
+    """From now on, a step may block for any time."""
+    global _is_debugged
+    _is_debugged = True
+    disarm()
+    restart_step()
+
+
+def restart_step() -> None:
+    """In a debugged life, forgets the CPU time that the step has used."""
+    global _busy_at
+    _busy_at = process_time() + _cpu_seconds_max()
+    setitimer(ITIMER_PROF, DEBUGGED_CPU_FACTOR * _cpu_seconds_max())
+
+
+def exceeded_seconds() -> float | None:
+    """The usual limit, if the step of a debugged life has passed it."""
+    return _cpu_seconds_max() if process_time() > _busy_at else None
+
+
+def _cpu_seconds_max() -> float:
+    return _limits["startCpuSeconds"] if _step == 1 else _limits["stepCpuSeconds"]
 
 
 def threads_max() -> int:
