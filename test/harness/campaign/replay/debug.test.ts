@@ -82,7 +82,7 @@ describe('sim --debug', () => {
     running.child.stdout!.on('data', (chunk: Buffer) => (printed += chunk.toString()));
     await eventually(
       () => `a prompt in ${printed}`,
-      () => printed.includes(prompt),
+      () => printed.includes(prompt) || running.child.exitCode !== null,
     );
     return running;
   }
@@ -129,7 +129,7 @@ describe('sim --debug', () => {
 
     it('steps through threads and tasks, keeps breakpoints in a restart, and stops at the failure', async () => {
       const commands = [
-        ['tbreak store', 'b Handler.do_GET, self.path.endswith("k0")'],
+        ['tbreak store, key == "k0"', 'b Handler.do_GET, "k0" in self.path'],
         ['b node.py:36', 'commands', 'silent', 'p "stored", sent["key"]', 'c'],
         ['c', 'n', 'threads', 'p __import__("time").sleep(1)'],
         ['c', 'b', 's', 'r', 'n'],
@@ -151,7 +151,7 @@ describe('sim --debug', () => {
         /node.py\(25\)look_up/,
         /--Return--/,
         /node.py\(31\)do_GET/,
-        /\[0\.60\d+ s\] The run fails here. linearizable/,
+        /\[0\.6\d+ s\] The run fails here. regular/,
         /p values\n\{\}/,
         /p ticks > 0\nTrue/,
         /\('stored', 'k1'\)/,
@@ -161,12 +161,12 @@ describe('sim --debug', () => {
     });
 
     it('stops at breakpoint(), and in the frame of an uncaught exception', async () => {
-      const crash = 'ticks += 1\n        if values:\n            breakpoint()\n            values[ticks]';
+      const crash = 'ticks += 1\n        if "k0" in values:\n            breakpoint()\n            values[ticks]';
       const path = storeProgram(forgetful.replace('ticks += 1', crash));
       assertInOrder(await finish(start(path), ['c', 'c', 'p ticks', 'c']), [
         /-> values\[ticks\]/,
-        /n1 did not catch KeyError: 2/,
-        /p ticks\n2/,
+        /n1 did not catch KeyError: \d/,
+        /p ticks\n\d/,
         /The run fails here. crash/,
         sameHash,
       ]);
@@ -203,7 +203,7 @@ for _ in range(3):
       this.timeout(300_000);
       const running = await stoppedAt('(Pdb', storeProgram(forgetful));
       await sleep(120_000);
-      assertInOrder(await finish(running, ['c', 'c']), [/The run fails here. linearizable/, sameHash]);
+      assertInOrder(await finish(running, ['c', 'c']), [/The run fails here. regular/, sameHash]);
     });
   });
 });

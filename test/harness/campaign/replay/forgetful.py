@@ -27,8 +27,8 @@ def look_up(key):
 
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
-        value = look_up(self.path.rpartition("/")[2])
-        self.answer(404 if value is None else 200, {"value": value})
+        value = look_up(self.path.rpartition("/")[2].partition("?")[0])
+        self.answer(200, {"value": value})
 
     def do_POST(self):
         sent = json.loads(self.rfile.read(int(self.headers["Content-Length"])))

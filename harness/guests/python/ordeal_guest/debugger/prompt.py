@@ -28,6 +28,8 @@ class Goal(NamedTuple):
 
 
 class Prompt(pdb.Pdb):
+    displaying: dict[FrameType, dict[str, object]]
+
     def __init__(self) -> None:
         super().__init__(stdin=console.stream, stdout=console.stream, nosigint=True, readrc=False)
         self.reset()
@@ -61,7 +63,8 @@ class Prompt(pdb.Pdb):
             return
         points, tables, was_stepping = saved
         for point in points:
-            if point is not None and self.set_break(point["file"], point["line"]) is None:
+            if point is not None and linecache.getline(point["file"], point["line"]):
+                self.set_break(point["file"], point["line"])
                 vars(bdb.Breakpoint.bpbynumber[-1]).update(point)
             else:
                 # The later ones keep their numbers.
