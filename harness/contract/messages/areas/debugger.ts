@@ -5,30 +5,30 @@ export const debuggerMessages = {
   'debug.needs-replay': entry({
     en: () => '--debug needs a stored run: find a failure with sim first, then add --replay runs/latest',
     es: () =>
-      '--debug necesita una ejecución guardada: busque primero un fallo con sim, y luego añada --replay runs/latest',
+      '--debug necesita una ejecución guardada: busca primero un fallo con sim, y luego añade --replay runs/latest',
   }),
   'debug.needs-one-run': entry<Texts<'path'>>({
     en: ({ path }) => `--debug plays one run, but ${path} is a folder of runs: give --replay one of them`,
     es: ({ path }) =>
-      `--debug reproduce una sola ejecución, pero ${path} es una carpeta de ejecuciones: indique una de ellas en --replay`,
+      `--debug reproduce una sola ejecución, pero ${path} es una carpeta de ejecuciones: indica una de ellas en --replay`,
   }),
   'debug.omit': entry<Texts<'flag'>>({
     en: ({ flag }) => `--debug cannot be combined with ${flag}: omit one of them`,
-    es: ({ flag }) => `--debug no se puede combinar con ${flag}: omita una de las dos opciones`,
+    es: ({ flag }) => `--debug no se puede combinar con ${flag}: omite una de las dos opciones`,
   }),
   'debug.sandbox': entry({
     en: () => '--debug does not work in a sandbox. If you trust the program, omit --sandbox',
-    es: () => '--debug no funciona en un entorno aislado. Si confía en el programa, omita --sandbox',
+    es: () => '--debug no funciona en un entorno aislado. Si confías en el programa, omite --sandbox',
   }),
   'debug.stored-sandbox': entry({
     en: () =>
       'this run was isolated, as with --sandbox, and --debug cannot isolate it. If you trust the program, remove "isolation" from the run\'s scenario.json',
     es: () =>
-      'esta ejecución estaba aislada, como con --sandbox, y --debug no puede aislarla. Si confía en el programa, quite "isolation" del scenario.json de la ejecución',
+      'esta ejecución estaba aislada, como con --sandbox, y --debug no puede aislarla. Si confías en el programa, quita "isolation" del scenario.json de la ejecución',
   }),
   'debug.no-node': entry<Texts<'name' | 'nodes'>>({
     en: ({ name, nodes }) => `this run has no node ${name}: give --debug one of ${nodes}`,
-    es: ({ name, nodes }) => `esta ejecución no tiene el nodo ${name}: indique en --debug uno de ${nodes}`,
+    es: ({ name, nodes }) => `esta ejecución no tiene el nodo ${name}: indica en --debug uno de ${nodes}`,
   }),
   'debug.reference-model': entry({
     en: () => "--debug is not offered for reference models. The run's report shows their messages and states",
@@ -39,13 +39,13 @@ export const debuggerMessages = {
     en: ({ language }) =>
       `--debug is not offered for ${language}. Print what you need to stderr and replay without --debug: the run folder keeps the output of each node`,
     es: ({ language }) =>
-      `--debug no se ofrece para ${language}. Escriba lo que necesite en stderr y reproduzca sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
+      `--debug no se ofrece para ${language}. Escribe lo que necesites en stderr y reproduce sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
   }),
   'debug.native-python': entry<Texts<'node'>>({
     en: ({ node }) =>
       `pdb is not offered here, because ${node} is simulated at its system calls (--native). Print what you need to stderr and replay without --debug: the run folder keeps the output of each node`,
     es: ({ node }) =>
-      `aquí no se ofrece pdb, porque ${node} se simula en sus llamadas al sistema (--native). Escriba lo que necesite en stderr y reproduzca sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
+      `aquí no se ofrece pdb, porque ${node} se simula en sus llamadas al sistema (--native). Escribe lo que necesites en stderr y reproduce sin --debug: la carpeta de la ejecución guarda la salida de cada nodo`,
   }),
   'debug.no-failure': entry({
     en: () =>
@@ -87,11 +87,11 @@ export const debuggerMessages = {
     en: ({ node }) =>
       `${node} is down now, so there is nothing to inspect. Set a breakpoint to stop it earlier.`,
     es: ({ node }) =>
-      `${node} está caído ahora, así que no hay nada que inspeccionar. Ponga un punto de interrupción para detenerlo antes.`,
+      `${node} está caído ahora, así que no hay nada que inspeccionar. Pon un punto de interrupción para detenerlo antes.`,
   }),
   'debug.left': entry({
     en: () => 'You left the debugger before the end of the run.',
-    es: () => 'Salió del depurador antes del final de la ejecución.',
+    es: () => 'Saliste del depurador antes del final de la ejecución.',
   }),
   'debug.same-hash': entry<Texts<'hash'>>({
     en: ({ hash }) => `The run was the same as without the debugger (hash ${hash}).`,
@@ -117,7 +117,7 @@ export const debuggerMessages = {
   'gdb.welcome': entry<Texts<'node'>>({
     en: ({ node }) => `${node} is stopped in gdb. Set breakpoints, or type continue to go to the failure.`,
     es: ({ node }) =>
-      `${node} está detenido en gdb. Ponga puntos de interrupción, o escriba continue para ir al fallo.`,
+      `${node} está detenido en gdb. Pon puntos de interrupción, o escriba continue para ir al fallo.`,
   }),
   'gdb.monitor': entry({
     en: () => "The only command is monitor time, which prints the report's time.",
@@ -131,7 +131,7 @@ export const debuggerMessages = {
     en: ({ node }) =>
       `${node} is down, so gdb cannot stop it here. Set an earlier breakpoint, or debug another node.`,
     es: ({ node }) =>
-      `${node} está caído, así que gdb no puede detenerlo aquí. Ponga antes un punto de interrupción, o depure otro nodo.`,
+      `${node} está caído, así que gdb no puede detenerlo aquí. Pon antes un punto de interrupción, o depure otro nodo.`,
   }),
   'gdb.no-program': entry<Texts<'node'>>({
     en: ({ node }) =>
