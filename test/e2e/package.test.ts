@@ -19,6 +19,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { glob } from 'zx';
+import { isForTeachers } from '../../harness/build/teacherOnly.ts';
 import { loadRubric } from '../../harness/grading/rubrics/select.ts';
 import { unpack } from '../../harness/grading/submissions/unpack.ts';
 import { missingForPowerLoss } from '../../harness/runtime/power/unplug.ts';
@@ -36,13 +37,14 @@ interface Results {
 
 describe('the installed package', () => {
   let project = '';
+  let tarball = '';
 
   before(function () {
     // npm can take minutes to pack and install on a busy machine.
     this.timeout(15 * 60_000);
     project = mkdtempSync(join(tmpdir(), 'ordeal-package-'));
     const pack = ['pack', '--offline', '--silent', '--pack-destination', project];
-    const tarball = execFileSync('npm', pack, { encoding: 'utf8' }).trim().split('\n').at(-1) ?? '';
+    tarball = execFileSync('npm', pack, { encoding: 'utf8' }).trim().split('\n').at(-1) ?? '';
     writeFileSync(join(project, 'package.json'), '{}');
     // Nothing else has to be fetched.
     execFileSync('npm', ['install', '--offline', '--silent', join(project, tarball)], { cwd: project });
@@ -136,6 +138,16 @@ describe('the installed package', () => {
 
   it('exports a package for students, which has no solved program and hands out a unit', () => {
     assert.equal(ordeal('grade', 'export', 'students', '--out', 'students.tgz').code, 0);
+    const pathsIn = (archive: string): string[] =>
+      execFileSync('tar', ['-tf', archive], { cwd: project, encoding: 'utf8' })
+        .replaceAll(/^package\//gm, '')
+        .split('\n')
+        .filter((path) => path !== '' && !path.endsWith('/'))
+        .sort();
+    assert.deepEqual(
+      pathsIn('students.tgz'),
+      pathsIn(tarball).filter((path) => !isForTeachers(path)),
+    );
     const home = join(project, 'student');
     mkdirSync(home);
     const install = [

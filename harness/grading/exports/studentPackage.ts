@@ -1,7 +1,7 @@
 /** Packs this release of Ordeal for students: everything but the files that solve an assignment. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
 import { create, extract } from 'tar';
 import { projectFile } from '../../build/projectFile.ts';
 import { isForTeachers } from '../../build/teacherOnly.ts';
@@ -21,36 +21,36 @@ export async function exportStudentPackage(out: string): Promise<string> {
 
 /** A gzipped archive that npm installs. It has the identity of the whole package, so both give the same marks. */
 export function studentPackage(): Promise<Buffer> {
-  return withTemporaryFolder('ordeal-export-', (temporary) => withoutTeacherFiles(packRelease(temporary)));
-}
-
-export function withoutTeacherFiles(packageFile: string): Promise<Buffer> {
+  requirePosix('exporting a package');
   return withTemporaryFolder('ordeal-export-', async (cwd) => {
-    await extract({
-      file: packageFile,
-      cwd,
-      filter: (path) => !isForTeachers(path.slice(`${root}/`.length)),
+    const isCheckout = existsSync(projectFile('harness/cli/main.ts'));
+    const installed = isCheckout ? await unpackedRelease(cwd) : projectFile('');
+    // A copy has no hard links. pnpm installs those, and npm would not unpack them.
+    cpSync(installed, join(cwd, root), {
+      recursive: true,
+      filter: (path) => isExported(relative(installed, path)),
     });
     return create({ cwd, gzip: true, portable: true }, [root]).concat();
   });
 }
 
-/** An installed package is already built, so only a checkout runs the packaging scripts. */
-function packRelease(folder: string): string {
-  requirePosix('exporting a package');
-  const isCheckout = existsSync(projectFile('harness/cli/main.ts'));
-  const flags = [
-    'pack',
-    '--loglevel=error',
-    '--pack-destination',
-    folder,
-    ...(isCheckout ? [] : ['--ignore-scripts']),
-  ];
+/** An installed package also holds its dependencies, cached bytecode, and the results of any example that was run in it. */
+function isExported(path: string): boolean {
+  const isAddedLater = /(^|\/)(node_modules|__pycache__)$|^(test\/.*\/)?(runs|grades)$|\.code$/.test(path);
+  return !isAddedLater && !isForTeachers(path);
+}
+
+/** Builds and packs a checkout, and returns the folder with the package's files. */
+async function unpackedRelease(temporary: string): Promise<string> {
+  const cwd = join(temporary, 'release');
+  mkdirSync(cwd);
   try {
+    const flags = ['pack', '--loglevel=error', '--pack-destination', cwd];
     execFileSync('npm', flags, { cwd: projectFile(''), stdio: ['ignore', 'ignore', 'pipe'] });
   } catch (error) {
     throw new HarnessError(`npm pack failed: ${messageOf(error)}`);
   }
-  const [name = ''] = readdirSync(folder);
-  return join(folder, name);
+  const [name = ''] = readdirSync(cwd);
+  await extract({ file: join(cwd, name), cwd });
+  return join(cwd, root);
 }
