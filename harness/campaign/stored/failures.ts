@@ -1,6 +1,6 @@
 /** How a run failed, in a form that can be stored and compared after the program has been edited. */
 import type { Op } from '../../contract/event.ts';
-import { signatureOf } from '../trials/signature.ts';
+import { isSameFailure, signatureOf } from '../trials/signature.ts';
 import type { Trial } from '../trials/trial.ts';
 
 export interface StoredFailure {
@@ -29,6 +29,10 @@ export function includesFailure(
   return failures.some(({ kind, signature }) => {
     if (expected === undefined) return true;
     if (kind !== expected.kind) return false;
-    return signature === undefined || expected.signature === undefined || signature === expected.signature;
+    return (
+      signature === undefined ||
+      expected.signature === undefined ||
+      isSameFailure(signature, expected.signature)
+    );
   });
 }
