@@ -1,9 +1,10 @@
 /** Real crashes of executables. crashReports.test.ts has the formats of their output. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InternalFailure } from '../../../../harness/contract/results.ts';
+import { findProgram } from '../../../../harness/runtime/netns/systemPath.ts';
 import { itLongUnless } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { missingProgram, needs } from '../../../programs.ts';
@@ -136,6 +137,7 @@ describe('the crash of an executable', function () {
 
   it('says what to install if gdb is missing', async () => {
     const folder = built(cc);
+    symlinkSync(findProgram('cc')!, join(folder, 'cc'));
     const { PATH } = process.env;
     process.env['PATH'] = folder;
     try {
