@@ -13,6 +13,10 @@ import { resultsOf, writeResults } from '../engine/results.ts';
 import type { CampaignOptions } from './campaign.ts';
 import type { RecordedRun } from './serve.ts';
 import { asPlayed, sessionWarnings } from './session/storedSession.ts';
+import type { StorageLimits } from '../contract/trace.ts';
+import { writeDataFolder } from './dataFolder.ts';
+import { listingOf } from './listing/listing.ts';
+import { usualLimits } from './storageLimits.ts';
 
 export interface Storage {
   /** The parent of the run folder. */
@@ -23,6 +27,8 @@ export interface Storage {
   readonly language?: Language;
   /** The language in which the result describes the stored run. A result that becomes JSON needs the default, English. */
   readonly describeIn?: Language;
+  /** Those with which the run was recorded. */
+  readonly limits?: StorageLimits;
 }
 
 /** Returns the folder. Throws HarnessError. */
@@ -30,7 +36,7 @@ export async function writeRunFolder(
   campaign: Campaign<System>,
   options: CampaignOptions,
   run: RecordedRun,
-  { out, spell = (command) => command, language = 'en' }: Storage,
+  { out, spell = (command) => command, language = 'en', limits = usualLimits }: Storage,
 ): Promise<string> {
   const { history, scenario } = run;
   // A folder is read apart from its campaign, so it needs all the evidence itself.
@@ -44,6 +50,8 @@ export async function writeRunFolder(
   writer.close();
   writeLines(paths.messages, run.messages);
   folder.writeStates(run.states);
+  writeAtomically(paths.events, listingOf(run, limits.listingBytes));
+  for (const [node, copy] of Object.entries(run.data ?? {})) writeDataFolder(join(paths.nodes, node), copy);
   const stored = scenarioFileFor(run, options, paths.folder);
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
   const { entries } = campaign.settings;

@@ -6,7 +6,7 @@ import { rosterOf } from '../contract/roster.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { HarnessError, stackOf, UsageError } from '../contract/exit.ts';
 import { stallKind, type Results } from '../contract/results.ts';
-import type { SimTrace } from '../contract/trace.ts';
+import type { SimTrace, StorageLimits } from '../contract/trace.ts';
 import { sessionsFor } from '../run/sessions.ts';
 import { includesFailure, storedFailuresOf, type StoredFailure } from './stored/failures.ts';
 import type { Constraints } from './trials/reductions.ts';
@@ -30,6 +30,7 @@ import { hasFallback } from './fallback.ts';
 import { RepeatedFailures } from './repeatedFailures.ts';
 import { debugScenario, type Debugged, type DebugWork } from './replay/debugTask.ts';
 import { runSeed } from './runSeed.ts';
+import { usualLimits } from './storageLimits.ts';
 import type { SimSubject } from './subject.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
@@ -278,10 +279,11 @@ function constraintsOf({ settings }: Campaign<System>, plan: TrialPlan): Constra
 export async function record<Model extends System>(
   subject: SimSubject<Model>,
   scenario: Scenario,
+  limits: StorageLimits = usualLimits,
 ): Promise<RecordedRun> {
   const { campaign } = subject;
   const plan = planScenario(campaign, scenario);
-  const trace = new Trace(campaign.target.isSimulatable && plan.model.describe);
+  const trace = new Trace(campaign.target.isSimulatable && plan.model.describe, limits);
   const simulated = await subject.simulate(plan, trace);
   const trial = trialOf(asPlayed(plan, simulated.history), simulated);
   if (simulated.isNative && trial.kind !== null) {

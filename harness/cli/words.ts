@@ -5,6 +5,7 @@ import { commandIn } from '../text/commandIn.ts';
 
 const english = {
   report: 'report',
+  events: 'events',
   repeat: 'repeat',
   replay: 'replay',
   search: 'search',
@@ -27,6 +28,7 @@ export const sharedWords: ByLanguage<typeof english> = {
   en: english,
   es: {
     report: 'informe',
+    events: 'eventos',
     repeat: 'repetir',
     replay: 'repetir',
     search: 'buscar',
@@ -51,6 +53,10 @@ export function warningLine(text: string, language: Language): string {
 
 export function reportLine(place: string, language: Language): string {
   return `${sharedWords[language].report}  ${place}`;
+}
+
+export function eventsLine(file: string, language: Language): string {
+  return `${sharedWords[language].events}  ${file}`;
 }
 
 /** The command answers in the same language. */

@@ -1,7 +1,7 @@
 /** A line of messages.jsonl: what happened to a message in a real or a simulated run. */
 import type { Json } from '../base/json.ts';
 
-export interface MessageRecord {
+export interface MessageRecord extends SocketDetails {
   /** The time of this event, in nanoseconds since the start of the run, on the history's clock. */
   readonly timeNs: number;
   /** The sender. */
@@ -17,6 +17,21 @@ export interface MessageRecord {
   readonly message: Json;
   /** A short summary, if the reference model provides one. */
   readonly label?: string;
+}
+
+/** Only in the stored run of a simulated program. */
+export interface SocketDetails {
+  /** Names a TCP connection by the port of the end that opened it. */
+  readonly connection?: number | undefined;
+  /** The content that is neither JSON nor text. */
+  readonly binary?: BinaryContent | undefined;
+}
+
+export interface BinaryContent {
+  /** In bytes. */
+  readonly size: number;
+  /** The bytes, or the first of them if a limit was reached. */
+  readonly hex: string;
 }
 
 /** An interval on the history's clock, including both ends. */

@@ -2,6 +2,7 @@
 import type { Json } from '../base/json.ts';
 import type { MessageRecord } from './messageRecord.ts';
 import type { SourceTrace } from './source.ts';
+import type { DataCopy, DataLimits } from './dataCopy.ts';
 
 /** The limit for each kind of entry; later ones are dropped. A shrunk run has a few hundred. */
 export const traceEntriesMax = 100_000;
@@ -14,6 +15,15 @@ export function truncationNotice(bytesMax: number): string {
   return `\n[output truncated after ${bytesMax} bytes]\n`;
 }
 
+/** For a run that is to be stored. */
+export interface StorageLimits {
+  readonly data: DataLimits;
+  /** Of all binary messages. */
+  readonly binaryBytes: number;
+  /** Of events.txt. */
+  readonly listingBytes: number;
+}
+
 export interface SimTrace {
   readonly messages: readonly MessageRecord[];
   readonly logs: readonly NodeLog[];
@@ -21,6 +31,8 @@ export interface SimTrace {
   readonly states: readonly NodeState[];
   /** Only for a user's program. */
   readonly source?: SourceTrace;
+  /** By node: its data folder at the end of the run. Only for a user's program. */
+  readonly data?: Readonly<Record<string, DataCopy>>;
 }
 
 export interface NodeLog {
@@ -28,6 +40,8 @@ export interface NodeLog {
   readonly node: string;
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;
+  /** How many entries `messages` had at that moment. */
+  readonly messagesBefore?: number;
 }
 
 /** A line of states.jsonl: a node's state, from the moment it was sampled or, in a simulated reference model, became durable. */

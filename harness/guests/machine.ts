@@ -12,6 +12,7 @@ import type { WatchdogReport } from './watchdog.ts';
 import type { SourceNote } from './source/notes.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { PowerCut } from './powerCut.ts';
+import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
 
 export interface Language {
   /**
@@ -83,6 +84,8 @@ export interface Guest {
   syncDisk?(): void;
   /** For a guest that keeps its files itself. It also works after `ended`. */
   readonly peek?: Peek;
+  /** For a guest that keeps its files itself: copies its data folder after `ended`. Never throws. */
+  copyData?(limits: DataLimits): DataCopy;
   /** It runs in another process, which limits its CPU time. */
   readonly isRemote?: boolean;
   /** Whether a thread has been stopped between two statements that it would run without waiting. */

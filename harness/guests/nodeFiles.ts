@@ -22,6 +22,8 @@ import { dataDirectory } from './virtualProcess.ts';
 import { DurableFiles, type EndOfData } from './durableFiles.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { PowerCut } from './powerCut.ts';
+import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
+import { copyRealData } from './dataCopy.ts';
 
 const notCopied = /^(\.git|\.?venv|node_modules|runs|__pycache__)$/;
 const cargoIntermediates = /\/target\/(.+\/)?(debug|release)\/(deps|incremental|build|\.fingerprint)$/;
@@ -98,6 +100,10 @@ export class NodeFiles {
     writeFileSync(path, entry.content);
     if (entry.mode !== undefined) chmodSync(path, entry.mode);
     this.durable?.sync(String(lstatSync(path, { bigint: true }).ino));
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    return copyRealData(this.data, limits);
   }
 
   readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);

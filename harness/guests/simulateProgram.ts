@@ -143,6 +143,7 @@ export class ProgramSimulator {
     const ended = await turns
       .run(() => (debugged ? debugged.step(simulation, () => limited.step()) : limited.step()))
       .then(() => resultOf(simulation, transport, wait))
+      .finally(() => keepData(processes, setup))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
     const isNative = loaded.some(({ language }) => language === native);
     const timesOutput = loaded.some(({ language }) => language === native || language === python);
@@ -240,6 +241,13 @@ function resultOf(
       ...wait.caveats(simulation.failure),
     ],
   };
+}
+
+/** All nodes end first, so that none changes a folder while it is read. */
+function keepData(processes: readonly VirtualProcess[], { trace }: RunSetup): void {
+  if (trace?.limits === undefined) return;
+  for (const one of processes) one.kill();
+  for (const one of processes) trace.dataFolder(one.node, one.copyData(trace.limits.data));
 }
 
 /** A run's report shows its warnings, and a campaign's summary its caveats. */

@@ -20,6 +20,8 @@ import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
 import type { PowerCut } from './powerCut.ts';
+import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
+import { copyVirtualData } from './dataCopy.ts';
 
 export interface ProcessSetup
   extends
@@ -123,6 +125,12 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     if (folder === 'data' && firstData !== undefined) return peekOnDisk(firstData + rest);
     return peekInto(this.files, (folder === 'data' ? dataDirectory : this.setup.workingDirectory) + rest);
   };
+
+  /** The process must have ended. */
+  copyData(limits: DataLimits): DataCopy {
+    const guest = this.hasNewDisk ? undefined : this.lastGuest;
+    return guest?.copyData?.(limits) ?? copyVirtualData(this.files, dataDirectory, limits);
+  }
 
   /** The number of its incarnation; undefined while it is down or paused. */
   get life(): number | undefined {

@@ -6,7 +6,7 @@
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import { fieldsOf, type Json } from '../base/json.ts';
-import type { MessageRecord } from '../contract/messageRecord.ts';
+import type { MessageRecord, SocketDetails } from '../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../contract/latency.ts';
 import { type LinkRule, openLink } from '../contract/runtime.ts';
 import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
@@ -75,6 +75,8 @@ export class Opaque {
   readonly decoded: Json;
   /** Its representation in a trace; null if it is left out. */
   shown: Json;
+  /** What a trace keeps besides `shown`. */
+  details: SocketDetails | undefined;
   /** Set if it was learnt from the bytes, since `decoded` says too little. */
   kind: string | undefined;
 
@@ -215,7 +217,9 @@ export class SimNetwork {
 
   private record(fate: MessageRecord['fate'], { link, sentUs, content }: Packet): void {
     const shown = content instanceof Opaque ? content.shown : content;
-    if (shown !== null) this.trace?.message(fate, link.from, link.to, sentUs, shown);
+    if (shown === null || this.trace === undefined) return;
+    const details = content instanceof Opaque ? content.details : undefined;
+    this.trace.message(fate, link.from, link.to, sentUs, shown, details);
   }
 
   /** Null releases the messages that the last gate held. */

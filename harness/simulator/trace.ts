@@ -1,7 +1,8 @@
 /** Records what happens inside one simulated run, for its run folder and report. */
 import type { Descriptions } from '../contract/system.ts';
 import type { Json } from '../base/json.ts';
-import type { MessageRecord } from '../contract/messageRecord.ts';
+import type { DataCopy } from '../contract/dataCopy.ts';
+import type { MessageRecord, SocketDetails } from '../contract/messageRecord.ts';
 import {
   outputBytesMax,
   traceEntriesMax,
@@ -9,6 +10,7 @@ import {
   type NodeLog,
   type NodeState,
   type SimTrace,
+  type StorageLimits,
 } from '../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
 import { SourceRecorder } from './sourceTrace.ts';
@@ -17,6 +19,9 @@ const encoder = new TextEncoder();
 
 export class Trace {
   readonly source: SourceRecorder = new SourceRecorder(() => this.sinceNs());
+  /** Without them, neither data folders nor the bytes of messages are kept. */
+  readonly limits: StorageLimits | undefined;
+  private data: SimTrace['data'];
   private readonly messages: MessageRecord[] = [];
   private readonly logs: NodeLog[] = [];
   private readonly states: NodeState[] = [];
@@ -25,7 +30,8 @@ export class Trace {
   private readonly describe: Descriptions | undefined;
   private sinceNs = (_atUs?: number): number => 0;
 
-  constructor(describe?: Descriptions) {
+  constructor(describe?: Descriptions, limits?: StorageLimits) {
+    this.limits = limits;
     this.describe = describe;
   }
 
@@ -35,11 +41,19 @@ export class Trace {
 
   recorded(): SimTrace {
     const source = this.source.recorded();
-    return { messages: this.messages, logs: this.logs, states: this.states, ...(source && { source }) };
+    const { messages, logs, states, data } = this;
+    return { messages, logs, states, ...(source && { source }), ...(data && { data }) };
   }
 
   /** `sentUs` is on the scheduler's clock. */
-  message(fate: MessageRecord['fate'], from: string, to: string, sentUs: number, content: unknown): void {
+  message(
+    fate: MessageRecord['fate'],
+    from: string,
+    to: string,
+    sentUs: number,
+    content: unknown,
+    details?: SocketDetails,
+  ): void {
     if (this.messages.length === traceEntriesMax) return;
     const message = jsonOf(content);
     const label = this.describe?.message?.(message);
@@ -49,6 +63,8 @@ export class Trace {
       to,
       sentNs: this.sinceNs(sentUs),
       fate,
+      // Reports search the text from `message` on for values.
+      ...details,
       message,
       ...(label && { label }),
     });
@@ -75,6 +91,10 @@ export class Trace {
     for (const state of states) this.states.push(state);
   }
 
+  dataFolder(node: string, copy: DataCopy): void {
+    this.data = { ...this.data, [node]: copy };
+  }
+
   log(node: string, stream: NodeLog['stream'], text: string): void {
     const key = `${node} ${stream}`;
     const logged = this.loggedBytes.get(key) ?? 0;
@@ -86,7 +106,13 @@ export class Trace {
       bytes.length <= left
         ? text
         : new TextDecoder().decode(bytes.subarray(0, left)) + truncationNotice(outputBytesMax);
-    this.logs.push({ timeNs: this.sinceNs(), node, stream, text: kept });
+    this.logs.push({
+      timeNs: this.sinceNs(),
+      node,
+      stream,
+      text: kept,
+      messagesBefore: this.messages.length,
+    });
   }
 }
 

@@ -7,6 +7,7 @@
  *     messages.jsonl  the messages between nodes, and those of clients
  *     coverage.json   the times for which that log is complete
  *     states.jsonl    the nodes' states, if they serve any
+ *     events.txt      all events of a simulated run, as text
  *     recorded.json   what else the run observed (recorded.ts)
  *     results.json    the verdict
  *     report.html     the verdict, explained
@@ -48,6 +49,7 @@ export interface RunPaths {
   readonly messages: string;
   readonly coverage: string;
   readonly states: string;
+  readonly events: string;
   readonly recorded: string;
   readonly results: string;
   readonly report: string;
@@ -63,6 +65,7 @@ export function runPaths(folder: string): RunPaths {
     messages: join(root, 'messages.jsonl'),
     coverage: join(root, 'coverage.json'),
     states: join(root, 'states.jsonl'),
+    events: join(root, 'events.txt'),
     recorded: join(root, 'recorded.json'),
     results: join(root, 'results.json'),
     report: join(root, 'report.html'),

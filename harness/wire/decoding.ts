@@ -31,6 +31,12 @@ export function nameOf(bytes: Buffer): string {
   return Number.isNaN(status) ? `${bytes.length} bytes` : `HTTP ${status}`;
 }
 
+/** What follows the head of an HTTP message, or the whole burst if it starts with none. */
+export function withoutHttpHead(bytes: Buffer): Buffer {
+  const headBytes = size.test(nameOf(bytes)) ? -1 : bytes.indexOf(headEnd);
+  return headBytes < 0 ? bytes : bytes.subarray(headBytes + headEnd.length);
+}
+
 /** Removes `user:password@` from every URL in a text. */
 export function withoutUserInfo(text: string): string {
   return text.replaceAll(userInfo, '://');

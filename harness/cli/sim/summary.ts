@@ -21,7 +21,7 @@ import { reportTo, type OutputFlags } from '../reporters.ts';
 import { spelled } from '../spelling.ts';
 import { explanationLines, heldLine, marked } from '../summary.ts';
 import { print } from '../terminal.ts';
-import { commandLine, reportLine, sharedWords, warningLine } from '../words.ts';
+import { commandLine, eventsLine, reportLine, sharedWords, warningLine } from '../words.ts';
 import { unstyled } from '../wrap.ts';
 import { replayHeadline, triedLines } from './tried.ts';
 import { neverRanLines, sourceLines } from './sourceLines.ts';
@@ -168,6 +168,7 @@ function storedLines(failure: SimFailure, { replay }: SimResult, language: Langu
       ...(stored.steps ?? []),
       ...details,
       ...sourceLines(stored.lines ?? [], language),
+      eventsLine(runPaths(folder).events, language),
       reportLine(runPaths(folder).report, language),
       commandLine('replay', repro, language),
     ].map((line) => `  ${line}`),

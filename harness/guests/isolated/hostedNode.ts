@@ -17,6 +17,8 @@ import type { Call, CallEnd, MachineFacts } from './protocol.ts';
 import type { WorkerLine } from './workerLine.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
+import { copyVirtualData } from '../dataCopy.ts';
 
 export interface HostParts {
   readonly line: WorkerLine;
@@ -65,6 +67,7 @@ export class HostedNode {
       else if (latest?.guest === undefined) return;
       else if (kind === 'ended') end(latest);
       else if (kind === 'losePower') this.result = losePower(latest, first as PowerCut);
+      else if (kind === 'copyData') this.result = copyData(latest, first as DataLimits);
       else if (kind === 'peek') this.result = peek(latest, first as FolderName, second as string);
       else {
         const { guest } = latest;
@@ -188,6 +191,10 @@ function end(incarnation: Incarnation): void {
 
 function losePower({ guest, files }: Incarnation, cut: PowerCut): DiskLoss {
   return guest?.losePower?.(cut) ?? files.losePower(cut);
+}
+
+function copyData({ guest, files }: Incarnation, limits: DataLimits): DataCopy {
+  return guest?.copyData?.(limits) ?? copyVirtualData(files, dataDirectory, limits);
 }
 
 function peek({ guest, files, facts }: Incarnation, folder: FolderName, rest: string): unknown {

@@ -7,12 +7,16 @@ import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import type { WatchdogReport } from '../watchdog.ts';
 import { Overran, type Host } from './host.ts';
-import type { MachineFacts } from './protocol.ts';
+import type { Call, MachineFacts } from './protocol.ts';
 import type { SourceNote } from '../source/notes.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
 import { fieldsOf } from '../../base/json.ts';
 import { brokenFileIn } from '../../contract/brokenFile.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
+import { orElse } from '../../base/orElse.ts';
+import { unreadableData } from '../dataCopy.ts';
+import { asDataCopy } from './replies.ts';
 
 const sharedFolders = new WeakMap<object, number>();
 let lastSharedFolder = 0;
@@ -83,6 +87,22 @@ export class RemoteGuest implements Guest {
       count: Number.isSafeInteger(count) ? Math.max(0, count as number) : 0,
       broken: brokenFileIn(broken),
     };
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    const { machine, host } = this;
+    const call: Call = [
+      machine.hostname,
+      machine.monotonicUs(),
+      machine.wallMs(),
+      false,
+      ['copyData', limits],
+    ];
+    // The run has its verdict, which a host that has ended or misbehaves now must not change.
+    return orElse(() => {
+      const [copy] = host.call(call, () => null);
+      return asDataCopy(copy, limits);
+    }, unreadableData);
   }
 
   readonly peek: Peek = (folder, rest) => {

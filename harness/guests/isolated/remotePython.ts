@@ -13,6 +13,7 @@ import { asLifePaths, asLifeReply } from './replies.ts';
 import { StepBudget } from './stepBudget.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 
 export class RemotePython implements PythonProcess {
   readonly isRemote = true;
@@ -73,6 +74,10 @@ export class RemotePython implements PythonProcess {
     this.hosted.ended();
     this.pipes?.close();
     this.pipes = undefined;
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    return this.hosted.copyData(limits);
   }
 
   readonly peek: Peek = (folder, rest) => this.hosted.peek(folder, rest);

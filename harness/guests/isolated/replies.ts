@@ -4,6 +4,8 @@ import { Garbled } from '../pipePair.ts';
 import type { LifeReply } from '../python/protocol.ts';
 import type { LifePaths } from '../python/pythonProcess.ts';
 import type { Loaded, Reply } from './protocol.ts';
+import { fieldsOf } from '../../base/json.ts';
+import { omissionReasons, type DataCopy, type DataLimits } from '../../contract/dataCopy.ts';
 
 type Check = (value: unknown) => boolean;
 /** By the kind of an effect. */
@@ -133,4 +135,25 @@ export function asLoaded(value: unknown): Loaded {
   const { unsupported = '', problem = ['start', '', ''] } = (value ?? {}) as Record<string, unknown>;
   if (value === null || !isText(unsupported) || !isProblem(problem)) throw new Garbled('not a greeting');
   return value as Loaded;
+}
+
+/** Where its paths lead is checked when it is written. Throws Garbled. */
+export function asDataCopy(value: unknown, limits: DataLimits): DataCopy {
+  // The data folder itself is an entry too, and each folder may have a second one for what it lacks.
+  const entriesMax = 2 * (limits.entries + 1);
+  if (!Array.isArray(value) || value.length > entriesMax || !value.every(isDataEntry))
+    throw new Garbled('not a folder');
+  const copy = value as DataCopy;
+  const files = copy.filter((entry) => entry.kind === 'file');
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  const bytes = files.reduce((sum, file) => sum + Buffer.byteLength(file.base64, 'base64'), 0);
+  if (size > limits.size || bytes > limits.bytes) throw new Garbled('too large a folder');
+  return copy;
+}
+
+function isDataEntry(value: unknown): boolean {
+  const { kind, path, size, base64, reason } = fieldsOf(value);
+  if (!isName(path)) return false;
+  if (kind === 'file') return isCount(size) && isText(base64);
+  return kind === 'folder' || (kind === 'omitted' && isOneOf(...omissionReasons)(reason));
 }

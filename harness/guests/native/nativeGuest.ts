@@ -23,6 +23,7 @@ import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped, type Start } from './spawn.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 
 export interface NativeSettings extends DiskSettings {
   readonly vdso: Buffer;
@@ -119,6 +120,10 @@ export class NativeGuest implements Guest {
 
   observe(isObserved: boolean): void {
     this.scheduler.isObserved = isObserved;
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    return this.kernel.disk.files.copyData(limits);
   }
 
   readonly peek: Peek = (folder, rest) => this.kernel.disk.files.peek(folder, rest);

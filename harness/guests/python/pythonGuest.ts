@@ -14,6 +14,7 @@ import type { Exchange, LifePaths, PythonProcess } from './pythonProcess.ts';
 import type { SourceNote } from '../source/notes.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 
 /** How much of stderr explains an exit code. */
 const tail = { characters: 2000, lines: 3 };
@@ -117,6 +118,10 @@ export class PythonGuest implements Guest {
 
   observe(isObserved: boolean): void {
     this.isObserved = isObserved;
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    return this.process.copyData(limits);
   }
 
   readonly peek: Peek = (folder, rest) => this.process.peek(folder, rest);

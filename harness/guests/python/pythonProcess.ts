@@ -10,6 +10,7 @@ import type { ForkServer, Life, Remains } from './forkServer.ts';
 import type { LifeReply } from './protocol.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
+import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
 
 /** Real paths, as the process sees them. */
 export interface LifePaths {
@@ -39,6 +40,7 @@ export interface PythonProcess {
   end(): void;
   /** As in `Guest`. */
   readonly peek: Peek;
+  copyData(limits: DataLimits): DataCopy;
   losePower(cut: PowerCut): DiskLoss;
   syncDisk?(): void;
 }
@@ -101,6 +103,10 @@ export class ForkedProcess implements PythonProcess {
     } finally {
       pipes?.close();
     }
+  }
+
+  copyData(limits: DataLimits): DataCopy {
+    return this.files.copyData(limits);
   }
 
   readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);

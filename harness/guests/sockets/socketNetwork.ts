@@ -28,6 +28,7 @@ import {
   type Protocol,
 } from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
+import { BinaryRecorder } from './binaryRecorder.ts';
 import { PortRules } from './portRules.ts';
 import { RetryDelays } from './retryDelays.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
@@ -104,6 +105,7 @@ export class SocketNetwork {
     server: new BinaryKinds('response'),
     datagram: new BinaryKinds('datagram'),
   };
+  private readonly binaries: BinaryRecorder | undefined;
   private portsTaken = 0;
 
   constructor(parts: TransportParts, addresses: Addresses, protocols: readonly Protocol[]) {
@@ -112,6 +114,7 @@ export class SocketNetwork {
     this.addresses = addresses;
     this.protocols = protocols;
     this.rules = personality.hasLenientSockets ? undefined : new PortRules(simulation.scheduler, addresses);
+    this.binaries = trace?.limits && new BinaryRecorder(trace.limits.binaryBytes);
     this.clientPrng = prng.fork('clients');
     this.network = new SimNetwork(
       simulation.scheduler,
@@ -325,6 +328,8 @@ export class SocketNetwork {
       if (bytes && this.learnsKindOf(decoded))
         sent.kind = this.binaryKinds[sender].kindOf(`${source}>${target}`, bytes);
       if (bytes && reassembly) sent.shown = reassembly.refine(bytes, sender, decoded);
+      if (bytes && this.binaries)
+        sent.details = { connection: client.local.port, binary: this.binaries.keep(bytes, sent.shown) };
       return sent;
     };
     const { site } = connection[sender];
@@ -346,6 +351,7 @@ export class SocketNetwork {
       const sent = new Packet(bytes, decoded);
       if (this.learnsKindOf(decoded))
         sent.kind = this.binaryKinds.datagram.kindOf(`${from.node}>${to}`, bytes);
+      if (this.binaries) sent.details = { binary: this.binaries.keep(bytes, decoded) };
       return sent;
     };
     this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {

@@ -8,6 +8,7 @@ import { SocketTransport } from '../../../../harness/guests/sockets/socketTransp
 import type { Isolation } from '../../../../harness/guests/transport.ts';
 import { quietPersonality } from '../../../../harness/simulator/personality.ts';
 import { Trace } from '../../../../harness/simulator/trace.ts';
+import type { SimTrace, StorageLimits } from '../../../../harness/contract/trace.ts';
 
 export interface Program {
   readonly folder: string;
@@ -17,9 +18,10 @@ export interface Program {
   readonly nodes?: number;
   /** Nobody reads its output, as in a search. */
   readonly isUnread?: boolean;
+  readonly limits?: StorageLimits;
 }
 
-export interface Outcome {
+export interface Outcome extends Pick<SimTrace, 'data'> {
   readonly printed: string;
   readonly failure: InternalFailure | null;
   readonly hash: string;
@@ -45,7 +47,7 @@ export async function withSimulator<T>(program: Program, use: (run: Run) => Prom
   try {
     return await use(async (given = '') => {
       stdin = given;
-      const trace = new Trace();
+      const trace = new Trace(undefined, program.limits);
       const setup = {
         run: { on: () => [] },
         personality: quietPersonality,
@@ -53,8 +55,9 @@ export async function withSimulator<T>(program: Program, use: (run: Run) => Prom
         ...(program.isUnread !== true && { trace }),
       };
       const { failure, hash } = await simulator.simulate(config, nodes, { ...setup, prng: createPrng(1) });
-      const texts = trace.recorded().logs.map(({ text }) => text);
-      return { printed: texts.join(''), failure, hash };
+      const { logs, data } = trace.recorded();
+      const texts = logs.map(({ text }) => text);
+      return { printed: texts.join(''), failure, hash, ...(data && { data }) };
     });
   } finally {
     await simulator.close();

@@ -30,9 +30,12 @@ interface World {
 }
 
 /** Two machines on a network that reorders messages. n2 listens. */
-export function world(seed = 1, conditions: Partial<NetworkConditions> = {}): World {
+export function world(
+  seed = 1,
+  conditions: Partial<NetworkConditions> = {},
+  trace: Trace = new Trace(),
+): World {
   const scheduler = new Scheduler();
-  const trace = new Trace();
   const latency = { minUs: 100, meanUs: 5000, tailRatio: 0 };
   const personality = {
     ...quietPersonality,
