@@ -37,7 +37,8 @@ describe('simulating a program', function () {
     const out = join(folder, 'runs');
     const options = echo(
       'crash',
-      `console.error('count', count); if (count > 1) void Promise.reject(new RangeError('no'));`,
+      `writeFileSync('/data/count', String(count)); console.error('count', count); if (count > 1) void Promise.reject(new RangeError('no'));`,
+      `import { writeFileSync } from 'node:fs';`,
     );
     const [failure] = (await simulate({ ...options, shrink: true, out })).failures;
     assert.match(
@@ -56,10 +57,12 @@ describe('simulating a program', function () {
     assert.deepEqual(schemaProblems('results', results), []);
     assert.deepEqual([results.valid, results.internalFailure?.kind], [false, 'crash']);
     assert.match(read(failure.folder, 'nodes/n0/stderr.log'), /count 2\n$/);
+    assert.equal(read(failure.folder, 'nodes/n0/data/count'), '2');
+    assert.match(read(failure.folder, 'events.txt'), / stderr +n0 +count 2\n.* failure +n0 +crash: /);
 
     const replay = failure.folder ?? '';
     const [again] = (await simulate({ replay, out })).failures;
-    for (const file of ['history.jsonl', 'messages.jsonl'])
+    for (const file of ['history.jsonl', 'messages.jsonl', 'events.txt'])
       assert.equal(read(again?.folder, file), read(replay, file));
     echo('crash', '');
     assert.equal((await simulate({ replay, out })).valid, true);
