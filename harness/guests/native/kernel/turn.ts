@@ -47,6 +47,7 @@ export function runTurn(kernel: Kernel, thread: Thread, raised?: Signal): TurnEn
     } else if (stop === signals.SIGSTOP) {
       // When this stop comes is a matter of chance, so it must leave no trace.
       if (expected === undefined && parkIfSpinning(thread)) return 'spinning';
+      // A debugger also reports this stop for a thread that has used no CPU time.
       if (tracee.supervisor === undefined) cpuMs += turnCpuMs;
       enforceLimits(kernel, process, cpuMs);
     } else if (stop === signals.SIGTRAP && spin !== undefined) {

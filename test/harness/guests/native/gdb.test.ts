@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { requireGdb } from '../../../../harness/guests/native/debugger/gdbProcess.ts';
 import { gdbSignalOf } from '../../../../harness/guests/native/debugger/signalNumbers.ts';
 import { signals } from '../../../../harness/guests/native/kernel/signals.ts';
 import { watchpointsFor } from '../../../../harness/guests/native/x64/debugRegisters.ts';
@@ -45,14 +46,19 @@ const sameHash = /The run was the same as without the debugger/;
 async function converse(
   context: Mocha.Context,
   name: keyof typeof builds,
-  run: readonly string[],
+  manifest: object,
   exchanges: readonly Exchange[],
 ): Promise<string> {
   needs(context, [...(await missingFor(name)), ...missingProgram('gdb')]);
   const files = {
     [name]: readFileSync(new URL(`debugged/${name}`, import.meta.url), 'utf8'),
     'start.sh': '#!/bin/sh\nmkdir -p /data/logs\n./main "$1" | cat\n',
-    'submission.json': JSON.stringify({ name: 'forgetful', model: 'raft', build: builds[name], run }),
+    'submission.json': JSON.stringify({
+      name: 'forgetful',
+      model: 'eventual',
+      build: builds[name],
+      ...manifest,
+    }),
   };
   return withFiles(files, async (folder) => {
     const path = join(folder, 'scenario.json');
@@ -73,88 +79,78 @@ async function converse(
 
 describe('a replay under gdb', () => {
   it('steps through C, keeps breakpoints across a restart, and stops at the fatal signal', async function () {
-    const end = await converse(
-      this,
-      'main.c',
-      ['./main', '{port}', 'crash'],
-      [
-        ['break warm_up'],
-        ['dprintf tick,"tick %d\\n",ticks'],
-        ['continue', /tick 0\n.*warm_up \(start=1\).*usleep\(250000\)/s],
-        ['thread apply all backtrace', /keep_ticking.*warm_up/s],
-        ['set variable start = 7'],
-        ['next', /tick 1\ntick 2\n.*return start/],
-        ['finish', /Value returned is \$1 = 1\.5/],
-        ['watch requests'],
-        ['continue', /Old value = 0\nNew value = 1\nanswer/],
-        ['delete 3'],
-        ['continue', /n1 starts again.*warm_up \(start=2\)/s],
-        ['delete'],
-        ['tbreak answer if $time() > 1.05'],
-        ['continue', /answer \(client.*\[1\.10\d+ s\] $/s],
-        ['tbreak close'],
-        ['continue'],
-        ['stepi 60'],
-        ['continue', /SIGSEGV.*count=0x0.*\*count \+= 1/s],
-        ['continue', /The run fails here/],
-      ],
-    );
+    const end = await converse(this, 'main.c', { run: ['./main', '{port}', 'crash'] }, [
+      ['break warm_up'],
+      ['dprintf tick,"tick %d\\n",ticks'],
+      ['continue', /tick 0\n.*warm_up \(start=1\).*usleep\(250000\)/s],
+      ['thread apply all backtrace', /keep_ticking.*warm_up/s],
+      ['set variable start = 7'],
+      ['next', /tick 1\ntick 2\n.*return start/],
+      ['finish', /Value returned is \$1 = 1\.5/],
+      ['watch requests'],
+      ['continue', /Old value = 0\nNew value = 1\nanswer/],
+      ['delete 3'],
+      ['continue', /n1 starts again.*warm_up \(start=2\)/s],
+      ['delete'],
+      ['tbreak answer if $time() > 1.05'],
+      ['continue', /answer \(client.*\[1\.10\d+ s\] $/s],
+      ['tbreak close'],
+      ['continue'],
+      ['stepi 60'],
+      ['continue', /SIGSEGV.*count=0x0.*\*count \+= 1/s],
+      ['continue', /The run fails here/],
+    ]);
     assert.match(end, sameHash);
   });
 
   it('finds the server behind a wrapper, and stops after the guilty operation', async function () {
-    const end = await converse(
-      this,
-      'main.c',
-      ['./start.sh', '{port}'],
-      [
-        ['break warm_up if start == 2'],
-        ['continue', /n1 starts again.*warm_up \(start=2\)/s],
-        ['continue', /\[1\.20\d+ s\] The run fails here.*stopped/s],
-        ['print requests', /= 3/],
-        ['quit'],
-      ],
-    );
+    const end = await converse(this, 'main.c', { run: ['./start.sh', '{port}'], model: 'raft' }, [
+      ['break warm_up if start == 2'],
+      ['continue', /n1 starts again.*warm_up \(start=2\)/s],
+      ['continue', /\[1\.20\d+ s\] The run fails here.*stopped/s],
+      ['print main::start', /= 2/],
+      ['quit'],
+    ]);
     assert.match(end, /You left the debugger/);
   });
 
   it('follows Rust into a thread, across a restart, and to its panic', async function () {
-    const end = await converse(
-      this,
-      'main.rs',
-      ['./main', '{port}'],
-      [
-        ['break main::warm_up'],
-        ['continue', /warm_up \(start=1\)/],
-        ['next', /start \* 10/],
-        ['finish', /Value returned is \$1 = 10/],
-        ['continue', /n1 starts again.*warm_up \(start=2\)/s],
-        ['continue', /rust_panic/],
-        ['backtrace', /main::main \(\) at main\.rs:16/],
-        ['continue', /about to exit with code 101/],
-        ['continue', /The run fails here/],
-      ],
-    );
+    const end = await converse(this, 'main.rs', { run: ['./main', '{port}'] }, [
+      ['break main::warm_up'],
+      ['continue', /warm_up \(start=1\)/],
+      ['next', /start \* 10/],
+      ['finish', /Value returned is \$1 = 10/],
+      ['continue', /n1 starts again.*warm_up \(start=2\)/s],
+      ['continue', /rust_panic/],
+      ['backtrace', /main::main \(\) at main\.rs:16/],
+      ['continue', /about to exit with code 101/],
+      ['continue', /The run fails here/],
+    ]);
     assert.match(end, sameHash);
   });
 
   it('follows Go across a restart, to its nil pointer and its panic', async function () {
-    const end = await converse(
-      this,
-      'main.go',
-      ['./main', '{port}'],
-      [
-        ['break main.go:11'],
-        ['continue', /warmUp \(start=1/],
-        ['continue', /n1 starts again.*warmUp \(start=2/s],
-        ['continue', /SIGSEGV.*\*count\+\+/s],
-        ['continue', /fatalpanic/],
-        ['backtrace', /main\.answer/],
-        ['continue', /about to exit with code 2/],
-        ['continue', /The run fails here/],
-      ],
-    );
+    const end = await converse(this, 'main.go', { run: ['./main', '{port}'] }, [
+      ['break main.go:11'],
+      ['continue', /warmUp \(start=1/],
+      ['continue', /n1 starts again.*warmUp \(start=2/s],
+      ['continue', /SIGSEGV.*\*count\+\+/s],
+      ['continue', /fatalpanic/],
+      ['backtrace', /main\.answer/],
+      ['continue', /about to exit with code 2/],
+      ['continue', /The run fails here/],
+    ]);
     assert.match(end, sameHash);
+  });
+
+  it('says what to install', () => {
+    const { PATH } = process.env;
+    process.env['PATH'] = '';
+    try {
+      assert.throws(requireGdb, /apt-get install gdb/);
+    } finally {
+      process.env['PATH'] = PATH;
+    }
   });
 
   it("translates Linux's signals to gdb's", () => {
