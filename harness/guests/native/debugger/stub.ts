@@ -1,10 +1,10 @@
 /**
- * Answers gdb's packets while the node is stopped ("Remote Protocol" in gdb's manual, all-stop mode). It refuses to write to
+ * Answers gdb's packets while the node is stopped ("Remote Protocol" in gdb's manual, all-stop mode). It never writes to
  * memory and registers, and ignores the signals that gdb passes or withholds, since each would change the run.
  */
 import { readFileSync } from 'node:fs';
 import type { Thread } from '../kernel/tasks.ts';
-import { encodeRegisters, targetDescription } from '../x64/gdbRegisters.ts';
+import { encodeRegisters, targetDescription, withFrameRegister } from '../x64/gdbRegisters.ts';
 import { currentAuxiliaryVector } from '../x64/image.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { hexByte, hexText, packetBytesMax, type Connection } from './connection.ts';
@@ -45,6 +45,8 @@ export class Stub {
   private readonly monitor: (command: string) => string;
   /** The thread whose registers and memory gdb reads, if not the one that has stopped. */
   private selected: Thread | undefined;
+  /** The registers that gdb believes it has set. Go's `goroutine N backtrace` sets some, and then restores them. */
+  private readonly pretended = new Map<Thread, string>();
 
   constructor(connection: Connection, monitor: Stub['monitor']) {
     this.connection = connection;
@@ -65,6 +67,10 @@ export class Stub {
       const [name = ''] = /^[qQv][A-Za-z]+\??|^./.exec(packet) ?? [];
       const rest = packet.slice(name.length).replace(/^[:;,]/, '');
       if (name === 'vCont') {
+        if (this.forgetPretended()) {
+          connection.send(replies.error);
+          continue;
+        }
         this.resumption = resumptionOf(rest, stop);
         return;
       }
@@ -108,11 +114,12 @@ export class Stub {
         if (rest.startsWith('g')) this.selected = inferior.threadWith(rest.slice(1));
         return replies.ok;
       case 'g':
-        return encodeRegisters(thread.tracee);
+        return this.registersOf(thread);
+      case 'P':
+        return this.pretend(thread, rest);
       case 'm':
         return readMemory(thread, rest);
       case 'G':
-      case 'P':
       case 'M':
         return replies.error;
       case 'Z':
@@ -125,6 +132,28 @@ export class Stub {
       default:
         return replies.unsupported;
     }
+  }
+
+  private registersOf(thread: Thread): string {
+    return this.pretended.get(thread) ?? encodeRegisters(thread.tracee);
+  }
+
+  /** `assignment` is `NUMBER=VALUE`. */
+  private pretend(thread: Thread, assignment: string): string {
+    const [number = '', value = ''] = assignment.split('=');
+    const changed = withFrameRegister(this.registersOf(thread), parseInt(number, 16), value);
+    if (changed === undefined) return replies.error;
+    this.pretended.set(thread, changed);
+    return replies.ok;
+  }
+
+  /** Returns whether gdb has left a register changed, as for `jump`. */
+  private forgetPretended(): boolean {
+    const isChanged = [...this.pretended].some(
+      ([{ tracee }, registers]) => registers !== encodeRegisters(tracee),
+    );
+    this.pretended.clear();
+    return isChanged;
   }
 
   private setPoint({ tracee }: Thread, fields: string, isInserted: boolean): string {

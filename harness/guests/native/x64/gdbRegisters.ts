@@ -11,6 +11,8 @@ const integers = [10, 5, 11, 12, 13, 14, 4, 19, 9, 8, 7, 6, 3, 2, 1, 0, 16];
 const flagsAndSegments = [18, 17, 20, 23, 24, 25, 26];
 /** orig_rax, fs_base and gs_base. */
 const ofLinux = [15, 21, 22];
+/** By gdb's numbers. */
+const frameRegisters = { rbp: 6, rsp: 7, rip: 16 } as const;
 /** Offsets in `struct user_fpregs_struct`. */
 const floatField = { control: 0, status: 2, mxcsr: 24, stack: 32, vectors: 160 } as const;
 /** The x87's tags and its last instruction, which are reported as unavailable. */
@@ -33,4 +35,10 @@ export function encodeRegisters({ generalRegisters, floatRegisters }: Tracee): s
     float(floatField.mxcsr, 4),
     ...ofLinux.map((at) => general(at, 8)),
   ].join('');
+}
+
+/** Replaces a register in such a reply. Undefined unless it is one of those that select a stack frame. */
+export function withFrameRegister(encoded: string, number: number, value: string): string | undefined {
+  if (!Object.values<number>(frameRegisters).includes(number)) return undefined;
+  return encoded.slice(0, 16 * number) + value + encoded.slice(16 * (number + 1));
 }

@@ -133,6 +133,8 @@ describe('a replay under gdb', () => {
     const end = await converse(this, 'main.go', { run: ['./main', '{port}'] }, [
       ['break main.go:11'],
       ['continue', /warmUp \(start=1/],
+      ['goroutine 2 backtrace', /forcegchelper/],
+      ['next', /return start/],
       ['continue', /n1 starts again.*warmUp \(start=2/s],
       ['continue', /SIGSEGV.*\*count\+\+/s],
       ['continue', /fatalpanic/],
