@@ -21,7 +21,7 @@ export function textIn(text: Text, language: string): string {
 }
 
 /** Overrides for a program's submission.json. With `run` they replace it. `client` is relative to the rubric. */
-export type ProgramRules = Partial<Omit<Manifest, 'name' | 'random' | 'statement'>>;
+export type ProgramRules = Partial<Omit<Manifest, 'name' | 'random' | 'statement' | 'overlay'>>;
 
 /** As in harness/contract/schemas/rubric.schema.json. */
 export interface Rubric extends ProgramRules {

@@ -33,6 +33,8 @@ export interface Manifest {
   readonly statement?: Statement;
   readonly options?: OptionValues;
   readonly random?: RandomRuns;
+  /** A folder, relative to the manifest, that is laid over a copy of the program before the build. */
+  readonly overlay?: string | null;
   readonly build?: Command;
   readonly run: Command;
   readonly leader?: { readonly run: Command };

@@ -22,7 +22,7 @@ export interface Origin {
 export const pathOptions = ['system', 'submission', 'manifest', 'maelstrom'] as const;
 
 /** The fields of `--rules` that are stored as absolute paths. */
-const pathRules = new Set(['client']);
+const pathRules = new Set(['client', 'overlay']);
 
 /** Undefined if the options name no file. Their paths must be absolute. */
 export function originOf(options: CampaignOptions, folder: string): Origin | undefined {

@@ -5,7 +5,7 @@ import type { NetworkKind } from '../../contract/config.ts';
 import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
 import { orElse } from '../../base/orElse.ts';
 import type { Manifest, Submission } from '../../contract/submission.ts';
-import { requireGradable } from '../../targets/submission/trust.ts';
+import { hasOwnOverlay, requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
@@ -99,7 +99,10 @@ function basePlan(
   requireGradable({ ...submission, rules: fields });
   const { folder, manifestFile } = submission;
   const manifest = { ...submission.manifest, ...fields };
-  const rules = changedFields(fields, submission.manifest);
+  const rules = {
+    ...changedFields(fields, submission.manifest),
+    ...(hasOwnOverlay(submission) && { overlay: null }),
+  };
   const asFlag = (value: object): TrialOptions =>
     Object.keys(value).length > 0 ? { rules: JSON.stringify(value) } : {};
   const [missing] = missingTools(manifest);

@@ -9,13 +9,13 @@ import type { StartContext } from '../systemUnderTest.ts';
 import { build, packagesFor, runsOf } from './build.ts';
 import { SharedPackages } from './sharedPackages.ts';
 import { makeRunnable } from '../../runtime/process/makeRunnable.ts';
+import type { OverlaySource } from './trust.ts';
 import { copyFolder, copyOf } from './workingCopies.ts';
 
-interface Installable {
-  readonly folder: string;
+interface Installable extends OverlaySource {
   readonly manifest: Pick<
     Manifest,
-    'name' | 'build' | 'run' | 'leader' | 'proxy' | 'processes' | 'sharedFolder'
+    'name' | 'overlay' | 'build' | 'run' | 'leader' | 'proxy' | 'processes' | 'sharedFolder'
   >;
 }
 

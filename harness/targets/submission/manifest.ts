@@ -58,9 +58,13 @@ function isManifest(value: unknown): value is Manifest {
 export function withRules(submission: Submission, text: string, models: readonly NodeModel[]): Submission {
   const { value, syntaxErrors } = parseHandwritten(text);
   const given = (isObject(value) ? value : {}) as Partial<Manifest>;
-  // Make the adapter path absolute, so that it is never resolved inside the submission and the reproduce command
+  // Make the paths absolute, so that they are never resolved inside the submission and the reproduce command
   // works from any folder.
-  const rules = { ...given, ...(typeof given.client === 'string' && { client: resolve(given.client) }) };
+  const rules = {
+    ...given,
+    ...(typeof given.client === 'string' && { client: resolve(given.client) }),
+    ...(typeof given.overlay === 'string' && given.overlay !== '' && { overlay: resolve(given.overlay) }),
+  };
   const { manifest: declared } = submission;
   // What is asked of one model says nothing about another.
   const keepsModel = (rules.model ?? declared.model) === declared.model;

@@ -29,15 +29,20 @@ import { baseModelNamed, noModel } from './noModel.ts';
 import { leaderNumber } from './placeholders.ts';
 import { installationOf } from './installation.ts';
 import { stateSourceOf } from './state.ts';
-import { adapterFile, requireSandboxable } from './trust.ts';
+import { adapterFile, hasOwnOverlay, requireSandboxable } from './trust.ts';
 import type { Isolation } from '../../guests/transport.ts';
+
+type Settings = RunSettings & { readonly isolation?: Isolation };
+
+const isSandboxed = ({ sandbox, isolation }: Settings): boolean =>
+  sandbox === true || isolation !== undefined;
 
 /** Loads the adapter, if the manifest names one and the settings allow it. Throws UsageError. */
 export async function openSubmissionTarget(
   submission: Submission,
-  settings: RunSettings & { readonly isolation?: Isolation } = {},
+  settings: Settings = {},
 ): Promise<SystemUnderTest> {
-  if (settings.sandbox === true || settings.isolation !== undefined) requireSandboxable(submission);
+  if (isSandboxed(settings)) requireSandboxable(submission);
   const file = adapterFile(submission);
   return submissionTarget(submission, settings, file === undefined ? undefined : await loadAdapter(file));
 }
@@ -48,14 +53,14 @@ export async function openSubmissionTarget(
  */
 export function submissionTarget(
   submission: Submission,
-  settings: RunSettings = {},
+  settings: Settings = {},
   adapter?: Adapter<unknown>,
 ): SystemUnderTest {
   if (settings.model !== undefined) throw new UsageError('--submission and --model cannot be used together');
   if (settings.bug !== undefined)
     throw new UsageError('--bug applies only to reference models, not to a submission');
   const { manifest } = submission;
-  const assumptions = assumedOptions(manifest, settings);
+  const assumptions = [...assumedOptions(manifest, settings), ...ignoredOverlay(submission, settings)];
   const network = networkOf(manifest, settings);
   const baseModel = baseModelOf(manifest);
   const model = modelOf(manifest, baseModel);
@@ -122,6 +127,10 @@ function timingsOf({ timeoutMs, pace }: Manifest, startupMs: number): RunTimings
     performTimeoutMs: timingsDefault.performTimeoutMs + startupMs,
     recoveryTimeoutMs: Math.max(stretch * timingsDefault.recoveryTimeoutMs, startupMs),
   };
+}
+
+function ignoredOverlay(submission: Submission, settings: Settings): readonly Phrase[] {
+  return isSandboxed(settings) && hasOwnOverlay(submission) ? [message('overlay.ignored')] : [];
 }
 
 /** An option without a placeholder changes what is checked, but not what the program does. */

@@ -13,7 +13,14 @@ import { isFile } from './manifestFile.ts';
 export class OwnAdapter extends UsageError {}
 
 /** Whether the submission's own submission.json set this field. */
-function isSelfDeclared({ manifest, manifestFile, rules = {} }: Submission, field: keyof Manifest): boolean {
+function isSelfDeclared(
+  {
+    manifest,
+    manifestFile,
+    rules = {},
+  }: Omit<Submission, 'manifest'> & { readonly manifest: Partial<Manifest> },
+  field: keyof Manifest,
+): boolean {
   return Boolean(manifest[field]) && manifestFile === undefined && rules[field] === undefined;
 }
 
@@ -30,6 +37,23 @@ export function requireGradable(submission: Submission): void {
   if (isSelfDeclared(submission, 'client'))
     throw new OwnAdapter(message('grading-refuses-adapter', { client: submission.manifest.client! }));
   if (isSelfDeclared(submission, 'sharedFolder')) throw new UsageError(message('own-shared-folder'));
+}
+
+/** What says where a program's overlay is. */
+export interface OverlaySource extends Omit<Submission, 'manifest'> {
+  readonly manifest: Pick<Manifest, 'overlay'>;
+}
+
+/** An overlay is read with the user's privileges, so an untrusted program could use its own to copy any of the user's files. */
+export function hasOwnOverlay(submission: OverlaySource): boolean {
+  return isSelfDeclared(submission, 'overlay');
+}
+
+/** The absolute path of the overlay, if there is one that applies. */
+export function overlayFolder(submission: OverlaySource, isSandboxed: boolean): string | undefined {
+  const { folder, manifest, manifestFile } = submission;
+  if (!manifest.overlay || (isSandboxed && hasOwnOverlay(submission))) return undefined;
+  return resolve(manifestFile === undefined ? folder : dirname(manifestFile), manifest.overlay);
 }
 
 /** The absolute path of the adapter, if there is one. */

@@ -2,14 +2,16 @@
 import { join } from 'node:path';
 import type { Isolation, VirtualProgram } from '../../guests/transport.ts';
 import { build, type BuildOptions } from './build.ts';
+import { overlayFolder } from './trust.ts';
 
-/** Empty if the submission has no `build`. */
+/** Empty if the submission has neither a `build` nor an overlay. */
 export function virtualBuild(
   submission: BuildOptions['submission'],
   isolation?: Isolation,
 ): Pick<VirtualProgram, 'build'> {
-  if (submission.manifest.build === undefined) return {};
   const isSandboxed = isolation === 'sandbox';
+  if (submission.manifest.build === undefined && overlayFolder(submission, isSandboxed) === undefined)
+    return {};
   return {
     build: (scratch, signal, options) =>
       build({

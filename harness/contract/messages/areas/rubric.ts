@@ -125,6 +125,12 @@ export const rubricMessages = {
     en: ({ expected, model }) => `the rubric is for ${expected}, not ${model}. Omit --model`,
     es: ({ expected, model }) => `la rúbrica es para ${expected}, no para ${model}. Omite --model`,
   }),
+  'overlay.ignored': entry({
+    en: () =>
+      "the program's own overlay is ignored in a sandbox. To use one that you trust, name it with --manifest or --rules",
+    es: () =>
+      'el "overlay" del propio programa se ignora en el sandbox. Para usar uno de confianza, indícalo con --manifest o --rules',
+  }),
   'overlay.too-large': entry<{ files: number; mebibytes: number }>({
     en: ({ files, mebibytes }) => `it has more than ${files} files or ${mebibytes} MiB`,
     es: ({ files, mebibytes }) => `tiene más de ${files} archivos o ${mebibytes} MiB`,
