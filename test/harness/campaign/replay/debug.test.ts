@@ -8,13 +8,14 @@ import type { SimOptions } from '../../../../harness/campaign/simulate.ts';
 import { runDebugger } from '../../../../harness/cli/sim/debug.ts';
 import { DebuggedRun } from '../../../../harness/guests/debuggedRun.ts';
 import { javascript } from '../../../../harness/guests/javascript/language.ts';
+import { missingForNative } from '../../../../harness/guests/native/installation.ts';
 import { native } from '../../../../harness/guests/native/language.ts';
 import { commandLine, watch, type CommandResult, type RunningCommand } from '../../../command.ts';
 import { itLong } from '../../../depth.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { processesWith } from '../../../e2e/processes.ts';
 import { eventually } from '../../../eventually.ts';
-import { needs } from '../../../programs.ts';
+import { missingProgram, needs } from '../../../programs.ts';
 import { missingPython, pythonWith, simulatedSource } from '../../guests/python/running.ts';
 
 const forgetful = readFileSync('test/harness/campaign/replay/forgetful.py', 'utf8');
@@ -122,6 +123,18 @@ describe('sim --debug', () => {
       assert.throws(() => run.open([{ node, language, script, args: [] }]), why);
   });
 
+  itLong('ends nothing in a stop of two minutes in gdb', async function () {
+    const missing = missingForNative();
+    needs(this, missing === undefined ? missingProgram('gdb') : [missing]);
+    this.timeout(300_000);
+    const operations = [{ key: 'k0', f: 'read', value: null, thread: 0, atUs: 0 }];
+    const submission = resolve('test/submissions/counter-c');
+    const path = storeScenario({ submission }, { nodes: 3, operations, schedule: [] });
+    const running = await stoppedAt('(gdb)', path);
+    await sleep(120_000);
+    assertInOrder(await finish(running, ['continue']), [sameHash]);
+  });
+
   describe('with pdb', () => {
     before(function () {
       needs(this, missingPython());
@@ -161,7 +174,8 @@ describe('sim --debug', () => {
     });
 
     it('stops at breakpoint(), and in the frame of an uncaught exception', async () => {
-      const crash = 'ticks += 1\n        if "k0" in values:\n            breakpoint()\n            values[ticks]';
+      const crash =
+        'ticks += 1\n        if "k0" in values:\n            breakpoint()\n            values[ticks]';
       const path = storeProgram(forgetful.replace('ticks += 1', crash));
       assertInOrder(await finish(start(path), ['c', 'c', 'p ticks', 'c']), [
         /-> values\[ticks\]/,
@@ -175,7 +189,9 @@ describe('sim --debug', () => {
     it('survives Ctrl-C at a prompt, and quits at the end of its input', async () => {
       const running = await stoppedAt('(Pdb', storeProgram(forgetful));
       process.kill(-running.child.pid!, 'SIGINT');
-      assertInOrder(await finish(running, ['c']), [/The run fails here/, /\(Pdb/, /You left the debugger/]);
+      const result = await finish(running, ['c']);
+      assertInOrder(result, [/The run fails here/, /\(Pdb/, /You left the debugger/]);
+      assert.equal(result.code, 1);
     });
 
     it('ignores breakpoints without the flag, also where threads are pre-empted', async () => {
@@ -193,10 +209,10 @@ for _ in range(3):
 
     itLong('stops in an endless loop', async () => {
       const path = storeProgram(
-        forgetful.replace('values[key] = value', 'for _ in iter(int, 1):\n        pass'),
+        forgetful.replace('values[key] = value', 'for _ in iter(lambda: key, "probe"):\n        pass'),
       );
       const result = await finish(start(path), ['c', 'q']);
-      assertInOrder(result, [/has computed for 3 s/, /store\(\)/, /You left the debugger/]);
+      assertInOrder(result, [/has computed for 3 s/, /node.py\(1[45]\)/, /You left the debugger/]);
     });
 
     itLong('ends nothing in a stop of two minutes', async function () {
