@@ -8,7 +8,7 @@ import { ProgramError } from '../contract/exit.ts';
 import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
-import { DebuggedRun } from '../guests/debuggedRun.ts';
+import { DebuggedRun } from './replay/debuggedRun.ts';
 import { Unsupported } from '../guests/machine.ts';
 import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.ts';
 import type { VirtualProgram } from '../guests/transport.ts';

@@ -1,7 +1,7 @@
 /** What a worker runs its seeds on. */
 import type { Phrase } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
-import type { DebugRequest } from '../guests/debuggedRun.ts';
+import type { DebugRequest } from './replay/debuggedRun.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { CampaignOptions } from './campaign.ts';

@@ -11,6 +11,8 @@ export interface DebugSession {
   time(): string;
   /** In the user's language. */
   translate(phrase: Phrase): string;
+  /** Prints text for the user, with control characters escaped. */
+  write(text: string): void;
   /** Prints a line for the user, after the time. */
   say(phrase: Phrase): void;
   /** For a debugger that stops its node just before a crash. If the run ends with this step, `atFailure` is not called. */
@@ -27,4 +29,13 @@ export interface NodeDebugger {
   interrupt?(): void;
   /** The run is over, however it ended, and so are its processes. */
   close?(): Promise<void> | void;
+}
+
+/** What the process of the debugged node tells the replay. */
+export interface NodeObserver {
+  readonly node: NodeId;
+  readonly debugger: NodeDebugger | undefined;
+  onStart(incarnation: number): void;
+  onEnd(): void;
+  onOutput(text: string): void;
 }

@@ -7,7 +7,7 @@ import { message, type Phrase } from '../contract/messages/index.ts';
 import type { Personality } from '../simulator/personality.ts';
 import { Simulation, type RunSetup, type Simulated } from '../simulator/simulation.ts';
 import { ClusterActions, type VirtualCluster, type VirtualNode } from '../simulator/virtualCluster.ts';
-import type { DebuggedRun } from './debuggedRun.ts';
+import type { NodeObserver } from './debugging.ts';
 import { firstDataOf } from './firstData.ts';
 import { FirstWriteWait } from './firstWriteWait.ts';
 import { FunctionProcess, type LoadedFunction } from './functionProcess.ts';
@@ -40,9 +40,15 @@ type LoadedNode = Pick<
   readonly language: Language;
 };
 
+/** Starts a debugger once the nodes are loaded, and takes each step of the run. */
+interface DebugControl extends NodeObserver {
+  open(nodes: readonly LoadedNode[]): void;
+  step(simulation: Simulation, takeStep: () => boolean): boolean;
+}
+
 export interface ProgramSetup extends RunSetup {
   /** The caller closes it. */
-  readonly debugged?: DebuggedRun;
+  readonly debugged?: DebugControl;
 }
 
 interface StartPlan {

@@ -9,7 +9,7 @@ import type { Variables } from '../contract/variables.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Trace } from '../simulator/trace.ts';
 import type { DiskLoss, VirtualNode } from '../simulator/virtualCluster.ts';
-import type { DebuggedRun } from './debuggedRun.ts';
+import type { NodeObserver } from './debugging.ts';
 import { explainCrash } from './crashText.ts';
 import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
@@ -57,7 +57,7 @@ export interface ProcessSetup
   readonly turns: Turns;
   readonly trace: Trace | undefined;
   /** Set if this node is debugged. */
-  readonly debugged?: DebuggedRun | undefined;
+  readonly debugged?: NodeObserver | undefined;
   /** Absent for a client. */
   readonly executed?: Executed;
   /** Whether an exit now is caused by a probe, which is no part of the test. The process is then restarted. */

@@ -4,7 +4,7 @@ import type { Language } from '../../contract/language.ts';
 import { phrase, phraseOf } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { sendNote } from '../../engine/workerPool.ts';
-import type { ExpectedFailure } from '../../guests/debuggedRun.ts';
+import type { ExpectedFailure } from './debuggedRun.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
 import type { Simulated } from '../../simulator/simulation.ts';
 import { Trace } from '../../simulator/trace.ts';

@@ -1,8 +1,7 @@
 /** Connects pdb, which runs in each life of the debugged node (ordeal_guest/debugger/), to the user. */
 import { isatty } from 'node:tty';
-import { legible } from '../../../reports/data/text.ts';
 import { message } from '../../contract/messages/index.ts';
-import { readFromUser, writeToUser } from '../../runtime/userStdio.ts';
+import { readFromUser } from '../../runtime/userStdio.ts';
 import type { DebugSession, NodeDebugger } from '../debugging.ts';
 import type { EffectHandlers } from '../effects.ts';
 
@@ -36,7 +35,7 @@ export class PdbSession implements NodeDebugger {
       pdbPrompt: () => `(Pdb ${node} ${session.time()}) `,
       pdbTime: () => session.time(),
       pdbRead: () => this.read(),
-      pdbWrite: (text: string) => writeToUser(legible(text)),
+      pdbWrite: (text: string) => session.write(text),
       pdbBusy: (seconds: number) => session.say(message('debug.busy', { node, seconds: String(seconds) })),
       pdbUncaught: (error: string, isFatal: boolean) => {
         session.say(message('debug.uncaught', { node, error }));
@@ -65,7 +64,7 @@ export class PdbSession implements NodeDebugger {
   private read(): string | null {
     const line = readFromUser();
     // A terminal has echoed the line itself.
-    if (line === null || !isatty(this.session.stdio[0])) writeToUser(`${legible(line ?? '')}\n`);
+    if (line === null || !isatty(this.session.stdio[0])) this.session.write(`${line ?? ''}\n`);
     this.recentPrompts++;
     setImmediate(() => setImmediate(() => this.recentPrompts--));
     return line;

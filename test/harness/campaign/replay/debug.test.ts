@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { SimOptions } from '../../../../harness/campaign/simulate.ts';
 import { runDebugger } from '../../../../harness/cli/sim/debug.ts';
-import { DebuggedRun } from '../../../../harness/guests/debuggedRun.ts';
+import { DebuggedRun, refusalOf } from '../../../../harness/campaign/replay/debuggedRun.ts';
 import { javascript } from '../../../../harness/guests/javascript/language.ts';
 import { missingForNative } from '../../../../harness/guests/native/installation.ts';
 import { native } from '../../../../harness/guests/native/language.ts';
@@ -120,7 +120,12 @@ describe('sim --debug', () => {
       [native, '/usr/bin/java', /not offered for Java\./],
       [native, '/usr/bin/python3', /pdb is not offered here/],
     ] as const)
-      assert.throws(() => run.open([{ node, language, script, args: [] }]), why);
+      assert.throws(() => run.open([{ node, language, script, args: ['main.js'] }]), why);
+  });
+
+  it('takes a compiled server that is called node', () => {
+    const launch = { node: nodeId(1), language: native, script: '/app/node', args: ['8000'] };
+    assert.equal(refusalOf(launch), undefined);
   });
 
   itLong('ends nothing in a stop of two minutes in gdb', async function () {

@@ -1,17 +1,18 @@
 /** A run with one node under its debugger. It tells the user what happens to the node, and the debugger when the run fails. */
 import { basename } from 'node:path';
-import type { NodeId } from '../base/ids.ts';
-import { UsageError } from '../contract/exit.ts';
-import type { Language } from '../contract/language.ts';
-import { message, phraseIn, type Phrase } from '../contract/messages/index.ts';
-import { userStdio, writeToUser } from '../runtime/userStdio.ts';
-import type { Simulation } from '../simulator/simulation.ts';
-import type { DebugSession, NodeDebugger } from './debugging.ts';
-import { javascript } from './javascript/language.ts';
-import { native } from './native/language.ts';
-import type { NodeLaunch } from './nodeLaunch.ts';
-import { namesPython } from './python/command.ts';
-import { legible } from '../../reports/data/text.ts';
+import type { NodeId } from '../../base/ids.ts';
+import { UsageError } from '../../contract/exit.ts';
+import type { Language } from '../../contract/language.ts';
+import { message, phraseIn, type Phrase } from '../../contract/messages/index.ts';
+import { findProgram } from '../../runtime/netns/systemPath.ts';
+import { userStdio, writeToUser } from '../../runtime/userStdio.ts';
+import type { Simulation } from '../../simulator/simulation.ts';
+import type { DebugSession, NodeDebugger, NodeObserver } from '../../guests/debugging.ts';
+import { javascript } from '../../guests/javascript/language.ts';
+import { native } from '../../guests/native/language.ts';
+import type { NodeLaunch } from '../../guests/nodeLaunch.ts';
+import { namesPython } from '../../guests/python/command.ts';
+import { legible } from '../../../reports/data/text.ts';
 
 /** How the same run fails without a debugger. */
 export interface ExpectedFailure {
@@ -28,7 +29,7 @@ export interface DebugRequest {
 
 type DebuggedLaunch = Pick<NodeLaunch, 'node' | 'language' | 'script' | 'args'>;
 
-export class DebuggedRun implements DebugSession {
+export class DebuggedRun implements DebugSession, NodeObserver {
   readonly node: NodeId;
   readonly stdio = userStdio;
   debugger: NodeDebugger | undefined;
@@ -88,7 +89,11 @@ export class DebuggedRun implements DebugSession {
   }
 
   onOutput(text: string): void {
-    if (!this.hasQuit) writeToUser(legible(text));
+    if (!this.hasQuit) this.write(text);
+  }
+
+  write(text: string): void {
+    writeToUser(legible(text));
   }
 
   time(): string {
@@ -100,7 +105,7 @@ export class DebuggedRun implements DebugSession {
   }
 
   say(phrase: Phrase): void {
-    writeToUser(`[${this.time()}] ${legible(this.translate(phrase))}\n`);
+    this.write(`[${this.time()}] ${this.translate(phrase)}\n`);
   }
 
   stoppedAtCrash(): void {
@@ -117,11 +122,17 @@ export class DebuggedRun implements DebugSession {
 }
 
 /** The native guest also runs interpreters, in which gdb would show none of the program's lines. */
-function refusalOf({ node, language, script }: DebuggedLaunch): Phrase | undefined {
+export function refusalOf({ node, language, script, args }: DebuggedLaunch): Phrase | undefined {
   const name = basename(script);
-  if (language === javascript || /^node(js)?$|\.[cm]?[jt]s$/.test(name))
+  // Many compiled servers are called `node` too.
+  const isNodeJs = /^node(js)?$/.test(name) && (script === findProgram(name) || args.some(isJavaScriptFile));
+  if (language === javascript || isNodeJs || isJavaScriptFile(name))
     return message('debug.not-offered', { language: 'JavaScript' });
   if (name === 'java') return message('debug.not-offered', { language: 'Java' });
   if (language === native && namesPython(script)) return message('debug.native-python', { node });
   return undefined;
+}
+
+function isJavaScriptFile(name: string): boolean {
+  return /\.[cm]?[jt]s$/.test(name);
 }
