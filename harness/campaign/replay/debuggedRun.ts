@@ -4,8 +4,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { message, phraseIn, type Phrase } from '../../contract/messages/index.ts';
-import { findProgram } from '../../runtime/netns/systemPath.ts';
-import { userStdio, writeToUser } from '../../runtime/userStdio.ts';
+import { userStdio, writeToUser } from '../../guests/userStdio.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import type { DebugSession, NodeDebugger, NodeObserver } from '../../guests/debugging.ts';
 import { javascript } from '../../guests/javascript/language.ts';
@@ -125,7 +124,7 @@ export class DebuggedRun implements DebugSession, NodeObserver {
 export function refusalOf({ node, language, script, args }: DebuggedLaunch): Phrase | undefined {
   const name = basename(script);
   // Many compiled servers are called `node` too.
-  const isNodeJs = /^node(js)?$/.test(name) && (script === findProgram(name) || args.some(isJavaScriptFile));
+  const isNodeJs = /^node(js)?$/.test(name) && (script === process.execPath || args.some(isJavaScriptFile));
   if (language === javascript || isNodeJs || isJavaScriptFile(name))
     return message('debug.not-offered', { language: 'JavaScript' });
   if (name === 'java') return message('debug.not-offered', { language: 'Java' });

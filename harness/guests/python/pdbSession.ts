@@ -1,7 +1,7 @@
 /** Connects pdb, which runs in each life of the debugged node (ordeal_guest/debugger/), to the user. */
 import { isatty } from 'node:tty';
 import { message } from '../../contract/messages/index.ts';
-import { readFromUser } from '../../runtime/userStdio.ts';
+import { readFromUser } from '../userStdio.ts';
 import type { DebugSession, NodeDebugger } from '../debugging.ts';
 import type { EffectHandlers } from '../effects.ts';
 
