@@ -106,8 +106,10 @@ describe('a replay under gdb', () => {
   it('finds the server behind a wrapper, and stops after the guilty operation', async function () {
     const end = await converse(this, 'main.c', { run: ['./start.sh', '{port}'], model: 'raft' }, [
       ['break warm_up if start == 2'],
+      // Only the C library calls this, so the executable has no symbol for it.
+      ['dprintf clock_nanosleep,"sleeps\\n"'],
       ['continue', /n1 starts again.*warm_up \(start=2\)/s],
-      ['continue', /\[1\.20\d+ s\] The run fails here.*stopped/s],
+      ['continue', /sleeps\n.*\[1\.20\d+ s\] The run fails here.*stopped/s],
       ['print main::start', /= 2/],
       ['quit'],
     ]);
