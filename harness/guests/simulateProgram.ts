@@ -151,15 +151,7 @@ export class ProgramSimulator {
       .then(() => resultOf(simulation, transport, wait))
       .finally(() => keepData(processes, setup))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
-    const isNative = loaded.some(({ language }) => language === native);
-    const timesOutput = loaded.some(({ language }) => language === native || language === python);
-    const { calls } = simulation;
-    const result = {
-      ...withNotes(ended, executed),
-      calls,
-      ...(isNative && { isNative }),
-      ...(timesOutput && { timesOutput }),
-    };
+    const result = { ...withNotes(ended, executed), calls: simulation.calls, ...factsOfGuests(loaded) };
     return simulation.isOver ? withSamples(result, setup) : { ...result, ...limited.whyAbandoned() };
   }
 
@@ -390,4 +382,10 @@ function rulesOf(
 > {
   const { preempts = false, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput } = personality;
   return { preempts, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput };
+}
+
+function factsOfGuests(loaded: readonly LoadedNode[]): Pick<Simulated, 'isNative' | 'timesOutput'> {
+  const languages = loaded.map(({ language }) => language);
+  if (languages.includes(native)) return { isNative: true, timesOutput: true };
+  return languages.includes(python) ? { timesOutput: true } : {};
 }

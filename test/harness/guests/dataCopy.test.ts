@@ -56,7 +56,7 @@ describe('the copy of a data folder', function () {
   it('keeps whole files within its limits, and lists the others', () => {
     const padded = 'abc'.padEnd(9000, '\0');
     const files = { 'data/a': padded, 'data/b': 'too long', 'data/c': 'c', 'data/d': padded, 'data/e': '' };
-    return withFiles(files, async (root) => {
+    return withFiles(files, (root) => {
       writeDataFolder(join(root, 'n1'), asDataCopy(copyRealData(join(root, 'data'), limits), limits));
       assert.deepEqual(readdirSync(join(root, 'n1/data')), ['a', 'c']);
       assert.equal(readFileSync(join(root, 'n1/data/a'), 'utf8'), padded);
@@ -68,7 +68,7 @@ describe('the copy of a data folder', function () {
   });
 
   it('follows no link', () =>
-    withFiles({ 'data/own': 'x', 'private/secret': 'y' }, async (root) => {
+    withFiles({ 'data/own': 'x', 'private/secret': 'y' }, (root) => {
       symlinkSync(join(root, 'private/secret'), join(root, 'data/file'));
       symlinkSync(root, join(root, 'data/folder'));
       const linkAt = (path: string): DataEntry => ({ kind: 'omitted', path, reason: 'not-regular' });
@@ -82,7 +82,7 @@ describe('the copy of a data folder', function () {
     }));
 
   it('is not written outside its folder', () =>
-    withFiles({}, async (root) => {
+    withFiles({}, (root) => {
       writeDataFolder(root, [{ kind: 'folder', path: '' }, fileAt('/../stderr.log', 'forged')]);
       assert.deepEqual(readdirSync(root), ['data', 'data-omitted.txt']);
     }));
