@@ -63,7 +63,7 @@ export interface InvariantCheck {
 /** Set in the environment of a graded run. A reference model then stands for a student's program: it is only sampled, and never ends early. */
 export const onlySampledVariable = 'ORDEAL_ONLY_SAMPLED';
 
-export interface RaftReading {
+export interface RaftReading extends RaftActions {
   readonly raft: RaftState;
   /** Its role is one without a vote. `raft` calls it a follower. */
   readonly isLearner?: true;
@@ -90,3 +90,11 @@ export function raftSummary({ role, term, log, logFrom = 1, commit }: RaftState)
 }
 
 const termsShown = 5;
+
+/** Some of what a node has done, as reported by a server that cannot see its Raft's variables. */
+export interface RaftActions {
+  /** Each command is JSON text. */
+  readonly applied?: readonly { readonly index: number; readonly command: string }[];
+  /** Votes that the node has sent to candidates. */
+  readonly votes?: readonly { readonly term: number; readonly candidate: string }[];
+}

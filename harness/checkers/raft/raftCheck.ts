@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { withCoded } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import type { RaftReading, StateSource } from '../../contract/state.ts';
+import { ActionCheck } from './actionCheck.ts';
 import { Alignments } from './alignments.ts';
 import { ElectionCheck } from './electionCheck.ts';
 import { NodeFacts, type Fact } from './facts.ts';
@@ -39,6 +40,7 @@ interface Outcome extends Omit<RaftVerdict, 'failure'> {
 
 export class RaftCheck {
   private readonly samples: Shown[] = [];
+  private readonly actions = new ActionCheck();
   /** How many samples came before `stop`. */
   private checkable = Infinity;
   /** No sample had the fields for any invariant. */
@@ -49,10 +51,12 @@ export class RaftCheck {
     this.isExact = isExact === true;
   }
 
-  add({ raft, hasPlaceholder = false, givenFrom, node, life, askedNs, timeNs, isAtomic }: RaftSample): void {
+  add(sample: RaftSample): void {
+    const { raft, hasPlaceholder = false, givenFrom, node, life, askedNs, timeNs, isAtomic } = sample;
     const { role, term, votedFor, commit, log, logFrom } = raft;
     if ((commit !== undefined && log !== undefined) || (role !== undefined && term !== undefined))
       this.hasNoFields = false;
+    if (this.samples.length < this.checkable) this.actions.add(sample);
     this.samples.push({
       node,
       life,
@@ -107,12 +111,18 @@ export class RaftCheck {
       else logs.add(fact, stored);
     }
     const checks = [elections, logs, shortLogs];
-    const failures = checks
+    const ofVariables = checks
       .flatMap((check) => check.findings())
       .flatMap(({ kind, facts, explanation }) =>
         facts.slice(-1).map(({ node, timeNs }) => withCoded({ kind, node, timeNs, explanation })),
       );
-    const checked = [...elections.checked, ...logs.checked, ...failures.map(({ kind }) => kind)];
+    const failures = [...ofVariables, ...this.actions.failures];
+    const checked = [
+      ...elections.checked,
+      ...logs.checked,
+      ...this.actions.checked,
+      ...failures.map(({ kind }) => kind),
+    ];
     return {
       failures: failures.sort((one, other) => one.timeNs - other.timeNs),
       broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),

@@ -1,7 +1,7 @@
 /** Reads Raft's variables from the state that a user's program serves. A field that is not understood is left out. */
-import { isObject, type Json } from '../../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../../base/json.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import type { RaftReading } from '../../contract/state.ts';
+import type { RaftActions, RaftReading } from '../../contract/state.ts';
 import { raftFields, type RaftField, type RaftFieldNames, type RaftState } from '../../contract/trace.ts';
 import { entryValuesOf } from './entryValues.ts';
 
@@ -17,13 +17,15 @@ const roles: readonly (readonly [RegExp, NonNullable<RaftState['role']>])[] = [
 const nobody = /^(|-1|none|null|nil|false)$/i;
 const voteLengthMax = 100;
 
-const expected: Readonly<Record<RaftField, Phrase>> = {
+const expected: Readonly<Record<keyof RaftFieldNames, Phrase>> = {
   role: message('a-role'),
   term: message('an-integer'),
   votedFor: message('a-vote'),
   commit: message('an-integer'),
   log: message('a-log'),
   logFrom: message('an-integer'),
+  applied: message('commands-by-index'),
+  votes: message('a-list-of-votes'),
 };
 
 /** `names` maps a field to its path in the state, such as `raft.currentTerm`. */
@@ -44,7 +46,50 @@ export function readRaft(state: Json, names: RaftFieldNames = {}): RaftReading {
   const values = raft.log && entryValuesOf(fieldAt(state, names.log ?? 'log') as readonly Json[]);
   const isLearner = learner.test(roleWordOf(fieldAt(state, names.role ?? 'role')));
   const reading = fromFirstEntry({ ...raft, ...(values && { values }) });
-  return { ...reading, ...(isLearner && { isLearner }), problems };
+  const actions = actionsIn(state, names, problems);
+  return { ...reading, ...actions, ...(isLearner && { isLearner }), problems };
+}
+
+/** These fields have no default names, since programs use the same words for an index, or for the votes that they received. */
+function actionsIn(state: Json, names: RaftFieldNames, problems: Phrase[]): RaftActions {
+  const read = <Value>(
+    field: keyof RaftActions,
+    reader: (given: Json) => Value | undefined,
+  ): Value | undefined => {
+    const name = names[field];
+    if (name === undefined) return undefined;
+    const given = fieldAt(state, name);
+    const value = given === undefined ? undefined : reader(given);
+    if (given === undefined) problems.push(message('state-lacks-field', { name }));
+    else if (value === undefined)
+      problems.push(message('state-field-type', { name, expected: expected[field] }));
+    return value;
+  };
+  const applied = read('applied', appliedOf);
+  const votes = read('votes', votesOf);
+  return { ...(applied && { applied }), ...(votes && { votes }) };
+}
+
+/** Commands must be strings, since equal objects can be written in several ways. */
+function appliedOf(given: Json): RaftActions['applied'] {
+  if (!isObject(given)) return undefined;
+  const entries = Object.entries(given).map(([key, command]) => {
+    const index = integerOf(key);
+    return index === undefined || typeof command !== 'string'
+      ? undefined
+      : { index, command: JSON.stringify(command) };
+  });
+  return entries.every((entry) => entry !== undefined) ? entries : undefined;
+}
+
+function votesOf(given: Json): RaftActions['votes'] {
+  if (!Array.isArray(given)) return undefined;
+  const votes = (given as readonly Json[]).map((vote) => {
+    const term = integerOf(fieldsOf(vote)['term']);
+    const candidate = voteOf(fieldsOf(vote)['candidate'] ?? null) ?? undefined;
+    return term === undefined || candidate === undefined ? undefined : { term, candidate: String(candidate) };
+  });
+  return votes.every((vote) => vote !== undefined) ? votes : undefined;
 }
 
 /** Drops a placeholder, and gives a whole log the index 1. */

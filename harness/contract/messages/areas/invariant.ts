@@ -86,6 +86,12 @@ export const invariantMessages = {
     es: ({ who, term, index }) =>
       `${who} tienen una entrada del término ${term} en el índice ${index}, pero difieren antes de ella`,
   }),
+  'applied-commands-differ': entry<Texts<'node' | 'command' | 'index' | 'otherNode' | 'otherCommand'>>({
+    en: ({ node, command, index, otherNode, otherCommand }) =>
+      `${node} applied ${command} at index ${index}, but ${otherNode} then applied ${otherCommand} there`,
+    es: ({ node, command, index, otherNode, otherCommand }) =>
+      `${node} aplicó ${command} en el índice ${index}, pero después ${otherNode} aplicó allí ${otherCommand}`,
+  }),
   'commits-differ': entry<Texts<'node' | 'term' | 'index' | 'otherNode' | 'otherTerm'>>({
     en: ({ node, term, index, otherNode, otherTerm }) =>
       `${node} committed an entry of term ${term} at index ${index}, but ${otherNode} then committed one of term ${otherTerm} there`,

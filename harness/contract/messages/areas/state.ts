@@ -99,6 +99,14 @@ export const stateMessages = {
     en: () => "a node's id or null",
     es: () => 'el id de un nodo o null',
   }),
+  'commands-by-index': entry({
+    en: () => 'an object with a string for each index',
+    es: () => 'un objeto con una cadena para cada índice',
+  }),
+  'a-list-of-votes': entry({
+    en: () => 'a list of objects with "term" and "candidate"',
+    es: () => 'una lista de objetos con "term" y "candidate"',
+  }),
   'a-log': entry({
     en: () => 'a list of terms, or of objects with a "term"',
     es: () => 'una lista de términos, o de objetos con "term"',
