@@ -1,0 +1,160 @@
+// Package server is a key-value service on top of a lab's Raft. Reads go through the log too.
+//
+// It exits if Raft breaks the rules of applyCh. Ordeal checks everything else, from the responses
+// and from the state that the service reports.
+package server
+
+import (
+	entropy "crypto/rand"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"math/rand"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftlab/storage"
+	"raftlab/transport"
+)
+
+const (
+	// In entries, as in the course's tester.
+	snapshotInterval = 10
+	startDelayMax    = 10 * time.Millisecond
+)
+
+// Raft is what the service needs of a solution.
+type Raft interface {
+	Start(command any) (index, term int, isLeader bool)
+	GetState() (term int, isLeader bool)
+	Snapshot(index int, snapshot []byte)
+}
+
+// ApplyMsg has the fields that the service reads from the lab's type of that name.
+type ApplyMsg struct {
+	CommandValid  bool
+	Command       any
+	CommandIndex  int
+	SnapshotValid bool
+	Snapshot      []byte
+	SnapshotIndex int
+}
+
+// Make starts a solution. receive waits for the next message on its applyCh.
+type Make func(peers []*transport.ClientEnd, me int, disk *storage.Persister) (raft Raft, receive func() ApplyMsg)
+
+type server struct {
+	raft  Raft
+	disk  *storage.Persister
+	store *store
+	votes *voteWatcher
+	// This file exists if Raft has applied an entry before saving anything.
+	unsavedMarker string
+}
+
+// Main runs a node, with the arguments that submission.json gives it.
+func Main(makeRaft Make) {
+	if len(os.Args) != 5 {
+		exitOn(errors.New("expected an index, all peer addresses, a client address and a data folder"))
+	}
+	me, err := strconv.Atoi(os.Args[1])
+	exitOn(err)
+	peerAddresses, clientAddress, folder := strings.Split(os.Args[2], ","), os.Args[3], os.Args[4]
+
+	// Before Go 1.20, every node would draw the same election timeouts.
+	rand.Seed(int64(randomBits()))
+	// So would simulated nodes that start together, if the solution takes its seed from the clock.
+	time.Sleep(time.Duration(rand.Int63n(int64(startDelayMax))))
+
+	disk, err := storage.Open(folder)
+	exitOn(err)
+	network, err := transport.Listen(peerAddresses, me)
+	exitOn(err)
+	s := &server{
+		disk:          disk,
+		store:         newStore(),
+		votes:         newVoteWatcher(disk),
+		unsavedMarker: filepath.Join(folder, "unsaved"),
+	}
+	exitOn(s.load())
+
+	var receive func() ApplyMsg
+	s.raft, receive = makeRaft(append([]*transport.ClientEnd{}, network.Peers...), me, disk)
+	go network.Serve(s.raft, s.votes)
+	go func() {
+		for {
+			exitOn(s.apply(receive()))
+		}
+	}()
+	exitOn(serveHTTP(clientAddress, s.respond))
+}
+
+func (s *server) load() error {
+	if _, err := os.Stat(s.unsavedMarker); err == nil && s.disk.RaftStateSize() == 0 {
+		return errors.New("this node was restarted, but its Raft had applied entries and never called Save.\n" +
+			`If you have not written persistence (part C) yet, add --rules '{"durable":false}'`)
+	}
+	// A solution that stores snapshots in a format of its own has to send them on applyCh.
+	if commands, err := decodeSnapshot(s.disk.ReadSnapshot()); err == nil {
+		s.store.restore(commands)
+	}
+	return nil
+}
+
+func (s *server) apply(message ApplyMsg) error {
+	switch {
+	case message.SnapshotValid:
+		return s.applySnapshot(message.SnapshotIndex, message.Snapshot)
+	case message.CommandValid:
+		return s.applyCommand(message.CommandIndex, message.Command)
+	}
+	return nil
+}
+
+func (s *server) applySnapshot(index int, snapshot []byte) error {
+	commands, err := decodeSnapshot(snapshot)
+	if err != nil {
+		return fmt.Errorf("applyCh delivered a snapshot for index %d, but %w", index, err)
+	}
+	if last := len(commands) - 1; last != index {
+		return fmt.Errorf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", last, index)
+	}
+	s.store.restore(commands)
+	return nil
+}
+
+func (s *server) applyCommand(index int, command any) error {
+	next := s.store.lastIndex() + 1
+	// The course accepts a repeated entry until the part on snapshots.
+	mayRepeat := s.disk.SnapshotSize() == 0
+	if index < 0 || index > next || (index < next && !mayRepeat) {
+		return fmt.Errorf("applyCh delivered index %d, but the next index is %d", index, next)
+	}
+	if index == 1 && s.disk.RaftStateSize() == 0 {
+		if err := os.WriteFile(s.unsavedMarker, nil, 0o644); err != nil {
+			return err
+		}
+	}
+	s.store.apply(index, command)
+	if index == next && (index+1)%snapshotInterval == 0 {
+		s.raft.Snapshot(index, s.store.snapshot())
+	}
+	return nil
+}
+
+func randomBits() uint64 {
+	var bits uint64
+	exitOn(binary.Read(entropy.Reader, binary.BigEndian, &bits))
+	return bits
+}
+
+// exitOn does not use package log, which solutions often silence.
+func exitOn(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "Error:", err)
+		os.Exit(1)
+	}
+}

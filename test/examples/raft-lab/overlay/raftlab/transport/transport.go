@@ -1,0 +1,142 @@
+// Package transport carries the lab's remote calls over UDP, so that Ordeal can lose, delay and
+// reorder each request and reply by itself.
+//
+// As in the lab, a call runs at most once, in a goroutine of its own, and values are copied with
+// gob: unexported fields are dropped, and a zero does not overwrite a field of a reused reply.
+package transport
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"math/rand"
+	"net"
+	"reflect"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"raftlab/rawio"
+)
+
+// The lab's network delays a reply by up to about 2 s, and a failure by up to 7 s.
+const callTimeout = 2 * time.Second
+
+// An Observer is told of the calls that a node handles. from is the caller's index.
+type Observer interface {
+	BeforeCall(from int, method string, args reflect.Value)
+	AfterCall(from int, method string, args, reply reflect.Value)
+}
+
+// Network is one node's access to the others.
+type Network struct {
+	// Peers has an end for each node, including this one.
+	Peers []*ClientEnd
+
+	me      int
+	socket  syscall.RawConn
+	lastID  atomic.Int64
+	pending sync.Map // From the ID of a call to the channel for its reply.
+}
+
+// ClientEnd makes calls to one node.
+type ClientEnd struct {
+	network *Network
+	address *net.UDPAddr
+}
+
+// Listen binds addresses[me].
+func Listen(addresses []string, me int) (*Network, error) {
+	n := &Network{me: me}
+	// A late reply to this node's previous process must not match a new call.
+	n.lastID.Store(rand.Int63n(1 << 46))
+	for _, text := range addresses {
+		address, err := net.ResolveUDPAddr("udp4", text)
+		if err != nil {
+			return nil, err
+		}
+		n.Peers = append(n.Peers, &ClientEnd{n, address})
+	}
+	connection, err := net.ListenUDP("udp4", n.Peers[me].address)
+	if err != nil {
+		return nil, err
+	}
+	n.socket, err = connection.SyscallConn()
+	return n, err
+}
+
+// Call runs a method such as "Raft.RequestVote", and reports whether its reply came in time.
+func (end *ClientEnd) Call(method string, args, reply any) bool {
+	id := end.network.lastID.Add(1)
+	replied := make(chan []byte, 1)
+	end.network.pending.Store(id, replied)
+	defer end.network.pending.Delete(id)
+	end.send(packet{Type: method[strings.LastIndex(method, ".")+1:], ID: id}, args)
+
+	timeout := time.NewTimer(callTimeout)
+	defer timeout.Stop()
+	select {
+	case body := <-replied:
+		if err := decode(body, reply); err != nil {
+			panic(fmt.Sprintf("the reply of %s cannot be decoded: %v", method, err))
+		}
+		return true
+	case <-timeout.C:
+		return false
+	}
+}
+
+func (end *ClientEnd) send(p packet, value any) {
+	var body bytes.Buffer
+	if err := gob.NewEncoder(&body).Encode(value); err != nil {
+		panic(fmt.Sprintf("%s cannot be encoded: %v", p.Type, err))
+	}
+	p.From, p.Gob = end.network.me, body.Bytes()
+	for _, datagram := range p.datagrams(value) {
+		rawio.SendDatagram(end.network.socket, end.address, datagram)
+	}
+}
+
+func decode(body []byte, into any) error {
+	return gob.NewDecoder(bytes.NewReader(body)).Decode(into)
+}
+
+// Serve passes requests to the methods of receiver, and replies to their callers. It never returns.
+func (n *Network) Serve(receiver any, observer Observer) {
+	messages := assembler{}
+	rawio.ReceiveDatagrams(n.socket, func(datagram []byte) {
+		p, err := parse(datagram)
+		if err != nil {
+			return
+		}
+		whole, isComplete := messages.add(p)
+		if !isComplete {
+			return
+		}
+		p.Gob = whole
+		if p.InReplyTo == 0 {
+			go n.handle(p, receiver, observer)
+		} else if replied, isWaiting := n.pending.LoadAndDelete(p.InReplyTo); isWaiting {
+			replied.(chan []byte) <- p.Gob
+		}
+	})
+}
+
+func (n *Network) handle(request packet, receiver any, observer Observer) {
+	name := request.Type
+	method := reflect.ValueOf(receiver).MethodByName(name)
+	if !method.IsValid() || method.Type().NumIn() != 2 || method.Type().In(1).Kind() != reflect.Pointer {
+		panic(fmt.Sprintf("a peer called %s, but Raft has no exported method %s(args, *reply)", name, name))
+	}
+	args := reflect.New(method.Type().In(0))
+	reply := reflect.New(method.Type().In(1).Elem())
+	if err := decode(request.Gob, args.Interface()); err != nil {
+		panic(fmt.Sprintf("the arguments of %s cannot be decoded: %v", name, err))
+	}
+	observer.BeforeCall(request.From, name, args.Elem())
+	method.Call([]reflect.Value{args.Elem(), reply})
+	observer.AfterCall(request.From, name, args.Elem(), reply)
+	n.Peers[request.From].send(packet{Type: name + "Reply", InReplyTo: request.ID}, reply.Interface())
+}
