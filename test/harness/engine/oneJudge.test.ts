@@ -41,7 +41,14 @@ describe('every command', () => {
     tally.add(trial);
 
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
-    const stored = { ...run, ...new Trace().recorded(), scenario, trial, config: plan.config };
+    const stored = {
+      ...run,
+      ...new Trace().recorded(),
+      scenario,
+      trial,
+      config: plan.config,
+      storedFailures: [],
+    };
     const folder = await writeRunFolder(campaign, flags, stored, { out: out() });
     const checked = await check(folder, '--json', '--report', `${folder}/checked.html`);
     const rows = JSON.parse(checked.stdout) as readonly { readonly valid: Validity }[];
