@@ -7,7 +7,7 @@ import type { SimOptions } from '../simulate.ts';
 import { planScenario } from '../trials/scenario.ts';
 import { Workers } from '../workers.ts';
 import type { Debugged } from './debugTask.ts';
-import { openReplay } from './replay.ts';
+import { openReplay, requireSameWorkload } from './replay.ts';
 import { isFolderOfRuns } from './storedFailures.ts';
 
 export interface DebugOptions extends SimOptions {
@@ -20,10 +20,12 @@ export async function debugReplay(name: string, options: DebugOptions): Promise<
   const { replay: path, language = 'en', signal, onStart } = options;
   if (path === undefined) throw new UsageError(message('debug.needs-replay'));
   if (isFolderOfRuns(path)) throw new UsageError(message('debug.needs-one-run', { path }));
-  const { scenario, flags } = openReplay(path, options);
+  const stored = openReplay(path, options);
+  const { scenario, flags } = stored;
   if (!selectsProgram(flags)) throw new UsageError(message('debug.reference-model'));
   if (flags.isolation !== undefined) throw new UsageError(message('debug.stored-sandbox'));
   return Workers.use(flags, signal, (workers) => {
+    requireSameWorkload(stored, workers);
     const { model, config } = planScenario(workers.campaign, scenario);
     const { all } = rosterOf(model, config.options, config.nodes);
     const node = all.find((one) => one === name);

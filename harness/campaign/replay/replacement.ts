@@ -59,9 +59,13 @@ function requireSameKind(stored: CampaignOptions, given: Replacement): void {
   throw new UsageError(message('cli.replay-other-kind', { stored: kind, given: shellCommand(misplaced) }));
 }
 
-/** A manifest, an adapter or a test function inside the stored submission is taken from the given one. */
+/**
+ * A manifest, an adapter or a test function inside the stored submission is taken from the given one. They act with the user's
+ * privileges, so a sandboxed program never supplies them.
+ */
 function withOwnFiles(stored: CampaignOptions, { submission }: Replacement): CampaignOptions {
   if (submission === undefined || stored.submission === undefined) return stored;
+  if (stored.isolation !== undefined) return stored;
   return withPathsMoved(stored, folderOf(stored.submission), folderOf(submission));
 }
 

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { distinct, message, phrasesOf, withCoded } from '../../contract/messages/index.ts';
 import { stoppedGaps } from '../../results/evidence/campaign.ts';
-import type { CampaignOptions } from '../campaign.ts';
+import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import {
   originalSchedulePath,
   readScenario,
@@ -36,7 +36,7 @@ export async function replayScenario(path: string, options: ReplayOptions): Prom
   const { scenario, flags } = stored;
   return Workers.use(flags, options.signal, async (workers) => {
     if (scenario.moves !== undefined) return replayPlayground(path, scenario, workers, options);
-    if (otherProgramOf(stored, workers) !== undefined) requireSameWorkload(stored, workers);
+    if (selectsProgram(flags)) requireSameWorkload(stored, workers);
     return withCaveat(await replayFailure(path, stored, workers, options), workers.fallback);
   });
 }
@@ -47,11 +47,9 @@ export function openReplay(
   options: ReplayOptions,
 ): OpenedScenario & { readonly flags: CampaignOptions } {
   const stored = readScenario(path);
-  const flags = {
-    ...withReplacement(originalOptions(path, stored), options),
-    ...(options.isolation && { isolation: options.isolation }),
-  };
-  return { ...stored, flags };
+  const { isolation } = options;
+  const original = { ...originalOptions(path, stored), ...(isolation && { isolation }) };
+  return { ...stored, flags: withReplacement(original, options) };
 }
 
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */
@@ -69,11 +67,14 @@ function otherProgramOf(stored: OpenedScenario, { options }: Workers): string | 
   return stored.hasMoved || program !== programPathOf(stored.options) ? program : undefined;
 }
 
-/** The checkers of another workload would misread the scenario's operations. */
-function requireSameWorkload({ workload: stored, scenario }: OpenedScenario, { campaign }: Workers): void {
+/** The checkers of another workload would misread the scenario's operations. Throws UsageError. */
+export function requireSameWorkload(
+  { workload: stored, scenario }: OpenedScenario,
+  { campaign }: Workers,
+): void {
+  if (stored === undefined) return;
   const { workload } = planScenario(campaign, scenario).config;
-  if (stored !== undefined && stored !== workload)
-    throw new UsageError(message('cli.replay-other-workload', { stored, workload }));
+  if (stored !== workload) throw new UsageError(message('cli.replay-other-workload', { stored, workload }));
 }
 
 async function replayFailure(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { debugReplay } from '../../../../harness/campaign/replay/debug.ts';
 import { reportedRun, reportOn } from '../../../../harness/campaign/replay/outcome.ts';
 import { retry, runUntilFound, type Search } from '../../../../harness/campaign/replay/retries.ts';
 import { simulate } from '../../../../harness/campaign/simulate.ts';
@@ -99,6 +100,13 @@ describe('a committed failure', () => {
     assert.equal(other.valid, false);
     assert.match(campaignSummary(other), /\(crash\) has given way to another[^]*IndexError[^]*--rules/);
     assert.deepEqual(schemaProblems('sim', JSON.parse(campaignJson(other))), []);
-    await assert.rejects(simulate({ replay, rules: '{"model": "crdt"}' }), /this scenario has the workload/);
+    for (const path of [replay, stored]) {
+      const counter = { replay: path, rules: '{"model": "crdt"}' };
+      await assert.rejects(simulate(counter), /this scenario has the workload/);
+      await assert.rejects(
+        debugReplay('n1', { ...counter, onStart: () => assert.fail() }),
+        /this scenario has the workload/,
+      );
+    }
   });
 });

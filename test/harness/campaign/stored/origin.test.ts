@@ -67,6 +67,14 @@ describe("a scenario's program", () => {
     assert.throws(() => withReplacement(stored, { system: 'etcd' }), /same kind: omit --system etcd/);
   });
 
+  it('supplies no manifest or adapter if it is sandboxed', () => {
+    create('a/lab.json');
+    create('b/lab.json');
+    const trusted = { manifest: at('a/lab.json'), rules: JSON.stringify({ client: at('a/client.mjs') }) };
+    const stored = { ...base, ...trusted, submission: at('a'), isolation: 'sandbox' as const };
+    assert.deepEqual(withReplacement(stored, { submission: at('b') }), { ...stored, submission: at('b') });
+  });
+
   it('is named in the command that repeats the replay', () => {
     assert.equal(
       replayCommand('run', { maelstrom: 'my node', args: ['-v'] }),
