@@ -16,7 +16,7 @@ const english = {
       `${done}/${all} seeds, ${plural(failures, 'failure')}`,
     left: (seconds: number): string => `${seconds} s left`,
     shrinking: (seed: number): string => `shrinking seed ${seed} (Ctrl-C skips this)`,
-    retrying: 'the stored scenario did not fail; trying other timings (--exact skips this)',
+    retrying: 'the stored failure did not show; trying other timings (--exact skips this)',
   },
   campaign: {
     noViolation: 'no violation found',
@@ -97,7 +97,7 @@ const spanish: typeof english = {
     done: (done, all, failures) => `${done}/${all} semillas, ${pluralEs(failures, 'fallida')}`,
     left: (seconds) => `quedan ${seconds} s`,
     shrinking: (seed) => `reduciendo la semilla ${seed} (Ctrl-C omite este paso)`,
-    retrying: 'el escenario guardado no falló; probando otros tiempos (--exact lo omite)',
+    retrying: 'el fallo guardado no apareció; probando otros tiempos (--exact lo omite)',
   },
   campaign: {
     noViolation: 'ninguna violación',

@@ -37,6 +37,7 @@ export class PdbSession implements NodeDebugger {
       pdbRead: () => this.read(),
       pdbWrite: (text: string) => session.write(text),
       pdbBusy: (seconds: number) => session.say(message('debug.busy', { node, seconds: String(seconds) })),
+      pdbOtherThread: () => session.say(message('debug.other-thread', { node })),
       pdbUncaught: (error: string, isFatal: boolean) => {
         session.say(message('debug.uncaught', { node, error }));
         if (isFatal) session.stoppedAtCrash();

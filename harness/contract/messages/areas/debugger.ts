@@ -79,6 +79,10 @@ export const debuggerMessages = {
     en: ({ node, seconds }) => `${node} has computed for ${seconds} s without waiting`,
     es: ({ node, seconds }) => `${node} lleva ${seconds} s calculando sin esperar`,
   }),
+  'debug.other-thread': entry<Texts<'node'>>({
+    en: ({ node }) => `another thread or task of ${node} has reached a breakpoint, which ends the step`,
+    es: ({ node }) => `otro hilo u otra tarea de ${node} llegó a un punto de interrupción, y el paso termina`,
+  }),
   'debug.uncaught': entry<Texts<'node' | 'error'>>({
     en: ({ node, error }) => `${node} did not catch ${error}`,
     es: ({ node, error }) => `${node} no capturó ${error}`,

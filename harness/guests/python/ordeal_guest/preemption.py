@@ -113,10 +113,10 @@ def _with_tick(statement: ast.stmt) -> list[ast.stmt]:
     # A docstring has to stay first.
     if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
         return [statement]
-    name = _LOG_TICK if log_lines.is_log_line(statement) else _TICK
-    # One that is added after a failure was stored must not change its run.
+    # A breakpoint that is added after a failure was stored must not change its run.
     if breakpoints.is_breakpoint(statement):
         return [statement]
+    name = _LOG_TICK if log_lines.is_log_line(statement) else _TICK
     tick = ast.If(ast.Name(_IS_ON, ast.Load()), [_call(name)], [])
     return [ast.copy_location(tick, statement), statement]
 

@@ -175,14 +175,17 @@ describe('sim --debug', () => {
         /\('stored', 'k1'\)/,
         sameHash,
       ]);
+      assert.doesNotMatch(result.stdout, /another thread/);
       assert.equal(result.code, 1);
     });
 
-    it('stops at breakpoint(), and in the frame of an uncaught exception', async () => {
+    it('stops in another task during a step, at breakpoint(), and in the frame of an uncaught exception', async () => {
       const crash =
         'ticks += 1\n        if "k0" in values:\n            breakpoint()\n            values[ticks]';
       const path = storeProgram(forgetful.replace('ticks += 1', crash));
-      assertInOrder(await finish(start(path), ['c', 'c', 'p ticks', 'c']), [
+      const interruptedStep = ['tbreak node.py:13', 'c', 'tbreak node.py:21', 'n'];
+      assertInOrder(await finish(start(path), [...interruptedStep, 'c', 'c', 'p ticks', 'c']), [
+        /another thread or task of n1 has reached a breakpoint.*\n.*node.py\(21\)tick/,
         /-> values\[ticks\]/,
         /n1 did not catch KeyError: \d/,
         /p ticks\n\d/,

@@ -121,6 +121,9 @@ class Tracer:
             self._stop_outside(stacks.of_module(variables, path))
 
     def _stop_in(self, frame: FrameType, is_at_breakpoint: bool = False) -> None:
+        stepped = self._prompt.goal and self._prompt.goal.frame
+        if is_at_breakpoint and stepped and not _is_within(frame, stepped):
+            host.emit("pdbOtherThread")
         stack = stacks.ending_at(frame)
         self._prompt.stop(stack, len(stack) - 1, is_at_breakpoint)
 
@@ -145,8 +148,12 @@ def _is_at(goal: Goal, frame: FrameType) -> bool:
     if goal.frame is None:
         return stacks.is_own(frame)
     if goal.enters_calls:
-        return any(caller is goal.frame for caller, _ in traceback.walk_stack(frame))
+        return _is_within(frame, goal.frame)
     return frame is goal.frame and frame.f_lineno >= goal.line_min
+
+
+def _is_within(frame: FrameType, outer: FrameType) -> bool:
+    return any(caller is outer for caller, _ in traceback.walk_stack(frame))
 
 
 def _has_returned(frame: FrameType) -> bool:
