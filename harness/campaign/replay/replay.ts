@@ -95,7 +95,7 @@ async function replayFailure(
   const retries = needsRetries ? await retry(scenario, { workers, expected }) : [];
   const stages = [exact, ...retries].filter(({ trials }) => trials.length > 0);
   const isStopped = options.signal?.aborted === true;
-  const summary = combined(exact, stages, isStopped);
+  const summary = combined(exact, stages, isStopped, scenario.hasFinalReads);
   const judged = simResultOf(summary, speed, workers.options);
   const program = otherProgramOf(stored, workers);
   const repro = replayCommand(path, options);
@@ -128,14 +128,30 @@ async function storeFailure(
   return withRepro({ ...result, failures: [{ ...result.failures[0]!, ...stored }] }, repro);
 }
 
+/**
+ * A crash needs no reads, so shrinking drops them, and its scenario has nothing to check once the crash is fixed. The first other
+ * timing has the same steps, followed by the final reads.
+ */
+function holdsWithFinalReads(stages: readonly Stage[]): boolean {
+  const first = stages.find(({ what }) => what === 'timings')?.trials[0];
+  return first?.kind === null && first.unknown === null && !first.vacuous;
+}
+
 /** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */
-export function combined(exact: Stage, stages: readonly Stage[], isStopped: boolean): Summary {
+export function combined(
+  exact: Stage,
+  stages: readonly Stage[],
+  isStopped: boolean,
+  hasFinalReads = true,
+): Summary {
   const own = summaryOf(exact.trials);
   const trials = stages.flatMap((stage) => stage.trials);
+  const decidesItself = hasFinalReads || !holdsWithFinalReads(stages);
   // A changed timing may miss the situation that a verdict needs, through no fault of the program.
   const deciding = stages.flatMap((stage) =>
     stage.trials.filter(
-      ({ isAbandoned }) => isAbandoned === true || stage === exact || stage.what === 'seed',
+      ({ isAbandoned }) =>
+        isAbandoned === true || (stage === exact && decidesItself) || stage.what === 'seed',
     ),
   );
   const { firstUnknown } = summaryOf(deciding);

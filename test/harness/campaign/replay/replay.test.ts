@@ -93,6 +93,32 @@ describe('a replay whose scenario passes', function () {
     assert.deepEqual([stopped.valid, triedIn(stopped)], ['unknown', ['scenario: 1']]);
   });
 
+  it('takes its verdict from the same steps with final reads, if it reads nothing itself', async () => {
+    const options = { model: 'crdt', faults: 'none', set: [], timeLimit: 1 };
+    const scenario = {
+      seed: 1,
+      profile: 'crash',
+      timing: 0,
+      nodes: 3,
+      concurrency: 1,
+      timeLimitMs: 200,
+      schedule: [],
+      operations: [{ key: 'counter', f: 'add', value: 1, thread: 0, atUs: 0 }],
+      rate: null,
+      hasFinalReads: false,
+      observesNodes: false,
+      hasQuietNetwork: true,
+    };
+    const replay = join(out(), 'crash.json');
+    writeFileSync(replay, JSON.stringify({ version: 1, options, failure: { kind: 'crash' }, scenario }));
+    const result = await simulate({ replay });
+    assert.deepEqual(
+      [result.replay?.tried[0]?.unknown, result.valid, result.replay?.outcome],
+      [1, true, 'gone'],
+    );
+    assert.equal((await simulate({ replay, exact: true })).valid, 'unknown');
+  });
+
   it('runs a directed test with other seeds', async () => {
     const campaign = {
       model: 'quorum',
