@@ -32,8 +32,9 @@ export function withReplacement(stored: CampaignOptions, given: Replacement): Ca
 }
 
 /** The command that repeats a replay. */
-export function replayCommand(path: string, given: Replacement): string {
-  const words = argumentsOf(given, [...pathOptions, 'rules']);
+export function replayCommand(path: string, given: Replacement & Pick<CampaignOptions, 'isolation'>): string {
+  const sandbox = given.isolation === 'sandbox' ? ['--sandbox'] : [];
+  const words = [...sandbox, ...argumentsOf(given, [...pathOptions, 'rules'])];
   return words.length === 0 ? replayLine(path) : `${replayLine(path)} ${shellCommand(words)}`;
 }
 

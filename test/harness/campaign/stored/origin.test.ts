@@ -77,6 +77,10 @@ describe("a scenario's program", () => {
 
   it('is named in the command that repeats the replay', () => {
     assert.equal(
+      replayCommand('run', { submission: 'b', isolation: 'sandbox' }),
+      'npm run sim -- --replay run --sandbox --submission b',
+    );
+    assert.equal(
       replayCommand('run', { maelstrom: 'my node', args: ['-v'] }),
       "npm run sim -- --replay run --maelstrom 'my node' -- -v",
     );
