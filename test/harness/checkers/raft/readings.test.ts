@@ -10,6 +10,17 @@ describe('a way of counting', () => {
     ...Object.entries(snapshotStyles).map(([name, style]) => ({ name, style, documented: snapshot })),
   ];
 
+  it('may count a placeholder at index 1, although no log is ever wholly committed', () => {
+    const leader = { number: 1, life: 0, role: 'leader', term: 2, vote: 1, commit: 0, log: [], compacted: 0 };
+    const shown = [
+      { commit: 3, logFrom: 1, log: [0, 1, 1, 2] },
+      { commit: 4, logFrom: 3, log: [1, 2, 2] },
+      { commit: 5, logFrom: 3, log: [1, 2, 2] },
+    ];
+    const states = shown.map((_, compacted) => ({ ...leader, compacted }));
+    assert.equal(verdictOf(states, ({ compacted }) => shown[compacted]!).failure, null);
+  });
+
   for (const { name, style, documented } of rows) {
     it(`gets no correct run accused, whichever samples are missed: ${name}`, () => {
       for (const seed of seeds) {
