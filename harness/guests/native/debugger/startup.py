@@ -58,7 +58,8 @@ def keep_breakpoints(_event: object) -> None:
     After a restart, gdb would disable for good each breakpoint whose library is not loaded yet.
     Addresses are not randomised, so the library comes back to the same place.
     """
-    for number, address in ENABLED_ROW.findall(gdb.execute('info breakpoints', to_string=True)):
+    table = gdb.execute('with print address on -- info breakpoints', to_string=True)
+    for number, address in ENABLED_ROW.findall(table):
         if not is_mapped(address):
             awaiting_library[number] = address
             gdb.execute(f'disable {number}')

@@ -105,6 +105,7 @@ describe('a replay under gdb', () => {
 
   it('finds the server behind a wrapper, and stops after the guilty operation', async function () {
     const end = await converse(this, 'main.c', { run: ['./start.sh', '{port}'], model: 'raft' }, [
+      ['set print address off'],
       ['break warm_up if start == 2'],
       // Only the C library calls this, so the executable has no symbol for it.
       ['dprintf clock_nanosleep,"sleeps\\n"'],
