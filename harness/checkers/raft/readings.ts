@@ -137,9 +137,10 @@ function commitOffsets(
   const byLevel = clamped(smallestGap(level, () => 1) ?? least, least, commitOffsetMax);
   const fitting = range(Math.min(byStart, byLevel), Math.max(byStart, byLevel));
   // Under load, no sample may show a log that is wholly committed.
-  const hasPlaceholderAtOne = whole.some(({ hasPlaceholder, logFrom }) => hasPlaceholder && logFrom === 2);
+  const mayStartAtPlaceholder =
+    lowest > 0 && whole.some(({ hasPlaceholder, logFrom }) => hasPlaceholder && logFrom === 2);
   const mayBeAhead =
-    hasPlaceholderAtOne || ((lowest > 0 || mayCountPlaceholder) && (smallestGap(whole, () => 1) ?? -1) < 0);
+    mayStartAtPlaceholder || ((lowest > 0 || mayCountPlaceholder) && (smallestGap(whole, () => 1) ?? -1) < 0);
   return { fitting, possible: mayBeAhead && !fitting.includes(offsetMin) ? [offsetMin] : [] };
 }
 
