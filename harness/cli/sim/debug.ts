@@ -1,6 +1,7 @@
 /** `sim --debug`: hands the terminal to a debugger, and says afterwards whether it changed the run. */
 import { debugReplay } from '../../campaign/replay/debug.ts';
 import type { Debugged } from '../../campaign/replay/debugTask.ts';
+import { summaryOf } from '../../campaign/result.ts';
 import type { SimOptions } from '../../campaign/simulate.ts';
 import { exitCodes, UsageError } from '../../contract/exit.ts';
 import { message, phraseIn, type Phrase } from '../../contract/messages/index.ts';
@@ -31,8 +32,12 @@ export async function runDebugger(node: string, options: SimOptions, output: Out
   process.exitCode = debugged.trial.kind === null ? exitCodes.unknown : exitCodes.invalid;
 }
 
-function comparisonOf({ trial, hash }: Debugged): Phrase {
-  if (hash === null) return message('debug.left');
-  if (hash === trial.hash) return message('debug.same-hash', { hash });
-  return message('debug.other-hash', { hash, expected: trial.hash });
+function comparisonOf(debugged: Debugged): Phrase {
+  const { trial } = debugged;
+  if (debugged.hash === null) return message('debug.left');
+  // In the form that a plain replay prints.
+  const expected = summaryOf([trial]).hash;
+  const { hash } = summaryOf([{ ...trial, hash: debugged.hash }]);
+  if (hash === expected) return message('debug.same-hash', { hash });
+  return message('debug.other-hash', { hash, expected });
 }
