@@ -38,10 +38,15 @@ export function isSameFailure(one: string | null, other: string | null): boolean
 /** What two crashes with one cause have in common. For an executable, its lines are the cause, the place, and any last output. */
 export function crashSignatureOf({ explanation, crash }: Pick<Trial, 'explanation' | 'crash'>): string {
   if (crash === undefined) return withoutDetails(explanation);
-  const cause = withoutDetails(crash.cause ?? crash.signal ?? 'exit').replaceAll(/"[^"]*"/g, '""');
+  const cause = withoutDetails(causeOf(crash)).replaceAll(/"[^"]*"/g, '""');
   return [crashPrefix + cause, placeOf(crash.frame ?? {}), ...tellingLines(crash).map(withoutDetails)].join(
     '\n',
   );
+}
+
+/** A sanitizer that catches a signal has found the same mistake as a plain build. */
+function causeOf({ cause, signal }: Crash): string {
+  return cause?.replace(/^\w+Sanitizer: (SEGV|BUS|FPE|ILL)$/, 'SIG$1') ?? signal ?? 'exit';
 }
 
 /** A program may say why it exits or aborts. What it printed before any other signal is a matter of chance. */

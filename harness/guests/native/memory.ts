@@ -25,6 +25,8 @@ const readBytesMax = 2 ** 26;
 const pathBytesMax = 4096;
 /** In the last byte of an entry of /proc/PID/pagemap. */
 const presentOrSwapped = 0xc0;
+/** A larger mapping is a sanitizer's shadow of the others. Merely listing its pages would take gigabytes. */
+const fingerprintedBytesMax = 2 ** 36;
 
 export class Memory {
   private readonly pid: number;
@@ -124,7 +126,7 @@ export class Memory {
     const pagemap = openSync(`/proc/${this.pid}/pagemap`, 'r');
     try {
       for (const { start, end, permissions } of this.mappings()) {
-        if (!permissions.includes('w')) continue;
+        if (!permissions.includes('w') || end - start > fingerprintedBytesMax) continue;
         const entries = Buffer.alloc((8 * (end - start)) / pageBytes);
         readSync(pagemap, entries, 0, entries.length, (8 * start) / pageBytes);
         for (let page = 0; 8 * page < entries.length; page++)

@@ -79,6 +79,12 @@ describe('two crashes', () => {
     [false, 'their signal', segv('cut'), { ...segv('cut'), signal: 'SIGFPE' }],
     [false, 'their cause', { cause: 'panic: no log' }, { cause: 'panic: no term' }],
     [false, 'their last line', { lastLines: ['no log'] }, { lastLines: ['no term'] }],
+    [
+      true,
+      'whether a sanitizer caught the signal',
+      { signal: 'SIGSEGV' },
+      { cause: 'AddressSanitizer: SEGV' },
+    ],
   ];
   for (const [isSame, difference, one, other] of pairs)
     it(`are ${isSame ? 'one failure' : 'two failures'} if they differ in ${difference}`, () => {
