@@ -2,7 +2,6 @@ package server
 
 import (
 	"encoding/json"
-	"net/http"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -21,20 +20,20 @@ func newID() string {
 }
 
 // respond serves Ordeal's default API.
-func (s *server) respond(path string, body []byte) (status int, response object) {
+func (s *server) respond(path string, body []byte) (status string, response object) {
 	switch {
 	case path == "/state":
-		return http.StatusOK, s.state()
+		return statusOK, s.state()
 	case strings.HasPrefix(path, "/get/"):
 		return s.submit(getCommand(strings.TrimPrefix(path, "/get/")))
 	case path == "/put":
 		var put struct{ Key, Value string }
 		if err := json.Unmarshal(body, &put); err != nil {
-			return http.StatusBadRequest, object{"error": err.Error()}
+			return statusBadRequest, object{"error": err.Error()}
 		}
 		return s.submit(putCommand(put.Key, put.Value))
 	}
-	return http.StatusNotFound, object{"error": "no such route"}
+	return statusNotFound, object{"error": "no such route"}
 }
 
 // state shows a candidate as a follower, since GetState does not tell them apart.
@@ -53,19 +52,19 @@ func (s *server) state() object {
 	}
 }
 
-func (s *server) submit(command string) (status int, response object) {
+func (s *server) submit(command string) (status string, response object) {
 	done := make(chan string, 1)
 	s.store.waiting.Store(command, done)
 	defer s.store.waiting.Delete(command)
 	if _, _, isLeader := s.raft.Start(command); !isLeader {
-		return http.StatusMisdirectedRequest, object{"error": "not the leader"}
+		return statusNotLeader, object{"error": "not the leader"}
 	}
 	timeout := time.NewTimer(applyTimeout)
 	defer timeout.Stop()
 	select {
 	case value := <-done:
-		return http.StatusOK, object{"value": value}
+		return statusOK, object{"value": value}
 	case <-timeout.C:
-		return http.StatusServiceUnavailable, object{"error": "not applied in time"}
+		return statusUnavailable, object{"error": "not applied in time"}
 	}
 }

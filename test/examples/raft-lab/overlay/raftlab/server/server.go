@@ -12,6 +12,7 @@ import (
 	"math/rand"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"time"
@@ -69,21 +70,25 @@ func Main(makeRaft Make) {
 	// So would simulated nodes that start together, if the solution takes its seed from the clock.
 	time.Sleep(time.Duration(rand.Int63n(int64(startDelayMax))))
 
+	// The heap is small, so by default most collections would free only a few megabytes.
+	debug.SetGCPercent(400)
+
 	disk, err := storage.Open(folder)
 	exitOn(err)
-	network, err := transport.Listen(peerAddresses, me)
+	votes := newVoteWatcher(me, disk)
+	network, err := transport.Listen(peerAddresses, me, votes)
 	exitOn(err)
 	s := &server{
 		disk:          disk,
 		store:         newStore(),
-		votes:         newVoteWatcher(disk),
+		votes:         votes,
 		unsavedMarker: filepath.Join(folder, "unsaved"),
 	}
 	exitOn(s.load())
 
 	var receive func() ApplyMsg
 	s.raft, receive = makeRaft(append([]*transport.ClientEnd{}, network.Peers...), me, disk)
-	go network.Serve(s.raft, s.votes)
+	go network.Serve(s.raft)
 	go func() {
 		for {
 			exitOn(s.apply(receive()))
@@ -115,6 +120,9 @@ func (s *server) apply(message ApplyMsg) error {
 }
 
 func (s *server) applySnapshot(index int, snapshot []byte) error {
+	if len(snapshot) == 0 {
+		return fmt.Errorf("applyCh delivered an empty snapshot for index %d. Did Save(state, nil) erase it?", index)
+	}
 	commands, err := decodeSnapshot(snapshot)
 	if err != nil {
 		return fmt.Errorf("applyCh delivered a snapshot for index %d, but %w", index, err)

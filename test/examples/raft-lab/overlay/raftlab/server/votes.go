@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"raftlab/storage"
+	"raftlab/transport"
 )
 
 const (
@@ -16,6 +17,8 @@ const (
 	// Figure 2 of the Raft paper has the term, the candidate, and its last index and term.
 	voteArguments = 4
 	votesShownMax = 3
+	// A message without a field named Term may be from any term.
+	unknownTerm = math.MaxInt64
 )
 
 type vote struct {
@@ -23,54 +26,82 @@ type vote struct {
 	Candidate string `json:"candidate"`
 }
 
-// A voteWatcher learns this node's votes from its replies, since the lab's interface hides them.
+// A voteWatcher learns this node's votes from its messages, since the lab's interface hides them.
 // It leaves out whatever may not be a vote.
 type voteWatcher struct {
+	me   int
 	disk *storage.Persister
 
 	mu    sync.Mutex
 	votes []vote
+	// The highest term in any message that this process has received.
+	heardOf int64
+	// The latest term that this process began as a candidate, or 0.
+	stoodIn int64
 	// The latest term in which each peer may have called as the leader. Some solutions then store
 	// it as their vote, and so grant its late request, which is harmless. That can happen after a
 	// restart too, so this is stored with Raft's state.
 	ledIn map[int]int64
 }
 
-func newVoteWatcher(disk *storage.Persister) *voteWatcher {
-	w := &voteWatcher{disk: disk, ledIn: map[int]int64{}}
+func newVoteWatcher(me int, disk *storage.Persister) *voteWatcher {
+	w := &voteWatcher{me: me, disk: disk, ledIn: map[int]int64{}}
 	if note := disk.SavedNote(); len(note) > 0 {
 		exitOn(json.Unmarshal(note, &w.ledIn))
 	}
 	return w
 }
 
-func (w *voteWatcher) BeforeCall(from int, method string, args reflect.Value) {
-	if method == voteMethod {
-		return
-	}
-	term, isKnown := termIn(args)
-	if !isKnown {
-		term = math.MaxInt64
-	}
+func (w *voteWatcher) SendsCall(method string, args reflect.Value) {
+	term, isRequest := requestedTerm(method, args)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if term > w.ledIn[from] {
+	// A late goroutine may also ask for votes in a term that the node has only heard of.
+	if isRequest && term > w.heardOf {
+		w.stoodIn = term
+	}
+}
+
+func (w *voteWatcher) ReceivesReply(reply reflect.Value) {
+	w.hear(termIn(reply))
+}
+
+func (w *voteWatcher) ReceivesCall(from int, method string, args reflect.Value) {
+	term := termIn(args)
+	w.hear(term)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if method != voteMethod && term > w.ledIn[from] {
 		w.ledIn[from] = term
 		note, _ := json.Marshal(w.ledIn)
 		w.disk.SetNote(note)
 	}
 }
 
-func (w *voteWatcher) AfterCall(from int, method string, args, reply reflect.Value) {
-	if method != voteMethod {
-		return
-	}
-	term, isGranted := grantedTerm(args, reply)
+func (w *voteWatcher) SendsReply(from int, method string, args, reply reflect.Value) {
+	term, isRequest := requestedTerm(method, args)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if isGranted && term > w.ledIn[from] {
-		w.votes = append(w.votes, vote{term, fmt.Sprint("n", from+1)})
+	if !isRequest || !grants(reply, term) || from == w.me || term <= w.ledIn[from] {
+		return
 	}
+	// A vote for itself is reported only now, since a candidate that crashes may safely forget it.
+	if term == w.stoodIn {
+		w.add(term, w.me)
+	}
+	w.add(term, from)
+}
+
+func (w *voteWatcher) hear(term int64) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if term > w.heardOf {
+		w.heardOf = term
+	}
+}
+
+func (w *voteWatcher) add(term int64, candidate int) {
+	w.votes = append(w.votes, vote{term, fmt.Sprint("n", candidate+1)})
 	if len(w.votes) > votesShownMax {
 		w.votes = w.votes[1:]
 	}
@@ -82,44 +113,42 @@ func (w *voteWatcher) latest() []vote {
 	return append([]vote{}, w.votes...)
 }
 
-// grantedTerm understands only the messages of Figure 2. A further argument may mark a pre-vote.
-func grantedTerm(args, reply reflect.Value) (term int64, isGranted bool) {
-	term, hasTerm := termIn(args)
-	voterTerm, hasVoterTerm := termIn(reply)
-	// A candidate discards a reply from a later term.
-	if !hasTerm || !hasVoterTerm || voterTerm > term {
+// requestedTerm understands only the request of Figure 2. A further argument may mark a pre-vote.
+func requestedTerm(method string, args reflect.Value) (term int64, isRequest bool) {
+	if method != voteMethod {
 		return 0, false
 	}
-	args = reflect.Indirect(args)
-	for i := 0; i < args.NumField(); i++ {
-		if field := args.Field(i); i >= voteArguments || !(field.CanInt() || field.CanUint()) {
+	fields := transport.Fields(args)
+	for _, field := range fields {
+		if !field.CanInt() && !field.CanUint() {
 			return 0, false
 		}
 	}
-	granted := fieldNamed(reply, "VoteGranted")
-	return term, granted.Kind() == reflect.Bool && granted.Bool()
+	term = termIn(args)
+	return term, term != unknownTerm && len(fields) <= voteArguments
 }
 
-func termIn(message reflect.Value) (term int64, isKnown bool) {
+// grants is false for a reply from a later term, which the candidate discards.
+func grants(reply reflect.Value, term int64) bool {
+	granted := fieldNamed(reply, "VoteGranted")
+	return granted.Kind() == reflect.Bool && granted.Bool() && termIn(reply) <= term
+}
+
+func termIn(message reflect.Value) int64 {
 	switch field := fieldNamed(message, "Term"); {
 	case field.CanInt():
-		return field.Int(), true
+		return field.Int()
 	case field.CanUint():
-		return int64(field.Uint()), true
+		return int64(field.Uint())
 	}
-	return 0, false
+	return unknownTerm
 }
 
 // fieldNamed ignores case and underscores. It returns the zero Value if there is no such field.
-func fieldNamed(message reflect.Value, name string) reflect.Value {
-	message = reflect.Indirect(message)
-	if message.Kind() != reflect.Struct {
-		return reflect.Value{}
-	}
-	for i := 0; i < message.NumField(); i++ {
-		field := message.Type().Field(i)
-		if field.IsExported() && strings.EqualFold(strings.ReplaceAll(field.Name, "_", ""), name) {
-			return message.Field(i)
+func fieldNamed(message reflect.Value, wanted string) reflect.Value {
+	for name, field := range transport.Fields(message) {
+		if strings.EqualFold(strings.ReplaceAll(name, "_", ""), wanted) {
+			return field
 		}
 	}
 	return reflect.Value{}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"reflect"
 )
 
 // A packet is a request or a reply, or one part of a long one. It travels as a JSON object.
@@ -20,17 +19,13 @@ type packet struct {
 	Gob       []byte `json:"gob"`
 }
 
-const (
-	// A part in base64 and the shown fields fit in a datagram together.
-	partBytesMax  = 42_000
-	shownBytesMax = 4_000
-	shownItemsMax = 3
-)
+// A part in base64 and the shown fields fit in a datagram together.
+const partBytesMax = 42_000
 
 // datagrams encodes the packet. value is what its Gob holds.
 func (p packet) datagrams(value any) [][]byte {
 	var all [][]byte
-	shown := shownFields(reflect.ValueOf(value))
+	shown := shownFields(value)
 	body := bytes.NewBuffer(p.Gob)
 	for p.LastPart = (body.Len() - 1) / partBytesMax; p.Part <= p.LastPart; p.Part++ {
 		p.Gob = body.Next(partBytesMax)
@@ -46,46 +41,6 @@ func parse(datagram []byte) (packet, error) {
 	_, own, _ := bytes.Cut(datagram, []byte("\n"))
 	err := json.Unmarshal(append([]byte("{"), own...), &p)
 	return p, err
-}
-
-// shownFields returns a struct's fields as members of a JSON object, each followed by a comma.
-//
-// They are for people, and for Ordeal's search: it tells messages apart by their true flags and
-// non-empty lists, such as a granted vote from a refused one, and entries from a heartbeat.
-func shownFields(value reflect.Value) []byte {
-	value = reflect.Indirect(value)
-	if value.Kind() != reflect.Struct {
-		return nil
-	}
-	var shown []byte
-	for i := 0; i < value.NumField(); i++ {
-		field := value.Type().Field(i)
-		if !field.IsExported() {
-			continue
-		}
-		text, err := json.Marshal(abridged(value.Field(i)))
-		if err == nil && len(shown)+len(text) < shownBytesMax {
-			shown = fmt.Appendf(shown, "%q:%s,", field.Name, text)
-		}
-	}
-	return shown
-}
-
-func abridged(value reflect.Value) any {
-	if value.Kind() != reflect.Slice {
-		return value.Interface()
-	}
-	length := value.Len()
-	switch {
-	case value.Type().Elem().Kind() == reflect.Uint8:
-		return fmt.Sprint(length, " bytes")
-	case length == 0:
-		return []any{}
-	case length > shownItemsMax:
-		first, last := value.Index(0), value.Index(length-1)
-		return []any{first.Interface(), fmt.Sprint(length-2, " more"), last.Interface()}
-	}
-	return value.Interface()
 }
 
 type messageKey struct {

@@ -10,12 +10,11 @@ import (
 	"encoding/gob"
 	"fmt"
 	"math/rand"
-	"net"
+	"net/netip"
 	"reflect"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"raftlab/rawio"
@@ -24,10 +23,13 @@ import (
 // The lab's network delays a reply by up to about 2 s, and a failure by up to 7 s.
 const callTimeout = 2 * time.Second
 
-// An Observer is told of the calls that a node handles. from is the caller's index.
+// An Observer is told of a node's messages before Raft or the network gets them. from is the
+// caller's index.
 type Observer interface {
-	BeforeCall(from int, method string, args reflect.Value)
-	AfterCall(from int, method string, args, reply reflect.Value)
+	SendsCall(method string, args reflect.Value)
+	ReceivesReply(reply reflect.Value)
+	ReceivesCall(from int, method string, args reflect.Value)
+	SendsReply(from int, method string, args, reply reflect.Value)
 }
 
 // Network is one node's access to the others.
@@ -35,35 +37,33 @@ type Network struct {
 	// Peers has an end for each node, including this one.
 	Peers []*ClientEnd
 
-	me      int
-	socket  syscall.RawConn
-	lastID  atomic.Int64
-	pending sync.Map // From the ID of a call to the channel for its reply.
+	me       int
+	observer Observer
+	socket   *rawio.Socket
+	lastID   atomic.Int64
+	pending  sync.Map // From the ID of a call to the channel for its reply.
 }
 
 // ClientEnd makes calls to one node.
 type ClientEnd struct {
 	network *Network
-	address *net.UDPAddr
+	address netip.AddrPort
 }
 
 // Listen binds addresses[me].
-func Listen(addresses []string, me int) (*Network, error) {
-	n := &Network{me: me}
+func Listen(addresses []string, me int, observer Observer) (*Network, error) {
+	n := &Network{me: me, observer: observer}
 	// A late reply to this node's previous process must not match a new call.
 	n.lastID.Store(rand.Int63n(1 << 46))
 	for _, text := range addresses {
-		address, err := net.ResolveUDPAddr("udp4", text)
+		address, err := rawio.Resolve(text)
 		if err != nil {
 			return nil, err
 		}
 		n.Peers = append(n.Peers, &ClientEnd{n, address})
 	}
-	connection, err := net.ListenUDP("udp4", n.Peers[me].address)
-	if err != nil {
-		return nil, err
-	}
-	n.socket, err = connection.SyscallConn()
+	var err error
+	n.socket, err = rawio.ListenUDP(n.Peers[me].address)
 	return n, err
 }
 
@@ -73,7 +73,9 @@ func (end *ClientEnd) Call(method string, args, reply any) bool {
 	replied := make(chan []byte, 1)
 	end.network.pending.Store(id, replied)
 	defer end.network.pending.Delete(id)
-	end.send(packet{Type: method[strings.LastIndex(method, ".")+1:], ID: id}, args)
+	name := method[strings.LastIndex(method, ".")+1:]
+	end.network.observer.SendsCall(name, reflect.ValueOf(args))
+	end.send(packet{Type: name, ID: id}, args)
 
 	timeout := time.NewTimer(callTimeout)
 	defer timeout.Stop()
@@ -82,6 +84,7 @@ func (end *ClientEnd) Call(method string, args, reply any) bool {
 		if err := decode(body, reply); err != nil {
 			panic(fmt.Sprintf("the reply of %s cannot be decoded: %v", method, err))
 		}
+		end.network.observer.ReceivesReply(reflect.ValueOf(reply))
 		return true
 	case <-timeout.C:
 		return false
@@ -95,7 +98,7 @@ func (end *ClientEnd) send(p packet, value any) {
 	}
 	p.From, p.Gob = end.network.me, body.Bytes()
 	for _, datagram := range p.datagrams(value) {
-		rawio.SendDatagram(end.network.socket, end.address, datagram)
+		end.network.socket.Send(end.address, datagram)
 	}
 }
 
@@ -104,27 +107,28 @@ func decode(body []byte, into any) error {
 }
 
 // Serve passes requests to the methods of receiver, and replies to their callers. It never returns.
-func (n *Network) Serve(receiver any, observer Observer) {
+func (n *Network) Serve(receiver any) {
 	messages := assembler{}
-	rawio.ReceiveDatagrams(n.socket, func(datagram []byte) {
-		p, err := parse(datagram)
+	buffer := make([]byte, 1<<16)
+	for {
+		p, err := parse(n.socket.Receive(buffer))
 		if err != nil {
-			return
+			continue
 		}
 		whole, isComplete := messages.add(p)
 		if !isComplete {
-			return
+			continue
 		}
 		p.Gob = whole
 		if p.InReplyTo == 0 {
-			go n.handle(p, receiver, observer)
+			go n.handle(p, receiver)
 		} else if replied, isWaiting := n.pending.LoadAndDelete(p.InReplyTo); isWaiting {
 			replied.(chan []byte) <- p.Gob
 		}
-	})
+	}
 }
 
-func (n *Network) handle(request packet, receiver any, observer Observer) {
+func (n *Network) handle(request packet, receiver any) {
 	name := request.Type
 	method := reflect.ValueOf(receiver).MethodByName(name)
 	if !method.IsValid() || method.Type().NumIn() != 2 || method.Type().In(1).Kind() != reflect.Pointer {
@@ -135,8 +139,8 @@ func (n *Network) handle(request packet, receiver any, observer Observer) {
 	if err := decode(request.Gob, args.Interface()); err != nil {
 		panic(fmt.Sprintf("the arguments of %s cannot be decoded: %v", name, err))
 	}
-	observer.BeforeCall(request.From, name, args.Elem())
+	n.observer.ReceivesCall(request.From, name, args.Elem())
 	method.Call([]reflect.Value{args.Elem(), reply})
-	observer.AfterCall(request.From, name, args.Elem(), reply)
+	n.observer.SendsReply(request.From, name, args.Elem(), reply)
 	n.Peers[request.From].send(packet{Type: name + "Reply", InReplyTo: request.ID}, reply.Interface())
 }
