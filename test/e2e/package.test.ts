@@ -161,11 +161,19 @@ describe('the installed package', () => {
     ];
     execFileSync('npm', install, { cwd: home });
     const root = join(home, 'node_modules/ordeal');
-    // The servers in examples/rafts only call a Raft library, so they solve no assignment.
+    // The servers in examples/rafts and examples/raft-lab only call a Raft library, so they solve no assignment.
     const isSolved = (path: string): boolean =>
       /solution|mistakes\.yaml|tutorial\.md/.test(path) ||
-      (/\.(py|go|java)$/.test(path) && !/\/(starter|handout|guests|examples\/rafts)\//.test(path));
+      (/\.(py|go|java)$/.test(path) &&
+        !/\/(starter|handout|guests|examples\/(rafts|raft-lab\/overlay))\//.test(path));
     assert.deepEqual(readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(isSolved), []);
+    const overlayIn = (folder: string) =>
+      readdirSync(join(folder, 'test/examples/raft-lab/overlay'), {
+        recursive: true,
+        encoding: 'utf8',
+      }).sort();
+    for (const installed of [root, join(project, 'node_modules/ordeal')])
+      assert.deepEqual(overlayIn(installed), overlayIn('.'));
 
     const errorOf = (...args: readonly string[]): string =>
       spawnSync(join(home, 'node_modules/.bin/ordeal'), args, { cwd: home, encoding: 'utf8' }).stderr;

@@ -87,7 +87,13 @@ function messageText(message: Json): string {
   if (!isObject(message)) return JSON.stringify(message);
   const { type, body, src: _src, dest: _dest, ...others } = message;
   const name = typeof type === 'string' ? type : JSON.stringify(type);
-  return words(name, JSON.stringify(body), fieldsText(others));
+  return words(name, JSON.stringify(body, withShortBase64), fieldsText(others));
+}
+
+/** Encoded bytes would hide the fields that a person can read. */
+function withShortBase64(_name: string, value: unknown): unknown {
+  const isEncoded = typeof value === 'string' && value.length > 64 && /^[A-Za-z\d+/]+=*$/.test(value);
+  return isEncoded ? `${value.slice(0, 8)}…` : value;
 }
 
 /** In groups of eight bytes. */

@@ -6,9 +6,12 @@ import type { InvariantName } from '../../checkers/raft/finding.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { hasOwnerOfInvariants } from './owners.ts';
 
-/** The fields of a Raft's state, with an invariant that is checked whenever they are all usable. */
-const neededFields: readonly (readonly [fields: readonly string[], InvariantName])[] = [
-  [['"role"', '"term"'], 'election-safety'],
+/** Fields of a Raft's state, with an invariant that is checked whenever they are all usable. */
+type FieldGroup = readonly [fields: readonly string[], InvariantName];
+
+const roleAndTerm: FieldGroup = [['"role"', '"term"'], 'election-safety'];
+const allFields: readonly FieldGroup[] = [
+  roleAndTerm,
   [['"votedFor"'], 'one-vote-per-term'],
   [['"log"', '"commit"'], 'log-matching'],
 ];
@@ -25,7 +28,13 @@ export function stateFault(
     model === 'raft' &&
     item.tests?.some((name) => directedTestNamed(name)?.invariants !== undefined) === true;
   if (!isAboutInvariants && hasOwnerOfInvariants(item, rubric)) return undefined;
-  const why = missingState(trials, typeof state === 'string' ? state : state.path, model === 'raft');
+  // A rubric names `applied` for a Raft whose log and vote cannot be seen.
+  const ofRaft = typeof state === 'object' && state.applied !== undefined ? [roleAndTerm] : allFields;
+  const why = missingState(
+    trials,
+    typeof state === 'string' ? state : state.path,
+    model === 'raft' ? ofRaft : [],
+  );
   if (why === undefined) return undefined;
   return trials.every(mayBeTooShort)
     ? { status: 'withheld', points: 0, why: tooShort }
@@ -48,7 +57,7 @@ function mayBeTooShort({ name, runtime, invariants }: GradedTrial): boolean {
 function missingState(
   trials: readonly GradedTrial[],
   path: string | undefined,
-  isRaft: boolean,
+  neededFields: readonly FieldGroup[],
 ): Text | undefined {
   const route = path === undefined ? 'state()' : `GET ${path}`;
   if (trials.every(({ invariants }) => invariants === undefined))
@@ -58,7 +67,7 @@ function missingState(
     };
   const checked = trials.flatMap(({ invariants = [] }) => invariants);
   const missing = neededFields.filter(([, name]) => !checked.includes(name)).map(([fields]) => fields);
-  if (!isRaft || missing.length === 0) return undefined;
+  if (missing.length === 0) return undefined;
   if (checked.length === 0)
     return {
       en: `this item needs the nodes' state, but no invariant could be checked on ${route}. It must have "role", "term", "votedFor", "commit" and "log", show a leader, and raise "commit" when writes are acknowledged`,

@@ -26,6 +26,13 @@ function leading(second: number, term: number, summary: string): NodeState {
 }
 
 describe('the listing of a simulated run', () => {
+  it('cuts long base64 short, but no other text', () => {
+    const body = { data: 'QUJD'.repeat(20), text: 'a b'.repeat(30) };
+    assert.deepEqual(listed({ messages: [sent(1, 'put', { message: { type: 'put', body } })] }), [
+      `1 message n1>n2 [sent 1] put {"data":"QUJDQUJD…","text":"${body.text}"}`,
+    ]);
+  });
+
   it('merges every kind of event by time', () => {
     const lines = listed({
       history: [

@@ -271,3 +271,53 @@ describe('a watch on the state', () => {
     });
   });
 });
+
+describe('applied commands and sent votes', () => {
+  const names = { applied: 'applied', votes: 'votes' };
+  const did = (term: number, applied: Json, ...votes: readonly (readonly [number, string])[]) =>
+    ok({
+      role: 'leader',
+      term,
+      applied,
+      votes: votes.map(([votedIn, candidate]) => ({ term: votedIn, candidate })),
+    });
+  const diverging = [did(1, { 1: 'a', 2: 'b' }), did(2, { 2: 'c' })];
+  const votingTwice = [did(1, {}, [1, 'n2']), did(2, {}), did(3, {}, [1, 'n3'])];
+
+  it('prove a divergence and a second vote', () => {
+    const failures = [diverging, votingTwice].map(
+      (samples) => findingsOf(samples, watchOf(true, names)).failure,
+    );
+    assert.deepEqual(
+      failures.map((failure) => `${failure?.kind}: ${failure?.explanation}`),
+      [
+        'state-machine-safety: n1 applied "b" at index 2, but n2 then applied "c" there',
+        'one-vote-per-term: n1 voted for n2 in term 1, and then voted for n3',
+      ],
+    );
+  });
+
+  it('may repeat, and differ between terms and voters', () => {
+    const samples = [
+      did(1, { 1: 'a' }, [1, 'n2']),
+      did(2, { 1: 'a', 2: 'b' }, [1, 'n3']),
+      did(3, {}, [1, 'n2'], [2, 'n3']),
+    ];
+    const { failure, invariants } = findingsOf(samples, watchOf(true, names));
+    assert.equal(failure, null);
+    assert.deepEqual(invariants, ['election-safety', 'state-machine-safety', 'one-vote-per-term']);
+  });
+
+  it('prove nothing unless the manifest names them, or once a node has lost its data', () => {
+    for (const samples of [diverging, votingTwice]) {
+      const forgetful = watchOf(false, names);
+      forgetful.onEnded();
+      for (const watch of [watchOf(), forgetful]) assert.equal(findingsOf(samples, watch).failure, null);
+    }
+  });
+
+  it('are reported if they have another type', () => {
+    const { warnings } = findingsOf([ok({ applied: 3, votes: ['n1'] })], watchOf(true, names));
+    assert.match(warnings.join(), /"applied" is not an object with.*"votes" is not a list of objects/);
+  });
+});

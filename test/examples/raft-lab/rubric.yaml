@@ -1,0 +1,40 @@
+title: A Raft lab
+model: raft
+runtime: sim
+# From here to `api`, as in submission.json.
+overlay: overlay
+build: [sh, -c, cd raftlab && CGO_ENABLED=0 GOWORK=off go run ./build]
+run: [./raftlab/node, '{index}', '{allAddresses}', '{host}:{port}', '{dataDir}']
+peerPort: 7000
+state: { path: /state, applied: applied, votes: votes }
+api: { values: string, leader: null, operations: { cas: null, delete: null, txn: null } }
+items:
+  - id: agrees
+    title: Elects a leader and applies a command
+    points: 10
+    tests: [write-and-read]
+  - id: elections
+    title: Replaces a leader, and only with a node that is up to date
+    points: 20
+    tests: [leader-away, one-node-away, late-node-leads, longer-log-leads]
+    requires: [agrees]
+  - id: log
+    title: Commits only with a majority, and repairs logs
+    points: 20
+    tests: [no-majority, minority-of-two, old-leader-returns, late-entries]
+    requires: [agrees]
+  - id: persistence
+    title: Keeps its state across restarts
+    points: 15
+    tests: [forgets-after-kill, followers-forget]
+    requires: [agrees]
+  - id: long-logs
+    title: Catches up and restarts after many entries
+    points: 15
+    tests: [far-behind-then-leads, restart-after-many]
+    requires: [persistence]
+  - id: faults
+    title: Stays correct under random faults
+    points: 20
+    random: { simulatedSeeds: 20, crashesRequire: [persistence] }
+    requires: [agrees]
