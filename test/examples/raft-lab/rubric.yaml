@@ -8,26 +8,33 @@ run: [./raftlab/node, '{index}', '{allAddresses}', '{host}:{port}', '{dataDir}']
 peerPort: 7000
 state: { path: /state, applied: applied, votes: votes }
 api: { values: string, leader: null, operations: { cas: null, delete: null, txn: null } }
+# A lab that never saves then loses the points for persistence. Otherwise it exits with a hint, which decides nothing.
+env: { RESTART_WITHOUT_SAVE: allowed }
 items:
   - id: agrees
     title: Elects a leader and applies a command
     points: 10
     tests: [write-and-read]
   - id: elections
-    title: Replaces a leader, and only with a node that is up to date
-    points: 20
-    tests: [leader-away, one-node-away, late-node-leads, longer-log-leads]
+    title: Serves while any one node is cut off
+    points: 15
+    tests: [leader-away, one-node-away]
     requires: [agrees]
   - id: log
-    title: Commits only with a majority, and repairs logs
-    points: 20
-    tests: [no-majority, minority-of-two, old-leader-returns, late-entries]
+    title: Commits only with a majority, and refuses an old leader
+    points: 15
+    tests: [no-majority, minority-of-two, late-entries]
     requires: [agrees]
   - id: persistence
     title: Keeps its state across restarts
     points: 15
     tests: [forgets-after-kill, followers-forget]
     requires: [agrees]
+  - id: up-to-date
+    title: Elects only a node that is up to date, and repairs logs
+    points: 10
+    tests: [late-node-leads, longer-log-leads, old-leader-returns]
+    requires: [persistence]
   - id: long-logs
     title: Catches up and restarts after many entries
     points: 15

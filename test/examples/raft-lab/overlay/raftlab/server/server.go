@@ -98,7 +98,9 @@ func Main(makeRaft Make) {
 }
 
 func (s *server) load() error {
-	if _, err := os.Stat(s.unsavedMarker); err == nil && s.disk.RaftStateSize() == 0 {
+	_, err := os.Stat(s.unsavedMarker)
+	hasForgotten := err == nil && s.disk.RaftStateSize() == 0
+	if hasForgotten && os.Getenv("RESTART_WITHOUT_SAVE") == "" {
 		return errors.New("this node was restarted, but its Raft had applied entries and never called Save.\n" +
 			`If you have not written persistence (part C) yet, add --rules '{"durable":false}'`)
 	}

@@ -54,6 +54,9 @@ func TestRestartWithoutPersistence(t *testing.T) {
 	expect(t, s.load(), noError)
 	expect(t, s.applyCommand(1, nil), noError)
 	expect(t, s.load(), "never called Save")
+	t.Setenv("RESTART_WITHOUT_SAVE", "allowed")
+	expect(t, s.load(), noError)
+	t.Setenv("RESTART_WITHOUT_SAVE", "")
 	s.disk.Save([]byte("state"), nil)
 	expect(t, s.load(), noError)
 }
