@@ -1,4 +1,5 @@
 /** Reads message bodies without knowing the protocol: what they say about a key, and which request they answer. */
+import { withShortBase64 } from '../../harness/base/base64.ts';
 import { fieldsOf, isObject, type Json } from '../../harness/base/json.ts';
 import { truncated } from '../data/text.ts';
 import { entriesOf, oneLine } from '../state/fields.tsx';
@@ -42,7 +43,7 @@ export function labelOf(
     ? entriesOf(part)
         .filter(([name, value]) => !isCounter(name, value) && !(name === 'type' && value === type))
         .sort(([a], [b]) => Number(/^(key|value)$/.test(b)) - Number(/^(key|value)$/.test(a)))
-        .map(([name, value]) => `${name}: ${oneLine(value, 110)}`)
+        .map(([name, value]) => `${name}: ${oneLine(withShortBase64(value), 110)}`)
     : [oneLine(part)];
   return truncated(
     `${typeof type === 'string' ? type : oneLine(type)} ${texts.join(', ')}`.trim(),

@@ -1,4 +1,5 @@
 /** Merges the history and the trace of a simulated run into one list of events. */
+import { withShortBase64 } from '../../base/base64.ts';
 import { fieldsOf, isObject, type Json } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
@@ -87,13 +88,8 @@ function messageText(message: Json): string {
   if (!isObject(message)) return JSON.stringify(message);
   const { type, body, src: _src, dest: _dest, ...others } = message;
   const name = typeof type === 'string' ? type : JSON.stringify(type);
-  return words(name, JSON.stringify(body, withShortBase64), fieldsText(others));
-}
-
-/** Encoded bytes would hide the fields that a person can read. */
-function withShortBase64(_name: string, value: unknown): unknown {
-  const isEncoded = typeof value === 'string' && value.length > 64 && /^[A-Za-z\d+/]+=*$/.test(value);
-  return isEncoded ? `${value.slice(0, 8)}…` : value;
+  const bodyText = JSON.stringify(body, (_, value: unknown) => withShortBase64(value));
+  return words(name, bodyText, fieldsText(others));
 }
 
 /** In groups of eight bytes. */

@@ -4,6 +4,7 @@ import { listingOf } from '../../../harness/campaign/listing/listing.ts';
 import type { MessageRecord } from '../../../harness/contract/messageRecord.ts';
 import { traceEntriesMax, type NodeLog, type NodeState } from '../../../harness/contract/trace.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
+import { labelOf } from '../../../reports/messages/contents.ts';
 
 /** Without the heading, the padding, and the decimals of whole seconds. */
 function listed(parts: Partial<ListedRun>, bytesMax = Infinity): string[] {
@@ -31,6 +32,11 @@ describe('the listing of a simulated run', () => {
     assert.deepEqual(listed({ messages: [sent(1, 'put', { message: { type: 'put', body } })] }), [
       `1 message n1>n2 [sent 1] put {"data":"QUJDQUJD…","text":"${body.text}"}`,
     ]);
+  });
+
+  it('cuts it as a diagram does', () => {
+    const content = { type: 'put', data: 'QUJD'.repeat(20), term: 2 };
+    assert.equal(labelOf({ content }, undefined), 'put data: "QUJDQUJD…", term: 2');
   });
 
   it('merges every kind of event by time', () => {
