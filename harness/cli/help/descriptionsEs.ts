@@ -134,8 +134,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'simula Python y JavaScript al nivel de sus llamadas al sistema',
   'virtual time per run': 'tiempo virtual de cada ejecución',
   'mix of faults: {}': 'mezcla de fallos: {}',
-  'with --replay: do not try the original seed and other timings after a pass':
-    'con --replay: si la prueba se supera, no intenta la semilla original ni otros tiempos',
+  'with --replay: do not try the original seed and other timings':
+    'con --replay: no intenta la semilla original ni otros tiempos',
   'with --replay: run this node under gdb, or under pdb for Python':
     'con --replay: ejecuta este nodo con gdb, o con pdb si es Python',
   'where the first failure is stored': 'dónde se guarda la primera ejecución fallida',
