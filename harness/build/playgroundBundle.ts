@@ -40,7 +40,7 @@ const withoutOtherCommands: Plugin = {
   name: 'without-other-commands',
   setup(setup) {
     const filter =
-      /messages.areas.(autograder|bench\w+|calibration|check|doctor|grading|init\w*|machine|manifest|ownTest|promise|refusal|rubric|schedule|selfCheck|startup|system|testFunction|unitMistake)\.ts$/;
+      /messages.areas.(autograder|bench\w+|calibration|check|debugger|doctor|grading|init\w*|machine|manifest|ownTest|promise|refusal|rubric|schedule|selfCheck|startup|system|testFunction|unitMistake)\.ts$/;
     setup.onLoad({ filter }, ({ path }) => ({
       contents: `export const ${basename(path, '.ts')}Messages = {};`,
     }));
