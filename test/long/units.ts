@@ -1,5 +1,5 @@
 /** The registry of the long tests. */
-import { deeperUnits } from './tests.ts';
+import { deeperUnits } from './inDepth.ts';
 import { harnessBenchmark } from './benchmark.ts';
 import { databaseUnits, mongodbUnit } from './databases.ts';
 import { defaultRunUnits } from './defaultRuns.ts';
@@ -25,7 +25,7 @@ import { tableUnits } from './tables.ts';
 import type { Kind, Unit } from './unit.ts';
 
 export const kinds: readonly Kind[] = [
-  { module: 'test/long/tests.ts', units: deeperUnits, folders: [] },
+  { module: 'test/long/inDepth.ts', units: deeperUnits, folders: [] },
   { module: 'test/long/fuzz.ts', units: fuzzUnits, folders: [] },
   {
     module: 'test/long/databases.ts',

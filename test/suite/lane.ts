@@ -11,16 +11,18 @@ const v8Flags = ['--max-semi-space-size=64', ...lateOptimisingFlags];
 
 export class Lane {
   private readonly program: string;
+  private readonly env: NodeJS.ProcessEnv;
   private child: ChildProcess | undefined;
   /** The tasks of the current process, one of which is to blame if it does not end well. */
   readonly served: string[] = [];
 
-  constructor(program: string) {
+  constructor(program: string, env: NodeJS.ProcessEnv = process.env) {
     this.program = program;
+    this.env = env;
   }
 
   get process(): ChildProcess {
-    this.child ??= fork(this.program, { execArgv: v8Flags });
+    this.child ??= fork(this.program, { execArgv: v8Flags, env: this.env });
     return this.child;
   }
 

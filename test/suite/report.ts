@@ -57,7 +57,7 @@ export class Report {
   }
 }
 
-function reproCommand({ kind, name }: Task, title: string): string {
+export function reproCommand({ kind, name }: Task, title: string): string {
   if (kind === 'check') return `npm run ${name}`;
   return title === '' ? `npm test -- ${name}` : `npx mocha ${name} -f ${shellQuote(title)}`;
 }

@@ -6,9 +6,7 @@
  * load the sources through tsx.
  */
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
-import { pinSources } from '../../harness/build/cache.js';
-import { compiled, sourceFolders } from '../../harness/build/compiled.js';
+import { buildTests } from './build.ts';
 import { costOf, type Cost, type Costs } from './costs.ts';
 import { Lane } from './lane.ts';
 import { startMeter, type Usage } from './meter.ts';
@@ -23,7 +21,6 @@ export interface Suite {
   readonly isMeasured: boolean;
 }
 
-const laneFile = 'test/suite/laneMain.ts';
 /** More would mostly load the same modules into more lanes. */
 const coresMax = 8;
 /** Even a busy file waits for a tenth of its time, so it takes three of them to keep two cores working. */
@@ -31,15 +28,13 @@ const sharesPerCore = 1.5;
 
 /** Resolves to the measured costs of the tasks that passed whole. */
 export async function runSuite({ checks, files, costs, isMeasured }: Suite, report: Report): Promise<Costs> {
-  const folder = await compiled({ entries: [laneFile, ...files], folders: [...sourceFolders, 'test'] });
-  pinSources(sourceFolders);
-  const moduleOf = (file: string): string => join(folder, file.replace(/\.tsx?$/, '.mjs'));
+  const { laneProgram, taskOf } = await buildTests(files);
   const idleLanes = new Set<Lane>();
   const measured: Record<string, Cost> = {};
 
   async function run(task: Task): Promise<void> {
     // The lane that worked last has the most code loaded and optimised.
-    const lane = [...idleLanes].findLast(({ isUsable }) => isUsable) ?? new Lane(moduleOf(laneFile));
+    const lane = [...idleLanes].findLast(({ isUsable }) => isUsable) ?? new Lane(laneProgram);
     idleLanes.delete(lane);
     const startedMs = performance.now();
     const stopMeter = isMeasured ? startMeter(lane.process.pid!) : undefined;
@@ -61,10 +56,7 @@ export async function runSuite({ checks, files, costs, isMeasured }: Suite, repo
   const longestFirst = files.toSorted(
     (one, other) => costOf(other, costs).seconds - costOf(one, costs).seconds,
   );
-  const tasks = [
-    ...checks.map((name): Task => ({ kind: 'check', name })),
-    ...longestFirst.map((name): Task => ({ kind: 'tests', name, module: moduleOf(name) })),
-  ];
+  const tasks = [...checks.map((name): Task => ({ kind: 'check', name })), ...longestFirst.map(taskOf)];
   const jobs = tasks.map((task) => ({ cores: costOf(task.name, costs).cores, run: () => run(task) }));
   await runJobs(jobs, Math.min(availableParallelism(), coresMax) * sharesPerCore);
   await Promise.all([...idleLanes].map(end));

@@ -1,0 +1,60 @@
+/** The test files that do more in the long run. Each is a unit, and runs in a lane of its own. */
+import { buildTests, type Build } from '../suite/build.ts';
+import { Lane } from '../suite/lane.ts';
+import { reaching, readReferrers } from '../suite/references.ts';
+import { reproCommand } from '../suite/report.ts';
+import { allTestFiles, rootMark } from '../suite/selection.ts';
+import type { Task } from '../suite/task.ts';
+import type { Outcome, Unit } from './unit.ts';
+
+/** The files that take much longer than a minute, in seconds. */
+const slowFiles: Readonly<Record<string, number>> = {
+  'test/e2e/leases.root.test.ts': 120,
+  'test/e2e/package.test.ts': 300,
+  'test/e2e/tutorial.test.ts': 400,
+  'test/harness/directed/attempts.test.ts': 120,
+  'test/harness/directed/programMistakes.test.ts': 200,
+  'test/harness/directed/raftRules.test.ts': 180,
+  'test/harness/grading/catalogue/sample.test.ts': 400,
+  'test/harness/grading/simulation/cluster.test.ts': 180,
+  'test/harness/grading/simulation/compiled.test.ts': 120,
+  'test/harness/grading/simulation/pace.test.ts': 180,
+  'test/harness/grading/units/units.test.ts': 900,
+  'test/harness/guests/saving/ways.test.ts': 400,
+  'test/harness/targets/database/virtual.test.ts': 300,
+};
+
+const deeper = reaching(['test/depth.ts'], readReferrers(['test']));
+const files = allTestFiles()
+  .filter((file) => deeper.has(file) && !file.startsWith('test/long/'))
+  // As in `npm test`. GitHub runs these files in depth for every commit, with sudo.
+  .filter((file) => !file.includes(rootMark) || process.getuid?.() === 0);
+
+let build: Promise<Build> | undefined;
+
+export const deeperUnits: readonly Unit[] = files.map((file) => ({
+  name: `in depth: ${file}`,
+  file,
+  seconds: slowFiles[file] ?? 60,
+  usesOneCore: true,
+  async run() {
+    build ??= buildTests(files);
+    const { laneProgram, taskOf } = await build;
+    return runInDepth(taskOf(file), laneProgram);
+  },
+}));
+
+/** A file passes if it has tests, all of them ran and passed, and they left nothing behind. */
+export async function runInDepth(task: Task, laneProgram: string): Promise<Outcome> {
+  const lane = new Lane(laneProgram, { ...process.env, ORDEAL_LONG: 'yes' });
+  const { passed, skipped, failures } = await lane.run(task);
+  const problems = failures.map(
+    ({ title, text }) => `${text.trim()}\n  repeat  ORDEAL_LONG=yes ${reproCommand(task, title)}`,
+  );
+  if (skipped > 0) problems.push(`${skipped} skipped`);
+  if (!(await lane.end())) problems.push('the tests have left something open or running');
+  return {
+    passed: passed > 0 && problems.length === 0,
+    figure: [`${passed} passed`, ...problems].join('\n'),
+  };
+}
