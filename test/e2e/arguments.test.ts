@@ -111,7 +111,10 @@ describe("a command's arguments", () => {
     assert.equal((await replay(`${planted} --workload counter --seed 1 --jobs 1 --no-shrink`)).code, 1);
     const changed = await replay(`${program} --seeds 9 --set sync=delta`);
     assert.equal(changed.code, 254);
-    assert.match(changed.stderr, /omit --submission \S+ --seeds 9 --set sync=delta,/);
+    assert.match(changed.stderr, /omit --seeds 9 --set sync=delta,/);
+    const replaced = await replay(program);
+    assert.equal(replaced.code, 254);
+    assert.match(replaced.stderr, /--model crdt.*--submission /s);
     // As flags, this bug and the stored type would be rejected.
     writeFileSync(file, stored.replace('decrements-in-same-map', 'lww-by-arrival'));
     assert.match((await replay('--json --jobs 1')).stdout, /"failures": ?\[\]/);

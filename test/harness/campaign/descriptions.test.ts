@@ -88,7 +88,8 @@ describe('a test of Raft', function () {
   this.timeout(120_000);
 
   itLong('has to serve at the end of a timed seed', async () => {
-    const seeds = { profile: 'crash', nodes: 3, rate: 5, seed: 1, seeds: 1, jobs: 1, store: false };
+    // In this seed, a write succeeds before the two terms are used up. Without one, the verdict would be unknown.
+    const seeds = { profile: 'crash', nodes: 3, rate: 5, seed: 2, seeds: 1, jobs: 1, store: false };
     const { failures } = await simulate({ ...descriptions.test('two-terms'), ...seeds });
     assert.equal(failures[0]?.kind, 'stall');
   });
