@@ -4,6 +4,7 @@
  * package depends only on what it needs to load users' TypeScript.
  */
 import { build, type Metafile } from 'esbuild';
+import { join, relative, resolve } from 'node:path';
 import { cd, fs } from 'zx';
 import { embedReportScripts } from './browserBundle.js';
 import { settingsFor } from './compiled.js';
@@ -49,10 +50,17 @@ async function bundleLibrary(): Promise<Metafile[]> {
 }
 
 async function emitTypes(): Promise<void> {
-  await $`${process.execPath} node_modules/typescript/bin/tsc --project tsconfig.library.json >&2`;
+  const tsc = [process.execPath, 'node_modules/typescript/bin/tsc'];
+  const emitted = resolve('dist/declarations');
+  await $`${tsc} --project tsconfig.library.json >&2`;
+  // The public types refer to fewer than a tenth of the modules. The rest would only make installing slower.
+  const entry = join(emitted, 'harness/index.d.ts');
+  const listed = await $`${tsc} --ignoreConfig --listFilesOnly --module nodenext ${entry}`.lines();
+  const paths = listed.map((file) => relative(emitted, file)).filter((path) => !path.startsWith('..'));
   // TypeScript takes the module format from the nearest package.json, so CommonJS needs its own copy of the types.
-  for (const folder of await fs.readdir('dist/types'))
-    await fs.copy(`dist/types/${folder}`, `dist/types/commonjs/${folder}`);
+  for (const folder of ['dist/types', 'dist/types/commonjs'])
+    for (const path of paths) await fs.copy(join(emitted, path), join(folder, path));
+  await fs.remove(emitted);
   await fs.outputJson('dist/types/commonjs/package.json', { type: 'commonjs' });
 }
 
