@@ -34,10 +34,17 @@ function passSourcesWhole({ renderer, utils }: Markdown): void {
   };
 }
 
-/** Source code is not searched, so it need not be highlighted a second time. */
+/** Source files are not searched, and the examples of a page need no highlighting for that. */
 function searchedHtml(text: string, page: Page, markdown: Markdown): string {
-  return isSource(page) ? '' : markdown.render(text, page);
+  return isSource(page) ? '' : markdown.render(text.replaceAll(/^```\w+$/gm, '```'), page);
 }
+
+/** The server's bundle only renders the pages once, so its size does not matter. */
+const withoutServerTreeShaking = {
+  name: 'without-server-tree-shaking',
+  config: (_: unknown, { isSsrBuild }: { readonly isSsrBuild?: boolean }): object =>
+    isSsrBuild === true ? { build: { rollupOptions: { treeshake: false } } } : {},
+};
 
 export default {
   title: 'Ordeal',
@@ -59,6 +66,7 @@ export default {
     anchor: { slugify: anchorOf },
     config: passSourcesWhole,
   },
+  vite: { plugins: [withoutServerTreeShaking] },
   transformHtml: (html: string, file: string): string =>
     file.endsWith('.es.html') ? html.replace('lang="en-US"', 'lang="es"') : html,
   themeConfig: {
