@@ -13,14 +13,16 @@ const programs = {
   replicaMain: 'harness/targets/custom/replicas/replicaMain.ts',
 };
 
+const modulesOfRuns = ['node:crypto', 'node:http', 'node:readline', 'node:perf_hooks'];
+
 export async function launch() {
-  delayOptimising();
   const command = process.argv[2] ?? '';
+  delayOptimising(command === 'check' ? [] : modulesOfRuns);
   runProgram(await compiledProgram(command === 'check' ? 'checkMain' : 'main'), command);
 }
 
 export async function launchWorker() {
-  delayOptimising();
+  delayOptimising(modulesOfRuns);
   runProgram(await compiledProgram('workerMain'), 'run');
 }
 

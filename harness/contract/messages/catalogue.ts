@@ -45,7 +45,9 @@ import { unitMistakeMessages } from './areas/unitMistake.ts';
 import { verdictMessages } from './areas/verdict.ts';
 import { warningMessages } from './areas/warning.ts';
 
-export const catalogue = {
+const entries = {
+  // This makes it a hash table from the start. V8 would otherwise derive a hidden class for each of the first thousand codes.
+  __proto__: null,
   ...anomalyMessages,
   ...benchAssessmentMessages,
   ...benchRunMessages,
@@ -92,3 +94,5 @@ export const catalogue = {
   ...verdictMessages,
   ...warningMessages,
 };
+
+export const catalogue: Omit<typeof entries, '__proto__'> = entries;

@@ -26,6 +26,8 @@ export interface Bundle {
   readonly packages: readonly string[];
   /** Whether Node would load the entry point as an ES module. */
   readonly isModule: boolean;
+  /** Whether it has the string `ordeal`, and so may import that module. */
+  readonly namesOrdeal: boolean;
   /** The frames of a stack trace that are in the program, as `file:line:column`. */
   readonly framesIn: (stack: string) => readonly string[];
 }
@@ -98,6 +100,7 @@ export async function bundle(
     probed,
     packages: packageFolders(files, entry),
     isModule: /\.m[jt]s$/.test(entry) || (entry.endsWith('.js') && entryFormat === 'esm'),
+    namesOrdeal: /["`]ordeal["`]/.test(code),
     framesIn: (stack) => framesIn(stack, probed),
   };
 }

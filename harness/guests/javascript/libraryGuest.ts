@@ -13,13 +13,20 @@ export interface LibraryGuest extends Guest {
   readonly framesIn: Bundle['framesIn'];
 }
 
-/** `ordeal` is what the module imports by that name. Throws Unsupported, or ProgramError if the module does not compile. */
+/** Gives what a module imports as `ordeal`. That can take longer than a short test, and most test functions do not need it. */
+type LoadOrdeal = () => Promise<object>;
+
+/** Throws Unsupported, or ProgramError if the module does not compile. */
 export async function loadLibrary(
   file: string,
-  ordeal: object = { NotApplied, Rejected },
+  loadOrdeal: LoadOrdeal = () => Promise.resolve({ NotApplied, Rejected }),
   exports: Exports = 'default',
 ): Promise<(machine: Machine) => LibraryGuest> {
-  const { script, probed, packages, framesIn } = await bundle(file, { isLibrary: true, exports });
+  const { script, probed, packages, framesIn, namesOrdeal } = await bundle(file, {
+    isLibrary: true,
+    exports,
+  });
+  const ordeal = namesOrdeal ? await loadOrdeal() : undefined;
   return (machine) => {
     const environment = new Environment(withPackages(machine, packages), probed);
     let run = (): void => undefined;

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError } from '../../contract/exit.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message } from '../../contract/messages/forSupervisor.ts';
 import { orElse } from '../../base/orElse.ts';
 import { isLinux } from '../platform.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { isObject, type Json, type JsonObject } from '../../base/json.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message } from '../../contract/messages/forSupervisor.ts';
 import { exactText, mayBeRounded, parseExactly } from '../../text/exactJson.ts';
 
 export interface Message {

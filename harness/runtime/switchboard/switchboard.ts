@@ -9,7 +9,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { Legs, NetworkLatency } from '../../contract/latency.ts';
-import { message } from '../../contract/messages/index.ts';
+import { message } from '../../contract/messages/forSupervisor.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import type { LinkTraffic } from '../process/links/link.ts';

@@ -42,7 +42,7 @@ export async function loadUserFile(
   file: string,
   exports?: Exports,
 ): Promise<(machine: Machine) => LibraryGuest> {
-  const create = await loadLibrary(file, await ordealModule(), exports).catch(rejectImport);
+  const create = await loadLibrary(file, ordealModule, exports).catch(rejectImport);
   // The file may choose what it exports by a variable.
   const env = { ...process.env } as Machine['env'];
   return (machine) => create({ ...machine, env });
