@@ -1,8 +1,7 @@
 /**
  * The commands in the documentation work. Every command line of the README is run, except the two set-up lines;
- * cluster runs are shortened with --time-limit and write to a temporary folder. Those that start a cluster or a
- * benchmark are left to the long run, since e2e/ has runs like them. The command lines of all pages are planned, which
- * catches every usage error.
+ * cluster runs are shortened with --time-limit and write to a temporary folder. The command lines of all pages are
+ * planned, which catches every usage error.
  */
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -18,7 +17,7 @@ import { runCommand, startCommand, type CommandResult } from './command.ts';
 import { temporaryFolder } from './e2e/folder.ts';
 import { databases } from '../harness/targets/database/index.ts';
 import { installProblem } from '../harness/targets/database/installed.ts';
-import { itLong } from './depth.ts';
+import { itLongUnless } from './depth.ts';
 import { eventually } from './eventually.ts';
 import { needs } from './programs.ts';
 import { currentPage, generatedPages } from './docs/generatedPages.ts';
@@ -76,9 +75,9 @@ describe('the README', () => {
   const first = 'npx ordeal jepsen --model raft';
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
     const args = argumentsOf(line);
-    const isCostly = ['jepsen', 'bench', '--system'].some((word) => args.includes(word));
-    const test = isCostly ? itLong : it;
-    test(line, async function (this: Mocha.Context) {
+    // CI runs these on a smaller grid or a fixed schedule: e2e/bench.test.ts, e2e/systems.test.ts and database/virtual.test.ts.
+    const isRepetition = line === 'npx ordeal bench' || args.includes('--system');
+    itLongUnless(!isRepetition)(line, async function (this: Mocha.Context) {
       if (args.includes('--system')) needs(this, await missingFor(args[args.indexOf('--system') + 1] ?? ''));
       const result = await tryOut(args, folder());
       assert.match(String(result.code), expectedExit(args), result.stdout + result.stderr);
