@@ -62,7 +62,7 @@ export const brokenPrograms: Readonly<Record<string, Program>> = {
   },
   markup: {
     answer: `response.end(JSON.stringify({ value: ${JSON.stringify(markup)} }))`,
-    lostFor: /taken over.*which nobody had written/,
+    lostFor: /taken over.*which was never written/,
   },
   constant: { answer: `response.end('{"value": 1}')`, lostFor: /returned 1, which was never written/ },
   'writes-outside': {
