@@ -4,7 +4,7 @@ import { Lane } from '../suite/lane.ts';
 import { reaching, readReferrers } from '../suite/references.ts';
 import { reproCommand } from '../suite/report.ts';
 import { allTestFiles, rootMark } from '../suite/selection.ts';
-import type { Task } from '../suite/task.ts';
+import type { Outcome as TaskOutcome, Task } from '../suite/task.ts';
 import type { Outcome, Unit } from './unit.ts';
 
 /** The files that take much longer than a minute, in seconds. */
@@ -40,19 +40,24 @@ export const deeperUnits: readonly Unit[] = files.map((file) => ({
   async run() {
     build ??= buildTests(files);
     const { laneProgram, taskOf } = await build;
-    return runInDepth(taskOf(file), laneProgram);
+    const lane = new Lane(laneProgram, { ...process.env, ORDEAL_LONG: 'yes' });
+    const task = taskOf(file);
+    const counts = await lane.run(task);
+    return outcomeInDepth(task, counts, await lane.end());
   },
 }));
 
 /** A file passes if it has tests, all of them ran and passed, and they left nothing behind. */
-export async function runInDepth(task: Task, laneProgram: string): Promise<Outcome> {
-  const lane = new Lane(laneProgram, { ...process.env, ORDEAL_LONG: 'yes' });
-  const { passed, skipped, failures } = await lane.run(task);
+export function outcomeInDepth(
+  task: Task,
+  { passed, skipped, failures }: TaskOutcome,
+  hasEndedWell: boolean,
+): Outcome {
   const problems = failures.map(
     ({ title, text }) => `${text.trim()}\n  repeat  ORDEAL_LONG=yes ${reproCommand(task, title)}`,
   );
   if (skipped > 0) problems.push(`${skipped} skipped`);
-  if (!(await lane.end())) problems.push('the tests have left something open or running');
+  if (!hasEndedWell) problems.push('the tests have left something open or running');
   return {
     passed: passed > 0 && problems.length === 0,
     figure: [`${passed} passed`, ...problems].join('\n'),

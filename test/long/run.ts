@@ -1,15 +1,4 @@
-/**
- * `npm run test:long -- [FLAG…] [WORD…]`: runs the long tests, or those with one of the words in their name.
- *
- *     --changed [REV]  only those near what has changed since REV (HEAD). It takes no words
- *     --budget 15m     as many as fit, with about the same time for each kind. Other code draws another sample
- *     --shard I/N      one of N parts of equal duration
- *     --turn N         a sample of the units that rotate
- *     --fresh          also those that have passed on the same code. Without it, a run resumes the last one
- *     --list           only prints them in order, with their estimated time
- *
- * Exits 1 if a unit failed, and 2 if none failed but some did not run.
- */
+/** `npm run test:long`: chooses the units to run, and remembers those that have passed. */
 import { createHash } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { fs, glob } from 'zx';
@@ -23,6 +12,18 @@ import { runUnits, sampleOf, shardOf } from './runner.ts';
 import { interleaved, unitsNear } from './selection.ts';
 import type { Outcome, Unit } from './unit.ts';
 import { kinds, longUnits } from './units.ts';
+
+const usage = `npm run test:long -- [FLAG…] [WORD…]
+Runs the long tests, or those with one of the words in their name.
+
+    --changed [REV]  only those near what has changed since REV (HEAD). It takes no words
+    --budget 15m     as many as fit, with about the same time for each kind. Other code draws another sample
+    --shard I/N      one of N parts of equal duration
+    --turn N         a sample of the units that rotate
+    --fresh          also those that have passed on the same code. Without it, a run resumes the last one
+    --list           only prints them in order, with their estimated time
+
+Exits 1 if a unit failed, and 2 if none failed but some did not run.`;
 
 const cacheFile = 'node_modules/.cache/ordeal/test-long.json';
 
@@ -43,7 +44,7 @@ async function codeHash(): Promise<string> {
 }
 
 function usageError(message: string): never {
-  process.stderr.write(`error: ${message}\n`);
+  process.stderr.write(`error: ${message}\n\n${usage}\n`);
   process.exit(exitCodes.usage);
 }
 
@@ -62,17 +63,17 @@ function parseTurn(text: string): number {
   return /^\d+$/.test(text) ? Number(text) : usageError(`--turn ${text}: write a whole number`);
 }
 
-const { values: flags, positionals: words } = parseArgs({
-  options: {
-    shard: { type: 'string', default: '1/1' },
-    budget: { type: 'string' },
-    changed: { type: 'boolean' },
-    fresh: { type: 'boolean' },
-    list: { type: 'boolean' },
-    turn: { type: 'string' },
-  },
-  allowPositionals: true,
-});
+const options = {
+  shard: { type: 'string', default: '1/1' },
+  budget: { type: 'string' },
+  changed: { type: 'boolean' },
+  fresh: { type: 'boolean' },
+  list: { type: 'boolean' },
+  turn: { type: 'string' },
+} as const;
+const { values: flags, positionals: words } =
+  orElse(() => parseArgs({ options, allowPositionals: true }), undefined) ??
+  usageError(`a flag is unknown or lacks its value: ${process.argv.slice(2).join(' ')}`);
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 
 function unitsNamed(): readonly Unit[] {

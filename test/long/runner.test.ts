@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { referrersIn } from '../suite/references.ts';
 import { allTestFiles } from '../suite/selection.ts';
+import { outcomeInDepth } from './inDepth.ts';
 import { interleaved, unitsNear } from './selection.ts';
 import { runUnits, sampleOf, shardOf, turnsInRotation, type RunOptions } from './runner.ts';
 import type { Unit } from './unit.ts';
@@ -121,5 +122,25 @@ describe('a run of long tests', () => {
     const recorded: string[] = [];
     const [code] = await run([broken, good], { earlier, record: (name) => recorded.push(name) });
     assert.deepEqual([code, recorded], [0, ['good']]);
+  });
+});
+
+describe('a test file in depth', () => {
+  const task = { kind: 'tests', name: 'test/a.test.ts', module: 'a.mjs' } as const;
+  const clean = { passed: 2, skipped: 0, leftToLong: 0, failures: [], usesSystem: false };
+
+  it('passes only if it has tests, skips none and leaves nothing open', () => {
+    assert.equal(outcomeInDepth(task, clean, true).passed, true);
+    assert.equal(outcomeInDepth(task, { ...clean, passed: 0 }, true).passed, false);
+    assert.equal(outcomeInDepth(task, { ...clean, skipped: 1 }, true).passed, false);
+    assert.equal(outcomeInDepth(task, clean, false).passed, false);
+  });
+
+  it('shows each failure with the command that repeats it', () => {
+    const failures = [{ title: 'it adds', text: '1 is not 2' }];
+    assert.deepEqual(outcomeInDepth(task, { ...clean, failures }, true), {
+      passed: false,
+      figure: "2 passed\n1 is not 2\n  repeat  ORDEAL_LONG=yes npx mocha test/a.test.ts -f 'it adds'",
+    });
   });
 });
