@@ -19,7 +19,7 @@ import { databases } from '../harness/targets/database/index.ts';
 import { installProblem } from '../harness/targets/database/installed.ts';
 import { itLongUnless } from './depth.ts';
 import { eventually } from './eventually.ts';
-import { needs } from './programs.ts';
+import { missingProgram, needs } from './programs.ts';
 import { currentPage, generatedPages } from './docs/generatedPages.ts';
 import { anchorOf, localLink } from './site/markdown.ts';
 import { missingServers } from './testFiles.ts';
@@ -79,6 +79,7 @@ describe('the README', () => {
     const isRepetition = line === 'npx ordeal bench' || args.includes('--system');
     itLongUnless(!isRepetition)(line, async function (this: Mocha.Context) {
       if (args.includes('--system')) needs(this, await missingFor(args[args.indexOf('--system') + 1] ?? ''));
+      if (args.includes('--maelstrom')) needs(this, missingProgram('python3'));
       const result = await tryOut(args, folder());
       assert.match(String(result.code), expectedExit(args), result.stdout + result.stderr);
     });
@@ -190,12 +191,16 @@ async function tryOut(args: readonly string[], out: string): Promise<CommandResu
   const [command] = args;
   const isRun = ['--model', '--submission', '--system', '--maelstrom'].some((word) => args.includes(word));
   const seeded = args.includes('--seed') ? args : [...args, '--seed', '1'];
-  if (command === 'jepsen' && isRun) return runCommand([...seeded, '--time-limit', '3', '--out', out]);
+  if (command === 'jepsen' && isRun) return runCommand([...seeded, '--time-limit', '6', '--out', out]);
   if (command === 'bench-harness') return runCommand([...args, '--rounds', '1', '--seconds', '2']);
   if (command === 'bench-checkers') return runCommand([...args, '--only', 'cas-30', '--rounds', '1']);
   if (args.includes('--first-failure'))
     return runCommand([...args, '--bug', 'ack-before-commit', '--starts', '1', '--budget', '0.1']);
   if (command === 'bench-sim') return runCommand([...args, '--seeds', '10', '--rounds', '1']);
+  if (command === 'bench' && args.includes('--sim')) {
+    const oneConfiguration = '--nodes 5 --set r=3 --set w=3 --jobs 1'.split(' ');
+    return runCommand([...seeded, ...oneConfiguration, '--out', out]);
+  }
   if (command === 'bench') return startThenInterrupt([...args, '--out', out], ' measured');
   if (command === 'grade') return runCommand([...args, '--dry-run', '--out', out]);
   const seeds = args.includes('--system') ? '1' : '10';

@@ -13,6 +13,7 @@ const programs = {
   replicaMain: 'harness/targets/custom/replicas/replicaMain.ts',
 };
 
+/** The modules of Node that every run loads, whether real or simulated. */
 const modulesOfRuns = ['node:crypto', 'node:http', 'node:readline', 'node:perf_hooks'];
 
 export async function launch() {

@@ -1,7 +1,7 @@
 /** A unit of the long tests: one independent, repeatable check that takes about a minute or more. */
 export interface Outcome {
   readonly passed: boolean;
-  /** One line with the measurements. */
+  /** One line with the measurements, followed by any failures. */
   readonly figure: string;
 }
 

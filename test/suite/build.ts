@@ -1,6 +1,5 @@
 /** The build that the lanes of a run share. Loading the sources through tsx would cost every lane several seconds. */
 import { join } from 'node:path';
-import { pinSources } from '../../harness/build/cache.js';
 import { compiled, sourceFolders } from '../../harness/build/compiled.js';
 import type { Task } from './task.ts';
 
@@ -13,7 +12,6 @@ const laneFile = 'test/suite/laneMain.ts';
 
 export async function buildTests(files: readonly string[]): Promise<Build> {
   const folder = await compiled({ entries: [laneFile, ...files], folders: [...sourceFolders, 'test'] });
-  pinSources(sourceFolders);
   const moduleOf = (file: string): string => join(folder, file.replace(/\.tsx?$/, '.mjs'));
   return {
     laneProgram: moduleOf(laneFile),

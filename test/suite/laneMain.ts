@@ -1,5 +1,5 @@
 /**
- * A worker process of `npm test`. It runs the tasks that its parent sends, one at a time, and reports each
+ * A worker process for tests. It runs the tasks that its parent sends, one at a time, and reports each
  * outcome. When the parent disconnects, anything that keeps the process alive is a failure.
  */
 import { spawnSync } from 'node:child_process';

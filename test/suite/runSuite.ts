@@ -6,6 +6,8 @@
  * load the sources through tsx.
  */
 import { availableParallelism } from 'node:os';
+import { pinSources } from '../../harness/build/cache.js';
+import { sourceFolders } from '../../harness/build/compiled.js';
 import { buildTests } from './build.ts';
 import { costOf, type Cost, type Costs } from './costs.ts';
 import { Lane } from './lane.ts';
@@ -29,6 +31,7 @@ const sharesPerCore = 1.5;
 /** Resolves to the measured costs of the tasks that passed whole. */
 export async function runSuite({ checks, files, costs, isMeasured }: Suite, report: Report): Promise<Costs> {
   const { laneProgram, taskOf } = await buildTests(files);
+  pinSources(sourceFolders);
   const idleLanes = new Set<Lane>();
   const measured: Record<string, Cost> = {};
 

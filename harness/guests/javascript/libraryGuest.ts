@@ -13,7 +13,7 @@ export interface LibraryGuest extends Guest {
   readonly framesIn: Bundle['framesIn'];
 }
 
-/** Gives what a module imports as `ordeal`. That can take longer than a short test, and most test functions do not need it. */
+/** Gives what a module imports as `ordeal`. Loading the library can take longer than a short test, and most test functions do not need it. */
 type LoadOrdeal = () => Promise<object>;
 
 /** Throws Unsupported, or ProgramError if the module does not compile. */
