@@ -109,7 +109,7 @@ export interface RandomRuns {
   readonly faultIntervalSeconds?: number;
   /** How many short seeds make up one run in virtual time. Default: 20. */
   readonly simulatedSeeds?: number;
-  /** Nodes crash only if these earlier items earned points, so that a lack of durability is paid for once. */
+  /** Nodes crash only if the tests of these earlier items earned points, so that a lack of durability is paid for once. */
   readonly crashesRequire?: readonly string[];
 }
 

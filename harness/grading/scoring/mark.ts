@@ -9,7 +9,7 @@
  * 4. A lack of durability is paid for once: nothing that crashes nodes counts against an item whose `crashesRequire` failed.
  * 5. An item is blocked if one that it requires has earned nothing.
  * 6. Otherwise its policy turns what counts into points (itemGrade.ts), unless the state that it needs is missing (stateRules.ts).
- * 7. A trial is needed as long as it can change those points, or prove who owns a violation.
+ * 7. A trial is needed as long as it can change those points, prove who owns a violation, or decide rule 4 for another item.
  * 8. What a program lost is withheld if one of those trials has a doubt about the machine. What it earned stands.
  * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
  * 10. Last, a search checks the promises of the items that have passed. The first that breaks costs its item (promises.ts).
@@ -46,6 +46,8 @@ interface Account {
   readonly standing: ItemGrade;
   /** What its own trials alone would earn. */
   readonly alone: ItemGrade;
+  /** The trials that could still change `alone`. An item that is already blocked or lost may have some. */
+  readonly missingAlone: readonly string[];
 }
 
 /** `records` are those of one submission. Every one that the paper plans counts, needed or not. */
@@ -54,7 +56,7 @@ export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
   const accounts: Account[] = [];
   for (const item of runningOrder(paper.rubric))
     accounts.push(accountOf(item, turnOf(item, accounts), paper, findings));
-  const needed = neededBy(accounts, paper, findings);
+  const needed = neededBy(withTrialsOfDurability(accounts), paper, findings);
   if (needed.length > 0) return { needed };
   const { rubric } = paper;
   const listed = rubric.items.map((item) => accounts.find((account) => account.item === item)!);
@@ -68,7 +70,7 @@ function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
   const standings = closed.map(({ standing }) => standing);
   // Only its own trials show that a program is not durable. Another item's violation does not.
   const alone = closed
-    .filter((other) => random?.crashesRequire?.includes(other.item.id))
+    .filter((other) => random?.crashesRequire?.includes(other.item.id) && other.missingAlone.length === 0)
     .map((other) => other.alone);
   return {
     failedPrerequisite: failedPrerequisite(item, standings),
@@ -91,23 +93,32 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const planned = names.length + charges.length;
 
   const isOpen = !isDecided(item, counted, planned);
-  const missing = names
-    .filter((name) => !own.some(({ record }) => record.name === name))
-    .filter((name) => isOpen || mayProveOwnership(item, name, findings));
+  const notRun = names.filter((name) => !own.some(({ record }) => record.name === name));
+  const missing = notRun.filter((name) => isOpen || mayProveOwnership(item, name, findings));
+  const missingAlone = isDecided(item, entries, names.length) ? [] : notRun;
   const settled = 'status' in plan ? plan : undefined;
-  const account = { item, turn, missing, alone: settled ?? gradeOfItem(item, entries, names.length) };
+  const alone = settled ?? gradeOfItem(item, entries, names.length);
+  const account = { item, turn, missing, alone, missingAlone };
 
   if (settled?.status === 'broken') return { ...account, standing: settled };
   if (turn.failedPrerequisite !== undefined)
-    return {
-      ...account,
-      missing: [],
-      standing: { ...blockedItem(item, turn.failedPrerequisite), trials: runs },
-    };
+    return { ...account, missing: [], standing: blockedItem(item, turn.failedPrerequisite) };
   if (settled !== undefined && charges.length === 0) return { ...account, standing: settled };
   const earned = gradeOfItem(item, counted, planned);
   const fault = earned.points > 0 ? stateFault(paper.rubric, item, runs) : undefined;
   return { ...account, standing: { ...earned, ...fault, trials: [...runs, ...charges] } };
+}
+
+/** Even an item that can earn nothing takes its trials, if they decide whether an item that is not blocked crashes nodes. */
+function withTrialsOfDurability(accounts: readonly Account[]): readonly Account[] {
+  const deciding = accounts
+    .filter(({ turn }) => turn.failedPrerequisite === undefined)
+    .flatMap(({ item }) => item.random?.crashesRequire ?? []);
+  return accounts.map((account) =>
+    account.missing.length === 0 && deciding.includes(account.item.id)
+      ? { ...account, missing: account.missingAlone }
+      : account,
+  );
 }
 
 /** By rules 2 and 4. The measurement of the pace adds nothing to an item that another violation has refuted. */
@@ -181,8 +192,11 @@ function gradeOf(
   const { item, standing } = account;
   const ofProgram = accounts.filter((other) => other.item.program === item.program);
   const standings = ofProgram.map((other) => other.standing);
+  // A blocked item pays for none of the violations in its trials.
+  const isUnpaid = ({ trial }: Finding): boolean =>
+    standing.status === 'blocked' && trial.outcome === 'violated';
   const uncharged = findings
-    .filter((finding) => finding.source === item && isBesideItem(finding))
+    .filter((finding) => finding.source === item && (isBesideItem(finding) || isUnpaid(finding)))
     .map(({ trial }) => trial)
     .filter((trial) => !isPaidFor(trial, standings, rubric));
   const evidence = { trials: standing.trials, ...(uncharged.length > 0 && { uncharged }) };

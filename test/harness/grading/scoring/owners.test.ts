@@ -11,7 +11,7 @@ import { isLong } from '../../../depth.ts';
 import { item } from '../items.ts';
 import { gradeWith, recorded } from '../trials/givenResults.ts';
 import { symptoms as anomalies, type Result } from './examinations.ts';
-import { allRecords, gradesFrom, marked, paperOf, statusesOf } from './marked.ts';
+import { allRecords, gradesFrom, marked, neededRecords, paperOf, statusesOf } from './marked.ts';
 
 /** By test. All others pass. */
 type Violations = Readonly<Record<string, readonly Symptom[]>>;
@@ -300,6 +300,31 @@ describe('a violation in a test that kills nodes', () => {
     assert.equal(
       statusesWith(items, { ...stale, 'forgets-after-kill': ['lost-write'] }),
       'failed, passed, passed',
+    );
+  });
+
+  it('is spared only if the tests of durability fail, even if their item is blocked', () => {
+    const blocked = { ...durable, requires: ['majority'] };
+    const crashing = item('faults', { random: { crashesRequire: ['durable'] } });
+    const items = [majority, blocked, restarts, crashing];
+    const stale: Violations = { 'no-majority': ['not-refused'], 'followers-forget': ['stale-read'] };
+    const forgets: Violations = { ...stale, 'forgets-after-kill': ['lost-write'] };
+    assert.equal(statusesWith(items, stale), 'failed, blocked by majority, passed, failed');
+    assert.equal(statusesWith(items, forgets), 'failed, blocked by majority, passed, passed');
+
+    const resultOf = ({ name }: { name: string }): Result | undefined =>
+      forgets[name] && { outcome: 'violated', symptoms: forgets[name] };
+    const reported = marked({ title: 'Lab', items }, resultOf).flatMap(({ uncharged = [] }) => uncharged);
+    assert.deepEqual(
+      reported.map(({ name }) => name),
+      ['forgets-after-kill', 'followers-forget'],
+    );
+
+    const bothBlocked = [majority, blocked, { ...crashing, requires: ['majority'] }];
+    const run = neededRecords(paperOf({ title: 'Lab', items: bothBlocked }), resultOf);
+    assert.deepEqual(
+      run.map(({ name }) => name),
+      ['no-majority'],
     );
   });
 
