@@ -64,7 +64,8 @@ export class EarlyEnd {
  * rely on them, and take their absence for a violation.
  */
 function mayEndEarly({ model, workload, config }: Plan): boolean {
-  if (config.guarantee === 'no-lost-writes' || config.guarantee === 'convergence') return false;
-  const { converges } = model.claim(config.options);
+  const { converges, guarantees, isStated } = model.claim(config.options);
+  const requested = config.guarantee ?? (isStated ? guarantees[0] : undefined);
+  if (requested === 'no-lost-writes' || requested === 'convergence') return false;
   return config.test === undefined && converges === undefined && workload.hasUserCheckers !== true;
 }

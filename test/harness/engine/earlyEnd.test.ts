@@ -56,6 +56,19 @@ describe('the wait for a healed cluster', () => {
     assert.equal(await endOf({ ...raft, guarantee: 'no-lost-writes' }, 'recovery', 1, true), undefined);
   });
 
+  it("goes on if they decide the guarantee that a user's test states, unless a flag overrides it", async () => {
+    const claim = () => ({ guarantees: ['no-lost-writes'], because: '', isStated: true }) as const;
+    async function ends(settings: RunSettings) {
+      const plan = await planTest({ ...settings, seed: 1 });
+      const stating = { ...plan, model: { ...plan.model, claim } };
+      const recorded = { history: historyReading(1), failure: null };
+      const end = new EarlyEnd(stating, () => recorded, { advance: () => true });
+      return [0, 60_000].some((elapsedMs) => end.reasonAt({ phase: 'final-reads', elapsedMs }));
+    }
+    assert.equal(await ends(raft), false);
+    assert.equal(await ends({ ...raft, guarantee: 'linearizable' }), true);
+  });
+
   it('does not begin while faults are injected', async () => {
     assert.equal(await endOf(raft, 'faults', null), undefined);
   });
