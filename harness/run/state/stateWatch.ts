@@ -5,7 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import { fieldsOf, isObject, type JsonObject } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
-import { hookCallIn } from '../../contract/memberHooks.ts';
+import { hookCallIn, hookedFault } from '../../contract/memberHooks.ts';
 import { inEnglish, message, type Phrase } from '../../contract/messages/index.ts';
 import type { InternalFailure } from '../../contract/results.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
@@ -48,6 +48,8 @@ export class StateWatch implements SampledStates {
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
   private hasRoles = false;
+  /** The first fault that ran a user's code, and so ended the check. */
+  private endingFault: string | undefined;
   private readonly problems = new Map<string, Phrase>();
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
   private failure: Phrase = message('no-request-completed');
@@ -98,12 +100,12 @@ export class StateWatch implements SampledStates {
 
   onCommand(command: Command): void {
     // A hook changes what a majority is, and may erase its node.
-    if (command.kind === 'send' && hookCallIn(command.request)) this.check.stop();
+    if (command.kind === 'send' && hookCallIn(command.request)) this.stopAt(hookedFault);
     if (command.kind !== 'perform') return;
     for (const action of command.actions) {
       const { kind } = action;
       // A user's own fault may restart a node unnoticed, or erase its data.
-      if (kind === 'custom') this.check.stop();
+      if (kind === 'custom') this.stopAt(action.fault);
       if (kind === 'kill' && action.erases === true) this.check.stop();
       if (kind === 'kill' || kind === 'stop') this.onEnded();
     }
@@ -140,7 +142,7 @@ export class StateWatch implements SampledStates {
       const warning = message('no-state', { name, loss, problem: problems[0] ?? this.failure });
       return { hasState: false, states: [], failure: null, invariants: [], warnings: [warning] };
     }
-    const warnings = problems.map((problem) => message('state-partly-unusable', { name, problem }));
+    const warnings: Phrase[] = problems.map((problem) => message('state-partly-unusable', { name, problem }));
     const unchecked = { hasState: true, states: this.log.states, failure: null, invariants: [], warnings };
     if (raft === undefined) return unchecked;
     const verdict = this.check.verdict();
@@ -148,7 +150,14 @@ export class StateWatch implements SampledStates {
     const why = failure === null ? this.whyUnchecked() : undefined;
     if (why !== undefined)
       return { ...unchecked, warnings: [...warnings, message('invariants-unchecked', { why })] };
+    if (failure === null && this.endingFault !== undefined)
+      warnings.push(message('own.invariants-ended', { fault: this.endingFault }));
     return { ...unchecked, failure, invariants, warnings: [...warnings, ...remarksOn(verdict, name)] };
+  }
+
+  private stopAt(fault: string): void {
+    this.check.stop();
+    this.endingFault ??= fault;
   }
 
   private whyUnchecked(): Phrase | undefined {

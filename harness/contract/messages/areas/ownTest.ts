@@ -71,6 +71,12 @@ export const ownTestMessages = {
     es: () =>
       'los perfiles rounds, laggards y syncs necesitan una prueba con un solo rol, una carga integrada, y partition, kill o pause entre fallos sin parámetros',
   }),
+  'own.invariants-ended': entry<Texts<'fault'>>({
+    en: ({ fault }) =>
+      `Raft's invariants were checked only until the fault ${fault} first began, because it may erase a node's data. To check them throughout, also run without that fault`,
+    es: ({ fault }) =>
+      `los invariantes de Raft solo se comprobaron hasta que el fallo ${fault} empezó por primera vez, porque puede borrar los datos de un nodo. Para comprobarlos hasta el final, ejecuta también sin ese fallo`,
+  }),
   'own.crash-loses-messages': entry<Texts<'fault'>>({
     en: ({ fault }) =>
       `the fault ${fault} loses the messages of a replica: set transport: { loses: true }, or leave the fault out`,

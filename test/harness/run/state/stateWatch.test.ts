@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Json } from '../../../../harness/base/json.ts';
-import type { ClusterAction, WireOutcome } from '../../../../harness/contract/runtime.ts';
+import { hookRequests } from '../../../../harness/contract/memberHooks.ts';
+import type { ClusterAction, Command, WireOutcome } from '../../../../harness/contract/runtime.ts';
 import type { StateFindings } from '../../../../harness/contract/state.ts';
 import type { RaftFieldNames } from '../../../../harness/contract/trace.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
@@ -107,6 +108,25 @@ describe('the samples of a declared route', () => {
     const [warning] = findingsOf([leads], watchOf(true, { commit: 'raft.commit' })).warnings;
     assert.match(warning ?? '', /it has no field "raft.commit"/);
   });
+
+  const endings = {
+    wipe: { kind: 'perform', id: 0, actions: [{ kind: 'custom', fault: 'wipe', node: 'n1', step: 'start' }] },
+    membership: { kind: 'send', id: 0, node: 'n1', request: hookRequests.remove('n1') },
+  };
+  for (const [fault, command] of Object.entries(endings))
+    it(`warn that they were checked only until the fault ${fault}`, () => {
+      const watch = watchOf();
+      const follows = ok({ role: 'follower', term: 2 });
+      assert.deepEqual(findingsOf([leads, follows, follows], watch).warnings, []);
+      watch.onCommand(command as Command);
+      const leadsLater = ok({ role: 'leader', term: 3 });
+      const { failure, warnings: given } = findingsOf([leadsLater, leadsLater], watch);
+      assert.equal(failure, null);
+      assert.match(
+        given.join(),
+        new RegExp(`^Raft's invariants were checked only until the fault ${fault} `),
+      );
+    });
 
   it('are not checked once a program that is not durable has been killed', () => {
     for (const isDurable of [true, false]) {
