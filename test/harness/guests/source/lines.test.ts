@@ -29,6 +29,14 @@ function assertValidJson(result: SimResult): void {
   assert.deepEqual(schemaProblems('sim', JSON.parse(campaignJson(result))), []);
 }
 
+/** A failure is stored with output that takes no time, which makes it another run than its seed. */
+function restoreTimingOfSeed(folder: string): void {
+  const file = join(folder, 'scenario.json');
+  const stored = JSON.parse(readFileSync(file, 'utf8')) as { scenario: { hasFreeOutput?: boolean } };
+  delete stored.scenario.hasFreeOutput;
+  writeFileSync(file, JSON.stringify(stored));
+}
+
 describe('the lines of a program', function () {
   this.timeout(240_000);
   const folder = temporaryFolder();
@@ -80,6 +88,7 @@ describe('the lines of a program', function () {
         for (const comment of ['sends', 'calls', 'catches', 'produces', 'responds'])
           assert.ok(report.includes(` ${comment} <i>step`), comment);
         assert.ok(!report.includes('</pre><script>'));
+        restoreTimingOfSeed(stored);
         assert.equal((await simulate({ replay: stored, out: join(folder(), 'again') })).hash, result.hash);
       },
     );
