@@ -34,7 +34,9 @@ interface PendingRequest {
   dueMs: number;
   /** The number of failed attempts. */
   failures: number;
-  /** Whether any attempt may have taken effect. */
+  /** Whether any attempt was made. */
+  wasSent: boolean;
+  /** Whether any attempt ended without a definite response. */
   isUnclear: boolean;
   /** The leader named in the last rejection. */
   hint: NodeId | null;
@@ -148,6 +150,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
       attempt: null,
       dueMs: this.nowMs,
       failures: 0,
+      wasSent: false,
       isUnclear: false,
       hint: null,
     };
@@ -180,6 +183,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
       return;
     }
     open.attempt = ++this.lastAttempt;
+    open.wasSent = true;
     this.attempts.set(open.attempt, { node, id: open.id });
     known.sent(node, 1);
     this.out.send(node, {
@@ -267,7 +271,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
   }
 
   private giveUp(open: PendingRequest): void {
-    const name = open.isRead ? 'temporarily-unavailable' : this.rules.errorOfWrite(open.isUnclear);
+    const name = open.isRead ? 'temporarily-unavailable' : this.rules.errorOfWrite(open.wasSent);
     const why = open.isUnclear
       ? `${this.self} timed out waiting for a definite response`
       : `${this.self} found no node that could serve the request`;

@@ -11,8 +11,11 @@ export interface Rules {
   mayResend(request: WireRequest, resend: boolean): boolean;
   /** The request to forward. It keeps its Request-Id, so that nodes can deduplicate it. */
   toForward(request: WireRequest): WireRequest;
-  /** The error for a write that the proxy gives up on. It is definite only if no attempt can have taken effect. */
-  errorOfWrite(isUnclear: boolean): ErrorName;
+  /**
+   * The error for a write that the proxy gives up on. It is definite only if the write was never sent. Even if every attempt
+   * was rejected, the network may have duplicated one, and the copy may arrive once its node has become the leader.
+   */
+  errorOfWrite(wasSent: boolean): ErrorName;
   /** Whether a reported leader supersedes the known one. The higher term wins, whichever node reported it. */
   supersedes(reported: LeaderInfo, known: LeaderInfo | null): boolean;
 }
@@ -20,6 +23,6 @@ export interface Rules {
 export const correctRules: Rules = {
   mayResend: ({ requestId }, resend) => resend && requestId !== undefined,
   toForward: (request) => request,
-  errorOfWrite: (isUnclear) => (isUnclear ? 'timeout' : 'temporarily-unavailable'),
+  errorOfWrite: (wasSent) => (wasSent ? 'timeout' : 'temporarily-unavailable'),
   supersedes: (reported, known) => known === null || reported.term > known.term,
 };

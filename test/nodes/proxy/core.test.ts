@@ -182,13 +182,23 @@ describe('proxy', () => {
       }
     });
 
-    it('with a definite error if all attempts at a write were rejected', () => {
+    it('with an indefinite error if all attempts at a write were rejected, since a copy may still arrive', () => {
       const proxy = new ProxyStepper();
       const id = proxy.put('c/1');
       while (!proxy.answers.has(id)) {
         if (proxy.asked.length > 0) proxy.answer(busy);
         proxy.run(20);
       }
+      assert.equal(proxy.answers.get(id)?.status, 504);
+    });
+
+    it('with a definite error if a write was never sent', () => {
+      const proxy = new ProxyStepper();
+      proxy.hear(n1, 1);
+      for (let client = 0; client < 20; client++) proxy.put(`c${client}/1`);
+      const id = proxy.put('last/1');
+      proxy.run(5000);
+      assert(!proxy.requestIds.includes('last/1'));
       assert.equal(proxy.answers.get(id)?.status, 503);
     });
 
