@@ -9,7 +9,12 @@ import { twoAtATime } from './twoAtATime.ts';
 
 export interface SimSummary {
   readonly seeds: number;
-  readonly failures: readonly { readonly seed: number; readonly profile: string; readonly kind: string }[];
+  readonly failures: readonly {
+    readonly seed: number;
+    readonly profile: string;
+    readonly kind: string;
+    readonly repro: string;
+  }[];
   readonly unknown: number;
   readonly operations: number;
   readonly seedsPerMinute: number;

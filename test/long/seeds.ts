@@ -13,7 +13,8 @@ function cleanSeeds(args: readonly string[]): Unit {
         1200,
       );
       const figure = `${seeds} seeds, ${operations} operations, ${failures.length} failures, ${unknown} unknown, ${Math.round(seedsPerMinute)} seeds/min`;
-      return { passed: seeds === 1000 && failures.length === 0 && unknown === 0, figure };
+      const repeat = failures[0] === undefined ? '' : `\n  repeat  ${failures[0].repro}`;
+      return { passed: seeds === 1000 && failures.length === 0 && unknown === 0, figure: figure + repeat };
     },
   };
 }
