@@ -95,6 +95,8 @@ describe('a built-in database in virtual time', function () {
 
   itLong('finds and replays the write that PostgreSQL loses without synchronous commits', async function () {
     needs(this, missingServer(postgresql));
+    // Longer than the limits of its two commands together.
+    this.timeout(420_000);
     const lost = await withPowerLosses(
       '--system postgresql --set synchronousCommit=off --workload register --seeds 4',
     );
