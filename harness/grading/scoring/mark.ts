@@ -44,6 +44,8 @@ interface Account {
   /** The names of the trials that it still needs. Until there are none, the grades below mean nothing. */
   readonly missing: readonly string[];
   readonly standing: ItemGrade;
+  /** Its own trials. Those of a blocked item are not in `standing`. */
+  readonly runs: readonly GradedTrial[];
   /** What its own trials alone would earn. */
   readonly alone: ItemGrade;
   /** The trials that could still change `alone`. An item that is already blocked or lost may have some. */
@@ -98,7 +100,7 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const missingAlone = isDecided(item, entries, names.length) ? [] : notRun;
   const settled = 'status' in plan ? plan : undefined;
   const alone = settled ?? gradeOfItem(item, entries, names.length);
-  const account = { item, turn, missing, alone, missingAlone };
+  const account = { item, turn, missing, runs, alone, missingAlone };
 
   if (settled?.status === 'broken') return { ...account, standing: settled };
   if (turn.failedPrerequisite !== undefined)
@@ -226,6 +228,7 @@ function doubtAbout(
   }
   return accounts
     .filter((other) => other.item.program === item.program && other.standing.status !== 'passed')
-    .flatMap((other) => other.standing.trials.flatMap(({ doubts = [] }) => doubts))
+    .flatMap((other) => (other.standing.status === 'blocked' ? other.runs : other.standing.trials))
+    .flatMap(({ doubts = [] }) => doubts)
     .find((doubt) => !isDismissed(doubt, rubric));
 }

@@ -328,6 +328,20 @@ describe('a violation in a test that kills nodes', () => {
     );
   });
 
+  it('withholds what was lost if the machine may have caused it, even if its item is blocked', () => {
+    const crashing = item('faults', { random: { crashesRequire: ['durable'] } });
+    const items = [majority, { ...durable, requires: ['majority'] }, crashing];
+    const doubts = [{ why: 'a file was not readable', cause: 'sandbox' }] as const;
+    const results: Record<string, Result> = {
+      'no-majority': { outcome: 'violated', symptoms: ['not-refused'] },
+      'forgets-after-kill': { outcome: 'violated', symptoms: ['lost-write'], doubts },
+    };
+    assert.deepEqual(
+      marked({ title: 'Lab', items }, ({ name }) => results[name]).map(({ status }) => status),
+      ['withheld', 'withheld', 'passed'],
+    );
+  });
+
   it('is put down to missing repair, even if that is tested by the random item and it is already lost', () => {
     const items = [
       majority,
