@@ -272,10 +272,7 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
 
   private giveUp(open: PendingRequest): void {
     const name = open.isRead ? 'temporarily-unavailable' : this.rules.errorOfWrite(open.wasSent);
-    const why = open.isUnclear
-      ? `${this.self} timed out waiting for a definite response`
-      : `${this.self} found no node that could serve the request`;
-    this.respond(open, errorResponse(name, why));
+    this.respond(open, errorResponse(name, `${this.self} ${whyGivenUp(open)}`));
   }
 
   private respond(open: PendingRequest, answer: WireResponse): void {
@@ -283,4 +280,10 @@ export class ProxyCore implements ProtocolCore<ProxyProtocol> {
     if (open.lane !== null) this.lanes?.release(open.lane);
     this.out.reply(open.id, answer);
   }
+}
+
+function whyGivenUp({ isUnclear, isRead, wasSent }: PendingRequest): string {
+  if (isUnclear) return 'timed out waiting for a definite response';
+  if (wasSent && !isRead) return 'found no node that accepted the write, but a copy may still take effect';
+  return 'found no node that could serve the request';
 }

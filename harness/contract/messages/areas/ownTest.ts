@@ -73,9 +73,9 @@ export const ownTestMessages = {
   }),
   'own.invariants-ended': entry<Texts<'fault'>>({
     en: ({ fault }) =>
-      `Raft's invariants were checked only until the fault ${fault} first began, because it may erase a node's data. To check them throughout, also run without that fault`,
+      `Raft's invariants were not checked after the fault ${fault} first began, because it may erase a node's data. To check them throughout, also run without that fault`,
     es: ({ fault }) =>
-      `los invariantes de Raft solo se comprobaron hasta que el fallo ${fault} empezó por primera vez, porque puede borrar los datos de un nodo. Para comprobarlos hasta el final, ejecuta también sin ese fallo`,
+      `los invariantes de Raft no se comprobaron desde que el fallo ${fault} empezó por primera vez, porque puede borrar los datos de un nodo. Para comprobarlos hasta el final, ejecuta también sin ese fallo`,
   }),
   'own.crash-loses-messages': entry<Texts<'fault'>>({
     en: ({ fault }) =>

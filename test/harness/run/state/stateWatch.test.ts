@@ -114,7 +114,7 @@ describe('the samples of a declared route', () => {
     membership: { kind: 'send', id: 0, node: 'n1', request: hookRequests.remove('n1') },
   };
   for (const [fault, command] of Object.entries(endings))
-    it(`warn that they were checked only until the fault ${fault}`, () => {
+    it(`warn that they were not checked after the fault ${fault}`, () => {
       const watch = watchOf();
       const follows = ok({ role: 'follower', term: 2 });
       assert.deepEqual(findingsOf([leads, follows, follows], watch).warnings, []);
@@ -122,10 +122,7 @@ describe('the samples of a declared route', () => {
       const leadsLater = ok({ role: 'leader', term: 3 });
       const { failure, warnings: given } = findingsOf([leadsLater, leadsLater], watch);
       assert.equal(failure, null);
-      assert.match(
-        given.join(),
-        new RegExp(`^Raft's invariants were checked only until the fault ${fault} `),
-      );
+      assert.match(given.join(), new RegExp(`^Raft's invariants were not checked after the fault ${fault} `));
     });
 
   it('are not checked once a program that is not durable has been killed', () => {
