@@ -3,7 +3,7 @@ export interface Area {
   readonly name: string;
   /** Globs of the files to mutate. */
   readonly sources: readonly string[];
-  /** Globs of test files. They run once for each mutant, so they must be quick and start no process. */
+  /** Globs of test files. They run for each mutant until one fails, so the quick ones should catch most. */
   readonly tests: readonly string[];
 }
 

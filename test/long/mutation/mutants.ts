@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { glob } from 'zx';
 import { compiled, sourceFolders } from '../../../harness/build/compiled.js';
 import type { Area } from './areas.ts';
+import { stagesOf } from './stages.ts';
 
 export interface Mutant {
   /** The value of `mutantVariable` that switches it on. */
@@ -20,8 +21,8 @@ export interface Mutant {
 
 export interface MutatedBuild {
   readonly mutants: readonly Mutant[];
-  /** The compiled test files. */
-  readonly tests: readonly string[];
+  /** The compiled test files, in the groups of `stagesOf`. */
+  readonly stages: readonly (readonly string[])[];
 }
 
 export const mutantVariable = '__STRYKER_ACTIVE_MUTANT__';
@@ -55,7 +56,8 @@ export async function buildMutants(area: Area, root: string): Promise<MutatedBui
   });
   const entries = filesIn(area.tests);
   const folder = await compiled({ entries, folders, root });
-  return { mutants, tests: entries.map((entry) => join(folder, entry.replace(/\.ts$/, '.mjs'))) };
+  const compiledPath = (entry: string): string => join(folder, entry.replace(/\.ts$/, '.mjs'));
+  return { mutants, stages: stagesOf(entries).map((stage) => stage.map(compiledPath)) };
 }
 
 /** Throws if a glob matches nothing, so that moving a file cannot silently exempt it. */

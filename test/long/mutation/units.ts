@@ -9,17 +9,20 @@ import { join } from 'node:path';
 import { createPrng } from '../../../harness/base/prng.ts';
 import type { Outcome, Unit } from '../unit.ts';
 import { areas, type Area } from './areas.ts';
-import { buildMutants, mutantVariable, type Mutant, type MutatedBuild } from './mutants.ts';
+import { buildMutants, filesIn, mutantVariable, type Mutant, type MutatedBuild } from './mutants.ts';
+import { cpuSecondsOf } from './stages.ts';
 
 const sampleSize = Number(process.env['ORDEAL_MUTANTS'] ?? 100);
 const seed = process.env['ORDEAL_MUTANT_SEED'] ?? '1';
 const caughtShareMin = 0.9;
 /** A mutant that makes the tests this many times slower is taken to loop forever, which they would notice. */
 const slowdownMax = 10;
+/** Roughly the share of mutants for which even the slowest tests have to run. */
+const slowShare = 0.2;
 
 export const mutationUnits: readonly Unit[] = areas.map((area) => ({
   name: `tests catch mutants of the ${area.name}`,
-  seconds: 120,
+  seconds: Math.round(120 + sampleSize * slowShare * cpuSecondsOf(filesIn(area.tests))),
   run: () => testArea(area),
 }));
 
@@ -32,15 +35,21 @@ async function testArea(area: Area): Promise<Outcome> {
   }
 }
 
-function testSample({ mutants, tests }: MutatedBuild): Outcome {
-  const startMs = Date.now();
-  const { status, stdout, stderr } = runTests(tests);
-  if (status !== 0) return { passed: false, figure: `the tests fail without a mutant:\n${stdout}${stderr}` };
-  const timeoutMs = slowdownMax * (Date.now() - startMs);
+function testSample({ mutants, stages }: MutatedBuild): Outcome {
+  const timed: { readonly tests: readonly string[]; readonly timeoutMs: number }[] = [];
+  for (const tests of stages) {
+    const startMs = Date.now();
+    const { status, stdout, stderr } = runTests(tests);
+    if (status !== 0)
+      return { passed: false, figure: `the tests fail without a mutant:\n${stdout}${stderr}` };
+    timed.push({ tests, timeoutMs: slowdownMax * (Date.now() - startMs) });
+  }
 
   const drawn = new Set(createPrng(seed).shuffle(mutants).slice(0, sampleSize));
   const sample = mutants.filter((mutant) => drawn.has(mutant));
-  const survivors = sample.filter((mutant) => runTests(tests, mutant, timeoutMs).status === 0);
+  const survivors = sample.filter((mutant) =>
+    timed.every(({ tests, timeoutMs }) => runTests(tests, mutant, timeoutMs).status === 0),
+  );
   const caught = sample.length - survivors.length;
   const lines = [
     `${caught} of ${sample.length} caught, drawn from ${mutants.length}`,
