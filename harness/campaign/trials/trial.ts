@@ -35,7 +35,7 @@ import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../..
 import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
-import { decidingVerdicts, standingOf } from '../../results/standing.ts';
+import { decidingVerdicts, isSilentOnlyInOutage, standingOf } from '../../results/standing.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 
@@ -206,6 +206,8 @@ function findingOf(plan: TrialPlan, results: Results, simulated: Simulated): Par
     default:
       // A generated run may lack any evidence by chance. Its search needs that only of some run.
       if (plan.actions !== undefined) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
+      if (plan.inCampaign && isSilentOnlyInOutage(results.gaps ?? [], simulated.observed?.lastResponses))
+        return withCoded({ vacuous: true, whyVacuous: joined(reasons, '; ') });
       return withCoded({ unknown: joined(reasons, '; ') });
   }
 }

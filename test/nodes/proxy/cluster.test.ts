@@ -1,7 +1,8 @@
 /** Clients are still served when one proxy dies, both in the simulator and over real sockets. */
 import assert from 'node:assert/strict';
+import { campaignOf } from '../../../harness/campaign/campaign.ts';
 import { planTrial } from '../../../harness/campaign/trials/trialPlan.ts';
-import { simulatePlan, judgeTrial } from '../../../harness/campaign/trials/trial.ts';
+import { judgeTrial, simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
 import { startNode, type RunningNode } from '../../../nodes/host/node.ts';
 import { models } from '../../../nodes/index.ts';
 import type { NodeId } from '../../../harness/base/ids.ts';
@@ -40,6 +41,24 @@ describe('proxies in a cluster', () => {
       assert(meanwhile.every(({ node }) => node !== dead));
       assert.equal(judgeTrial(plan, { history, failure: null }).valid, true);
     }
+  });
+
+  it('a seed that never keeps a leader has nothing to check, unless its silent proxy also ignores probes', () => {
+    const plan = planTrial(
+      campaignOf({ model: 'raft', set: ['proxy=on'], profile: 'leaders', timeLimit: 8 }),
+      326,
+    );
+    const simulated = simulatePlan(plan);
+    const { vacuous, unknown, whyVacuous } = trialOf(plan, simulated);
+    assert.deepEqual([vacuous, unknown], [true, null]);
+    assert.match(whyVacuous ?? '', /^n6 never responded/);
+
+    const lastResponses = { ...simulated.observed!.lastResponses!, toProbe: {} };
+    const observed = { ...simulated.observed!, lastResponses };
+    assert.match(trialOf(plan, { ...simulated, observed }).unknown ?? '', /^n6 never responded/);
+    const results = judgeTrial(plan, simulated);
+    const onlySilence = { ...results, gaps: results.gaps!.filter(({ code }) => code === 'no-response') };
+    assert.equal(trialOf(plan, simulated, onlySilence).vacuous, false);
   });
 
   for (const [name, options] of [
