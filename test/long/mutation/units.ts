@@ -2,11 +2,12 @@
  * Mutation testing: plants small mistakes one at a time, and counts those that make a test fail. ORDEAL_MUTANTS sets
  * the size of each area's sample, and ORDEAL_MUTANT_SEED draws another.
  */
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createPrng } from '../../../harness/base/prng.ts';
+import { twoAtATime } from '../twoAtATime.ts';
 import type { Outcome, Unit } from '../unit.ts';
 import { areas, type Area } from './areas.ts';
 import { buildMutants, filesIn, mutantVariable, type Mutant, type MutatedBuild } from './mutants.ts';
@@ -18,38 +19,49 @@ const caughtShareMin = 0.9;
 /** A mutant that makes the tests this many times slower is taken to loop forever, which they would notice. */
 const slowdownMax = 10;
 /** Roughly the share of mutants for which even the slowest tests have to run. */
-const slowShare = 0.2;
+const slowShare = 0.5;
+
+interface TimedStage {
+  readonly tests: readonly string[];
+  readonly timeoutMs: number;
+}
+
+interface TestRun {
+  readonly passed: boolean;
+  readonly output: string;
+}
 
 export const mutationUnits: readonly Unit[] = areas.map((area) => ({
   name: `tests catch mutants of the ${area.name}`,
-  seconds: Math.round(120 + sampleSize * slowShare * cpuSecondsOf(filesIn(area.tests))),
+  seconds: Math.round(120 + (sampleSize * slowShare * cpuSecondsOf(filesIn(area.tests))) / 2),
   run: () => testArea(area),
 }));
 
 async function testArea(area: Area): Promise<Outcome> {
   const root = mkdtempSync(join(tmpdir(), 'ordeal-mutants-'));
   try {
-    return testSample(await buildMutants(area, root));
+    return await testSample(await buildMutants(area, root));
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-function testSample({ mutants, stages }: MutatedBuild): Outcome {
-  const timed: { readonly tests: readonly string[]; readonly timeoutMs: number }[] = [];
+async function testSample({ mutants, stages }: MutatedBuild): Promise<Outcome> {
+  const timed: TimedStage[] = [];
   for (const tests of stages) {
     const startMs = Date.now();
-    const { status, stdout, stderr } = runTests(tests);
-    if (status !== 0)
-      return { passed: false, figure: `the tests fail without a mutant:\n${stdout}${stderr}` };
+    const { passed, output } = await runTests(tests);
+    if (!passed) return { passed: false, figure: `the tests fail without a mutant:\n${output}` };
     timed.push({ tests, timeoutMs: slowdownMax * (Date.now() - startMs) });
   }
 
   const drawn = new Set(createPrng(seed).shuffle(mutants).slice(0, sampleSize));
   const sample = mutants.filter((mutant) => drawn.has(mutant));
-  const survivors = sample.filter((mutant) =>
-    timed.every(({ tests, timeoutMs }) => runTests(tests, mutant, timeoutMs).status === 0),
-  );
+  const missed = new Set<Mutant>();
+  await twoAtATime(sample, async (mutant) => {
+    if (await survives(mutant, timed)) missed.add(mutant);
+  });
+  const survivors = sample.filter((mutant) => missed.has(mutant));
   const caught = sample.length - survivors.length;
   const lines = [
     `${caught} of ${sample.length} caught, drawn from ${mutants.length}`,
@@ -58,7 +70,15 @@ function testSample({ mutants, stages }: MutatedBuild): Outcome {
   return { passed: caught / sample.length >= caughtShareMin, figure: lines.join('\n') };
 }
 
-function runTests(tests: readonly string[], mutant?: Mutant, timeoutMs?: number): SpawnSyncReturns<string> {
+async function survives(mutant: Mutant, stages: readonly TimedStage[]): Promise<boolean> {
+  for (const { tests, timeoutMs } of stages) {
+    const { passed } = await runTests(tests, mutant, timeoutMs);
+    if (!passed) return false;
+  }
+  return true;
+}
+
+function runTests(tests: readonly string[], mutant?: Mutant, timeoutMs?: number): Promise<TestRun> {
   const mocha = [
     'node_modules/mocha/bin/mocha.js',
     '--no-config',
@@ -66,10 +86,13 @@ function runTests(tests: readonly string[], mutant?: Mutant, timeoutMs?: number)
     '--no-timeouts',
     '--reporter=dot',
   ];
-  return spawnSync(process.execPath, [...mocha, ...tests], {
-    env: { ...process.env, [mutantVariable]: mutant?.id },
-    encoding: 'utf8',
-    timeout: timeoutMs,
-    killSignal: 'SIGKILL',
+  const env = { ...process.env, [mutantVariable]: mutant?.id };
+  const options = { env, timeout: timeoutMs, killSignal: 'SIGKILL' } as const;
+  return new Promise((resolve, reject) => {
+    const child = execFile(process.execPath, [...mocha, ...tests], options, (error, stdout, stderr) => {
+      // Tests that never started have caught nothing.
+      if (child.pid === undefined) reject(new Error(`mocha did not start: ${error?.message}`));
+      else resolve({ passed: error === null, output: stdout + stderr });
+    });
   });
 }
