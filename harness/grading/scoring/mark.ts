@@ -44,8 +44,8 @@ interface Account {
   /** The names of the trials that it still needs. Until there are none, the grades below mean nothing. */
   readonly missing: readonly string[];
   readonly standing: ItemGrade;
-  /** Its own trials. Those of a blocked item are not in `standing`. */
-  readonly runs: readonly GradedTrial[];
+  /** Its own trials, and those charged to it. Those of a blocked item are not in `standing`. */
+  readonly trials: readonly GradedTrial[];
   /** What its own trials alone would earn. */
   readonly alone: ItemGrade;
   /** The trials that could still change `alone`. An item that is already blocked or lost may have some. */
@@ -100,7 +100,8 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const missingAlone = isDecided(item, entries, names.length) ? [] : notRun;
   const settled = 'status' in plan ? plan : undefined;
   const alone = settled ?? gradeOfItem(item, entries, names.length);
-  const account = { item, turn, missing, runs, alone, missingAlone };
+  const trials = [...runs, ...charges];
+  const account = { item, turn, missing, trials, alone, missingAlone };
 
   if (settled?.status === 'broken') return { ...account, standing: settled };
   if (turn.failedPrerequisite !== undefined)
@@ -108,7 +109,7 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   if (settled !== undefined && charges.length === 0) return { ...account, standing: settled };
   const earned = gradeOfItem(item, counted, planned);
   const fault = earned.points > 0 ? stateFault(paper.rubric, item, runs) : undefined;
-  return { ...account, standing: { ...earned, ...fault, trials: [...runs, ...charges] } };
+  return { ...account, standing: { ...earned, ...fault, trials } };
 }
 
 /** Even an item that can earn nothing takes its trials, if they decide whether an item that is not blocked crashes nodes. */
@@ -228,7 +229,7 @@ function doubtAbout(
   }
   return accounts
     .filter((other) => other.item.program === item.program && other.standing.status !== 'passed')
-    .flatMap((other) => (other.standing.status === 'blocked' ? other.runs : other.standing.trials))
+    .flatMap((other) => (other.standing.status === 'blocked' ? other.trials : other.standing.trials))
     .flatMap(({ doubts = [] }) => doubts)
     .find((doubt) => !isDismissed(doubt, rubric));
 }

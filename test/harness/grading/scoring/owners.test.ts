@@ -342,6 +342,19 @@ describe('a violation in a test that kills nodes', () => {
     );
   });
 
+  it('withholds what was lost if the machine may have caused it, even if its owner is blocked', () => {
+    const items = [majority, restarts, item('faults', { random: {}, requires: ['majority'] })];
+    const doubts = [{ why: 'a file was not readable', cause: 'sandbox' }] as const;
+    const results: Record<string, Result> = {
+      'no-majority': { outcome: 'violated', symptoms: ['not-refused'] },
+      'followers-forget': { outcome: 'violated', symptoms: ['stale-read'], doubts },
+    };
+    assert.deepEqual(
+      marked({ title: 'Lab', items }, ({ name }) => results[name]).map(({ status }) => status),
+      ['withheld', 'passed', 'withheld'],
+    );
+  });
+
   it('is put down to missing repair, even if that is tested by the random item and it is already lost', () => {
     const items = [
       majority,
