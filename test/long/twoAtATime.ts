@@ -6,6 +6,8 @@ export async function twoAtATime<T>(items: Iterable<T>, work: (item: T) => Promi
   const lane = async (): Promise<void> => {
     for (let next = iterator.next(); next.done !== true; next = iterator.next()) await work(next.value);
   };
-  // Waits for both lanes, so that they do not disturb the next unit.
-  await Promise.all([lane(), lane()]);
+  // Waits for both lanes even if one fails, so that they do not disturb the next unit.
+  const lanes = [lane(), lane()];
+  await Promise.allSettled(lanes);
+  await Promise.all(lanes);
 }
