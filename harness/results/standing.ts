@@ -1,5 +1,4 @@
 /** Tells the kinds of unknown verdict apart. Campaigns count seeds by their standing, and grading maps it to points. */
-import type { LastResponses } from '../contract/evidence.ts';
 import type { Gap, GapCode, GapOwner, Results } from '../contract/results.ts';
 import type { Verdict } from '../contract/verdict.ts';
 
@@ -52,17 +51,6 @@ export function standingOf({ valid, problem, gaps = [] }: Results): Standing {
   if (found.has('stuck')) return found.has('vacuous') ? 'unresponsive' : 'stuck';
   if (found.has('unresponsive')) return 'unresponsive';
   return found.has('vacuous') ? 'vacuous' : 'undecided';
-}
-
-/**
- * Whether a run would be vacuous but for nodes that responded to no client, although they did to a probe. Faults can keep a
- * cluster without a leader for a whole seed, and a node that waits for one is then silent. If a node is to blame for its
- * silence, the seeds in which the others work show that.
- */
-export function isSilentOnlyInOutage(gaps: readonly Gap[], responses: LastResponses | undefined): boolean {
-  const isAlive = (node: string): boolean => responses?.toProbe[node] !== undefined;
-  const others = gaps.filter(({ code, nodes }) => code !== 'no-response' || nodes?.every(isAlive) !== true);
-  return others.length > 0 && others.every((gap) => standingOfGap(gap) === 'vacuous');
 }
 
 /** The checkers that decide the verdict, by name. The others measure, or check levels that nobody claimed. */

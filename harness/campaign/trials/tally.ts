@@ -12,6 +12,7 @@ import {
 } from '../../contract/messages/index.ts';
 import { TraceHash } from '../../simulator/traceHash.ts';
 import { GaveUpTally, isGaveUp } from './gaveUp.ts';
+import { areOutagesRare } from './outage.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
@@ -80,7 +81,7 @@ export class Tally {
 
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
-    this.evidence.add(trial);
+    this.evidence.add(trial.seemsOutage ? { ...trial, vacuous: true } : trial);
     for (const text of trial.caveats ?? []) {
       const caveat = phraseOf(trial, text);
       if (isGaveUp(caveat)) this.gaveUp.add(trial.seed, caveat);
@@ -112,14 +113,15 @@ export class Tally {
 
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
-    const [first] = this.unknown.sort(bySeed);
-    const vacuous = this.firstVacuous;
+    const outages = this.rareOutages().sort(bySeed);
+    const unknown = outages.length === 0 ? this.unknown : this.unknown.filter((trial) => !trial.seemsOutage);
+    const [first] = unknown.sort(bySeed);
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
     return withCoded({
       seeds: this.hashes.size,
       failures: this.failures.sort(bySeed),
-      unknown: this.unknown.length,
-      vacuous: this.vacuous,
+      unknown: unknown.length,
+      vacuous: this.vacuous + outages.length,
       operations: this.operations,
       ...(this.virtualMs > 0 && { virtualMs: this.virtualMs }),
       hash: combined(this.hashes),
@@ -129,9 +131,8 @@ export class Tally {
       caveats: [
         ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
         ...this.gaveUp.caveats,
-        ...(vacuous?.whyVacuous === undefined
-          ? []
-          : [message('seed-vacuous', { seed: vacuous.seed, why: phraseOf(vacuous, vacuous.whyVacuous) })]),
+        ...vacuousCaveats(this.firstVacuous),
+        ...vacuousCaveats(outages[0]),
       ],
       ...(this.checked && { checked: this.checked }),
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
@@ -147,6 +148,19 @@ export class Tally {
             }),
     });
   }
+
+  /** The seeds without a verdict that count as vacuous instead. */
+  private rareOutages(): Trial[] {
+    const outages = this.unknown.filter(({ seemsOutage }) => seemsOutage);
+    const passes = this.seeds - this.failures.length - this.unknown.length - this.vacuous;
+    return areOutagesRare(outages.length, passes) ? outages : [];
+  }
+}
+
+function vacuousCaveats(trial: Trial | undefined): readonly Phrase[] {
+  const why = trial?.whyVacuous ?? trial?.unknown;
+  if (trial === undefined || !why) return [];
+  return [message('seed-vacuous', { seed: trial.seed, why: phraseOf(trial, why) })];
 }
 
 export function validityOf({ failures, unknown, gaps }: Summary): Validity {

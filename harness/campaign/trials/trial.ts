@@ -30,12 +30,13 @@ import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '.
 import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
+import { isSilentOnlyInOutage } from './outage.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
-import { decidingVerdicts, isSilentOnlyInOutage, standingOf } from '../../results/standing.ts';
+import { decidingVerdicts, standingOf } from '../../results/standing.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 
@@ -77,6 +78,8 @@ export interface Trial extends Coded {
   readonly isAbandoned?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
   readonly seemsStalled?: true;
+  /** The reason in `unknown` is a silence that the faults may explain (outage.ts). */
+  readonly seemsOutage?: true;
   readonly suspicion?: Suspicion;
   readonly operations: number;
   /** How long it ran after its nodes were ready. Only for the native guest, which can be slower than real time. */
@@ -171,6 +174,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
+  const faults = seedFaults(plan, history, results.ledger);
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -178,7 +182,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
     hash,
     probes,
-    faults: seedFaults(plan, history, results.ledger),
+    faults,
     ...(results.ledger && { ledger: pooledIn(results.ledger) }),
     ...(results.failover && { failover: results.failover }),
     ...(caveats.length > 0 && { caveats }),
@@ -187,12 +191,17 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     explanation: '',
     unknown: null,
     vacuous: false,
-    ...findingOf(plan, results, simulated),
+    ...findingOf(plan, results, simulated, faults),
   });
 }
 
 /** The fields that depend on the verdict. */
-function findingOf(plan: TrialPlan, results: Results, simulated: Simulated): Partial<Trial> {
+function findingOf(
+  plan: TrialPlan,
+  results: Results,
+  simulated: Simulated,
+  faults: SeedFaults,
+): Partial<Trial> {
   const reasons = phrasesOf(results, results.reasons);
   switch (standingOf(results)) {
     case 'held':
@@ -206,8 +215,8 @@ function findingOf(plan: TrialPlan, results: Results, simulated: Simulated): Par
     default:
       // A generated run may lack any evidence by chance. Its search needs that only of some run.
       if (plan.actions !== undefined) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
-      if (plan.inCampaign && isSilentOnlyInOutage(results.gaps ?? [], simulated.observed?.lastResponses))
-        return withCoded({ vacuous: true, whyVacuous: joined(reasons, '; ') });
+      if (faults.injected.length > 0 && isSilentOnlyInOutage(results.gaps ?? [], simulated))
+        return withCoded({ unknown: joined(reasons, '; '), seemsOutage: true });
       return withCoded({ unknown: joined(reasons, '; ') });
   }
 }

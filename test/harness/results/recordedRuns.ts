@@ -57,7 +57,8 @@ export const noRecovery = event('recovery-write', { ok: false, node: 'n1', error
 export const working = [write(1), times(20, read(1))];
 const correct = [...working, partition, heal, read(1)];
 const stale = [...working, partition, write(2), read(1), heal, read(2)];
-const readOnly = [write(1, rejected), fault('partition', {}, read(null)), heal, read(null)];
+export const silenceOf = (node: string): Step => times(3, read(null, { node, error: 'timeout' }));
+export const readOnly = [write(1, rejected), fault('partition', {}, read(null)), heal, read(null)];
 
 export const runs = {
   correct: recorded(correct),
@@ -73,12 +74,27 @@ export const runs = {
   stuck: recorded([...correct, noRecovery]),
   stuckAfterTrap: recorded([...working, partition, fault('message'), heal, read(1), noRecovery]),
   unreadable: recorded([...working, partition, heal, read(null, rejected)]),
-  silentNode: recorded([times(3, read(null, { node: 'n2', error: 'timeout' })), ...correct]),
+  silentNode: recorded([silenceOf('n2'), ...correct]),
   notRestarted: notRestarted('bad checksum'),
   notUnderstood: recorded(stale, { problem: { kind: 'api', explanation: 'it has no such route\n  GET /x' } }),
 };
 
 export type RunName = keyof typeof runs;
+
+/** No write succeeds, and n2 responds to no client. `toProbe` has the nodes that responded to a probe. */
+export function outage(
+  steps: readonly Step[] = readOnly,
+  toProbe: Record<string, number> = { n2: 1 },
+): Simulated {
+  const effects = { 'link-cut': 1 };
+  const observed = {
+    ordered: effects,
+    applied: effects,
+    linkMessages: 9,
+    lastResponses: { toClient: {}, toProbe },
+  };
+  return recorded([silenceOf('n2'), ...steps], { observed });
+}
 
 /** n2 exits with this error when it is started again. */
 export function notRestarted(why: string): Simulated {

@@ -6,7 +6,18 @@ import { trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
 import type { Simulated } from '../../../harness/simulator/simulation.ts';
 import { english } from '../../english.ts';
-import { runs, sampled, seedPlan } from './recordedRuns.ts';
+import { event, heal, read, write } from './evidence/runs.ts';
+import {
+  noRecovery,
+  outage,
+  partition,
+  readOnly,
+  runs,
+  sampled,
+  seedPlan,
+  silenceOf,
+  working,
+} from './recordedRuns.ts';
 
 const { correct, stale, crashed, abandoned, noFault, noWrite, stuck, neverWorked } = runs;
 
@@ -140,5 +151,48 @@ describe('the summary of a campaign', () => {
       [other, correct],
     ].map((all) => summaryOf(all).hash);
     assert.equal(new Set(hashes).size, 3);
+  });
+});
+
+describe('a seed with a silent node', () => {
+  /** The seeds of `others` come first. */
+  function summaryAmong(count: number, others: readonly Simulated[], repeated = correct): Summary {
+    const [trial] = trialsOf([repeated]);
+    const copies = Array.from({ length: count }, (_, at) => ({ ...trial!, seed: 10 + at }));
+    return tallyOf([...trialsOf(others), ...copies].toReversed()).summary();
+  }
+
+  const rows = [
+    ['is vacuous if it is a rare outage', 100, [outage()], [0, 1]],
+    ['is unknown among fewer passes', 99, [outage()], [1, 0]],
+    ['needs as many passes for each outage', 199, [outage(), outage()], [2, 0]],
+    ['takes no other seed for a pass', 99, [outage(), noWrite, stuck, stale], [2, 1]],
+    ['excuses no other seed', 100, [outage(), stuck], [1, 1]],
+    ['is unknown without a fault', 100, [outage([write(1, { error: '500' }), heal, read(null)])], [1, 0]],
+    ['is unknown if the others worked', 100, [outage([...working, partition, heal, read(1)])], [1, 0]],
+    ['is unknown if the node ignores probes', 100, [outage(readOnly, {})], [1, 0]],
+    ['is unknown if another node does', 100, [outage([silenceOf('n3'), ...readOnly])], [1, 0]],
+    [
+      'is unknown if the node does not recover',
+      100,
+      [outage([...readOnly, event('no-answer', { nodes: ['n2'] })])],
+      [1, 0],
+    ],
+    ['is unknown if the cluster does not recover', 100, [outage([...readOnly, noRecovery])], [1, 0]],
+  ] as const;
+  for (const [name, passes, others, expected] of rows)
+    it(name, () => {
+      const { unknown, vacuous } = summaryAmong(passes, others);
+      assert.deepEqual([unknown, vacuous], expected);
+    });
+
+  it('is named if the campaign passes', () => {
+    const summary = summaryAmong(200, [outage(), outage()]);
+    assert.equal(validityOf(summary), true);
+    assert.match(summary.caveats.join('\n'), /seed 1 had nothing to check: n2 never responded/);
+  });
+
+  it('is no evidence that a fault was survived', () => {
+    assert.equal(validityOf(summaryAmong(100, [outage()], noFault)), 'unknown');
   });
 });

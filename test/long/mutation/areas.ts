@@ -13,7 +13,7 @@ export const areas: readonly Area[] = [
     sources: [
       'harness/results/{judge,checkRun,standing,internalFailure}.ts',
       'harness/faults/survival.ts',
-      'harness/campaign/trials/tally.ts',
+      'harness/campaign/trials/{outage,tally}.ts',
     ],
     tests: [
       'test/harness/results/{judge,tally,checkRun}.test.ts',

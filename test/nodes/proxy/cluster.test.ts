@@ -43,22 +43,22 @@ describe('proxies in a cluster', () => {
     }
   });
 
-  it('a seed that never keeps a leader has nothing to check, unless its silent proxy also ignores probes', () => {
+  it('a seed that never keeps a leader seems to be an outage, unless its silent proxy also ignores probes', () => {
     const plan = planTrial(
       campaignOf({ model: 'raft', set: ['proxy=on'], profile: 'leaders', timeLimit: 8 }),
       326,
     );
     const simulated = simulatePlan(plan);
-    const { vacuous, unknown, whyVacuous } = trialOf(plan, simulated);
-    assert.deepEqual([vacuous, unknown], [true, null]);
-    assert.match(whyVacuous ?? '', /^n6 never responded/);
+    const { seemsOutage, unknown } = trialOf(plan, simulated);
+    assert.equal(seemsOutage, true);
+    assert.match(unknown ?? '', /^n6 never responded/);
 
     const lastResponses = { ...simulated.observed!.lastResponses!, toProbe: {} };
     const observed = { ...simulated.observed!, lastResponses };
-    assert.match(trialOf(plan, { ...simulated, observed }).unknown ?? '', /^n6 never responded/);
+    assert.equal(trialOf(plan, { ...simulated, observed }).seemsOutage, undefined);
     const results = judgeTrial(plan, simulated);
     const onlySilence = { ...results, gaps: results.gaps!.filter(({ code }) => code === 'no-response') };
-    assert.equal(trialOf(plan, simulated, onlySilence).vacuous, false);
+    assert.equal(trialOf(plan, simulated, onlySilence).seemsOutage, undefined);
   });
 
   for (const [name, options] of [

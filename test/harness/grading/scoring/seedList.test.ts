@@ -6,7 +6,7 @@ import {
 } from '../../../../harness/grading/scoring/seedList.ts';
 import { findingOf } from '../../../../harness/grading/simulation/tasks.ts';
 import { english } from '../../../english.ts';
-import { runs, seedPlan, type RunName } from '../../results/recordedRuns.ts';
+import { outage, runs, seedPlan, type RunName } from '../../results/recordedRuns.ts';
 
 const findingsOf = (names: readonly RunName[]) =>
   names.map((name, at) => findingOf(seedPlan({}, at + 1), runs[name]));
@@ -51,6 +51,12 @@ describe('a list of graded seeds', () => {
     });
     const stale = findingOf(seedPlan({}, 9), { ...runs.stale, failure });
     assert.deepEqual([stale.outcome, stale.trial.kind], ['violated', 'linearizable']);
+  });
+
+  it('is undecided if a node was silent in a third, even if that seems to be an outage', () => {
+    const finding = findingOf(seedPlan({}, 9), outage());
+    assert.equal(verdictOfRuns([...findingsOf(correct(2)), finding], true).kind, 'undecided');
+    assert.equal(verdictOfRuns([...findingsOf(correct(3)), finding], true).kind, 'held');
   });
 
   it('earns nothing without a fault, or without a seed that held', () => {
