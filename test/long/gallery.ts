@@ -33,11 +33,12 @@ async function galleryUnit([, file = '', flags = '', limit = '', fix = '']: RegE
     seconds: 250,
     lacking: () => [...missing, whyNoNamespaces()].filter((why) => why !== null),
     async run() {
-      const found = (await exitCodes([])).filter((code) => code === 1).length;
+      const broken = await exitCodes([]);
+      const found = broken.filter((code) => code === 1).length;
       const fixed = await exitCodes(fix.split(' '));
       return {
         passed: found >= foundMin && fixed.every((code) => code === 0),
-        figure: `found in ${found} of ${seeds} runs; with ${fix}, exit codes ${fixed.join(' ')}`,
+        figure: `found in ${found} of ${seeds} runs, exit codes ${broken.join(' ')}; with ${fix}, exit codes ${fixed.join(' ')}`,
       };
     },
   };

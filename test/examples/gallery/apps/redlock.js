@@ -8,7 +8,8 @@ import { Refused, serve } from './serve.js';
 const { LOCKS, DATABASE_URL, WRITE } = process.env;
 const leaseMs = 300;
 const servers = LOCKS.split(',').map((host) => new Redis({ host }));
-const redlock = new Redlock(servers, { retryCount: 3, retryDelay: 30, retryJitter: 20 });
+// A request waits for longer than a lease lasts, so it takes over the lock of a paused holder.
+const redlock = new Redlock(servers, { retryCount: 15, retryDelay: 30, retryJitter: 20 });
 const db = new pg.Pool({ connectionString: DATABASE_URL });
 
 async function cartOf(id) {
