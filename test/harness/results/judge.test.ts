@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
-import { withCoded } from '../../../harness/contract/messages/index.ts';
-import type { GapCode, Results } from '../../../harness/contract/results.ts';
-import { claimsToSurvive } from '../../../harness/faults/survival.ts';
+import { message, withCoded } from '../../../harness/contract/messages/index.ts';
+import { stallKind, type GapCode, type Results } from '../../../harness/contract/results.ts';
+import { claimsToSurvive, claimsToSurviveAll } from '../../../harness/faults/survival.ts';
 import { withoutFailure } from '../../../harness/results/internalFailure.ts';
-import { judge, type JudgedPlan } from '../../../harness/results/judge.ts';
+import { judge, judgement, type JudgedPlan } from '../../../harness/results/judge.ts';
 import { decidingVerdicts, standingOf, type Standing } from '../../../harness/results/standing.ts';
 import { call, fault, heal, read, times, write } from './evidence/runs.ts';
 import {
@@ -81,6 +81,43 @@ describe('the judge', () => {
     assert.deepEqual(internalFailure, twoLeaders);
     assert.deepEqual(reasons, [invariantReason, ...judged(runs.stale).reasons]);
     assert.deepEqual(judged({ ...runs.stuck, failure: twoLeaders }).reasons, [invariantReason]);
+  });
+
+  it('names a stall only if the history has no violation, and otherwise warns of it', () => {
+    const failure = { ...twoLeaders, kind: stallKind, explanation: 'no write succeeded' };
+    assert.deepEqual(judged({ ...runs.stuck, failure }).reasons, ['stall: no write succeeded']);
+    const plain = judged(runs.stale);
+    const { reasons, internalFailure, warnings } = judged({ ...runs.stale, failure });
+    assert.deepEqual([reasons, internalFailure], [plain.reasons, undefined]);
+    assert.deepEqual(warnings, [...plain.warnings, 'the system also stalled: no write succeeded']);
+  });
+
+  it('warns that a stall could go unnoticed, unless it found a violation', () => {
+    const doubt = message('progress-not-demanded', { why: 'it is not claimed' });
+    const firstWarning = (name: RunName): string | undefined =>
+      judged({ ...runs[name], warnings: [doubt, 'another'] }).warnings[0];
+    const names = ['correct', 'stuck', 'stale', 'invariant'] as const;
+    assert.deepEqual(names.map(firstWarning), [doubt.text, doubt.text, 'another', 'another']);
+  });
+
+  it('reports the faults that a test function injected, and does not warn that they had no effect', () => {
+    const plan = runPlan();
+    const run = recorded([...working, fault('pause'), heal, read(1)]);
+    const { faults, warnings } = judged(run, {
+      ...plan,
+      workload: { ...plan.workload, isTestFunction: true },
+    });
+    assert.deepEqual([Object.keys(faults), warnings], [['pause'], []]);
+  });
+
+  it('checks no operation of a program that could not be tested, whatever the question', () => {
+    const plan = { ...runPlan(), claim: { guarantees: ['linearizable'], because: '' } } as const;
+    const effort = { budget: nodeBudget(100_000), isBrief: true };
+    const asked = judgement(plan, runs.stale, effort).outcome;
+    for (const question of [undefined, { history: asked.history, spec: undefined, plan: asked.plan }]) {
+      const { outcome } = judgement({ ...plan, question }, runs.notUnderstood, effort);
+      assert.deepEqual([[...outcome.history.ops()], outcome.plan.gaps], [[], []]);
+    }
   });
 
   it('does not judge the responses of a program that misunderstood its requests', () => {
@@ -216,6 +253,12 @@ describe('the faults that a stored run claims to survive', () => {
         expected,
       );
     });
+
+  it('must include every fault of the run for recovery to be required', () => {
+    const mustRecover = (...faults: string[]): boolean =>
+      claimsToSurviveAll({ config: { options: {}, maelstrom, faults } });
+    assert.deepEqual([mustRecover('partition', 'pause'), mustRecover('partition', 'kill')], [true, false]);
+  });
 
   it('are all that a database accepts', () => {
     const config = { options: {}, system: { given: 'etcd', version: null, claim } };

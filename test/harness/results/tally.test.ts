@@ -193,6 +193,10 @@ describe('a seed with a silent node', () => {
   });
 
   it('is no evidence that a fault was survived', () => {
-    assert.equal(validityOf(summaryAmong(100, [outage()], noFault)), 'unknown');
+    const summary = summaryAmong(100, [outage()], noFault);
+    assert.deepEqual(
+      [validityOf(summary), ...summary.gaps.map(({ code }) => code)],
+      ['unknown', 'no-success'],
+    );
   });
 });
