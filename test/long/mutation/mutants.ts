@@ -3,7 +3,7 @@
  * instrumenter is used, because the releases of its mocha runner that support Node 20 cannot load mocha 12.
  */
 import { Instrumenter } from '@stryker-mutator/instrumenter';
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { glob } from 'zx';
 import { compiled, sourceFolders } from '../../../harness/build/compiled.js';
@@ -55,7 +55,8 @@ export async function buildMutants(area: Area, root: string): Promise<MutatedBui
     return { id, place, change: `${excerpt(original)} → ${excerpt(replacement)}` };
   });
   const entries = filesIn(area.tests);
-  const folder = await compiled({ entries, folders, root });
+  // Through the link to node_modules, Node 20 can load a CommonJS package without its exports.
+  const folder = realpathSync.native(await compiled({ entries, folders, root }));
   const compiledPath = (entry: string): string => join(folder, entry.replace(/\.ts$/, '.mjs'));
   return { mutants, stages: stagesOf(entries).map((stage) => stage.map(compiledPath)) };
 }
