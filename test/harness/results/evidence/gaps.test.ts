@@ -1,11 +1,9 @@
 /** Each kind of gap at its boundaries, with all its fields: grade pages and translations are built from them. */
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../harness/base/json.ts';
-import { History } from '../../../../harness/history/columns/history.ts';
 import { causeOf, oneLine } from '../../../../harness/results/evidence/errors.ts';
 import { faultGap } from '../../../../harness/results/evidence/faults.ts';
 import { finalGap } from '../../../../harness/results/evidence/finals.ts';
-import { faultEventsOf } from '../../../../harness/results/evidence/nemesisEvents.ts';
 import { restartGap } from '../../../../harness/results/evidence/restarts.ts';
 import { silenceGap, silenceWarnings } from '../../../../harness/results/evidence/silentNodes.ts';
 import { kindGap, roleGap } from '../../../../harness/results/evidence/successes.ts';
@@ -13,23 +11,12 @@ import { writeGap } from '../../../../harness/results/evidence/writes.ts';
 import { specs } from '../../../../harness/specs/index.ts';
 import type { SequentialSpec } from '../../../../harness/specs/spec.ts';
 import { english } from '../../../english.ts';
-import { call, event, fault, heal, historyOf, read, times, write, type Step } from './runs.ts';
+import { call, event, fault, heal, read, times, write, type Step } from './runs.ts';
+import { columns, failing, recorded, table, unfinished, without } from './scenes.ts';
 
-const columns = (steps: readonly Step[]) => History.of(historyOf(steps));
-const recorded = (steps: readonly Step[]) => [columns(steps), faultEventsOf(columns(steps))] as const;
-const failing = { error: '500' };
 const wait = (ms: number): Step => times(ms / 100, event('tick'));
-const without = (field: 'node' | 'error' | 'key', step: Step): Step =>
-  step.map(({ [field]: _, ...op }) => op);
-const unfinished = (step: Step, process = 7): Step => [{ ...step[0]!, process }];
 const exit = (node: string): Step => event('node-exited', { node, why: `${node} crashed` });
 const unrecovered = (...nodes: string[]): Step => event('no-answer', { nodes });
-
-/** One test for each row: a name, the expected result, and the run's steps. */
-function table(decide: (steps: Step[]) => unknown, rows: [string, unknown, ...Step[]][]) {
-  for (const [name, expected, ...steps] of rows)
-    it(name, () => assert.deepEqual(english(decide(steps)), expected));
-}
 
 describe('the cause that a gap quotes', () => {
   const failure = (error: string, node = 'n1') => write(1, { error, node });
