@@ -117,6 +117,12 @@ describe('the witnesses of a run', () => {
     assert.deepEqual(planned(unread, { inCampaign: true }).gaps, []);
   });
 
+  it('include that a power loss reached the data', () => {
+    const gapsWith = (...spared: string[]) =>
+      planned([fault('disk'), event('disk-writes', { node: 'n1', spared }), ...working], {}).gaps;
+    assert.deepEqual([gapsWith(), gapsWith('/var/db')], [[], ['no-fault']]);
+  });
+
   it('are needed even for a level that nobody claimed', () => {
     assert.equal(planned(unread, {}).verdictOn('monotonic-reads')?.valid, 'unknown');
   });
