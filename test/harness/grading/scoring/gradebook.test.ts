@@ -17,6 +17,24 @@ describe('gradebooks of shards', () => {
     assert.deepEqual(mergeGradebooks(shards), book(all));
   });
 
+  it('keep the first of two grades for the same files, and name every sandbox', () => {
+    const again = { ...book([{ ...grade('a'), seconds: 2 }]), sandbox: 'bwrap' };
+    assert.deepEqual(mergeGradebooks([book([grade('a')]), again]), {
+      ...book([grade('a')]),
+      sandbox: 'none; bwrap',
+    });
+  });
+
+  it('are rejected if a student has two rubrics, or a rubric has two sets of files', () => {
+    const mergeWith = (name: string, hash: string): Gradebook => {
+      const rubric = { ...grade(name).rubric, hash, filesHash: 'f' };
+      return mergeGradebooks([book([grade('a')]), book([{ ...grade(name), rubric }])]);
+    };
+    assert.throws(() => mergeWith('a', 'other'), /a was graded twice/);
+    assert.throws(() => mergeWith('b', 'r'), /a and b were graded with different functions/);
+    assert.equal(mergeWith('b', 'other').submissions.length, 2);
+  });
+
   it('are rejected if they conflict, or if there are none', () => {
     assert.throws(
       () => mergeGradebooks([book([grade('a')]), book([grade('a', 'other')])]),

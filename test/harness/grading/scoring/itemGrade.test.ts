@@ -97,6 +97,14 @@ describe('the points of an item', () => {
     assert.equal(graded({ atLeast: 1 }, 'disturbed', 'violated'), '0 withheld: disturbed');
   });
 
+  it('come with the cause of a trial only if they are withheld', () => {
+    const cause = { kind: 'overload' } as const;
+    const causes = trialsOf('disturbed', 'violated').map(
+      (trial) => gradeOfItem(item(), [{ ...trial, cause }], 1).cause,
+    );
+    assert.deepEqual(causes, [cause, undefined]);
+  });
+
   it('are not awarded for runs that were vacuous or did not start', () => {
     assert.equal(graded('all', 'vacuous', 'vacuous'), '0 vacuous: vacuous');
     assert.equal(graded('all', 'broken'), '0 broken: broken');

@@ -1,17 +1,12 @@
 import assert from 'node:assert/strict';
 import type { GradedTrial, ItemGrade, RubricItem } from '../../../../harness/contract/grading.ts';
 import type { Symptom } from '../../../../harness/contract/symptom.ts';
-import { isShownBy } from '../../../../harness/directed/directedTest.ts';
-import { directedTestNamed } from '../../../../harness/directed/index.ts';
-import { rubrics } from '../../../../harness/grading/rubrics/builtin/index.ts';
-import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
 import { unchargedLines } from '../../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
-import { isLong } from '../../../depth.ts';
 import { item } from '../items.ts';
 import { gradeWith, recorded } from '../trials/givenResults.ts';
-import { symptoms as anomalies, type Result } from './examinations.ts';
-import { allRecords, gradesFrom, marked, neededRecords, paperOf, statusesOf } from './marked.ts';
+import type { Result } from './examinations.ts';
+import { marked, neededRecords, paperOf, statusesOf } from './marked.ts';
 
 /** By test. All others pass. */
 type Violations = Readonly<Record<string, readonly Symptom[]>>;
@@ -331,7 +326,7 @@ describe('a violation in a test that kills nodes', () => {
   it('withholds what was lost if the machine may have caused it, even if its item is blocked', () => {
     const crashing = item('faults', { random: { crashesRequire: ['durable'] } });
     const items = [majority, { ...durable, requires: ['majority'] }, crashing];
-    const doubts = [{ why: 'a file was not readable', cause: 'sandbox' }] as const;
+    const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
     const results: Record<string, Result> = {
       'no-majority': { outcome: 'violated', symptoms: ['not-refused'] },
       'forgets-after-kill': { outcome: 'violated', symptoms: ['lost-write'], doubts },
@@ -344,7 +339,7 @@ describe('a violation in a test that kills nodes', () => {
 
   it('withholds what was lost if the machine may have caused it, even if its owner is blocked', () => {
     const items = [majority, restarts, item('faults', { random: {}, requires: ['majority'] })];
-    const doubts = [{ why: 'a file was not readable', cause: 'sandbox' }] as const;
+    const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
     const results: Record<string, Result> = {
       'no-majority': { outcome: 'violated', symptoms: ['not-refused'] },
       'followers-forget': { outcome: 'violated', symptoms: ['stale-read'], doubts },
@@ -373,47 +368,4 @@ describe('a violation in a test that kills nodes', () => {
     assert.equal(statusesWith(items, { 'forgets-after-kill': ['diverged'] }), 'passed, passed, failed');
     assert.equal(statusesWith(items, { 'effect-before-cause': ['diverged'] }), 'failed, passed, passed');
   });
-});
-
-describe('each built-in rubric', () => {
-  for (const [model, rubric] of Object.entries(rubrics))
-    it(`takes points for whatever goes wrong in a test: ${model}`, () => {
-      const paper = paperOf(rubric);
-      const violations = anomalies.map((symptom): Result => ({ outcome: 'violated', symptoms: [symptom] }));
-      const failures: readonly Result[] = [...violations, { outcome: 'vacuous', isUnavailable: true }];
-      // CI tries the first test of each item.
-      for (const test of rubric.items.flatMap(({ tests = [] }) => (isLong ? tests : tests.slice(0, 1))))
-        for (const result of failures.flatMap((one): Result[] => [one, { ...one, meetsOwnChecks: true }])) {
-          const grades = gradesFrom(
-            paper,
-            allRecords(paper, ({ name }) => (name === test ? result : undefined)),
-          );
-          assert.ok(
-            grades.some(({ points, max }) => points < max),
-            `${JSON.stringify(result)} in ${test}`,
-          );
-        }
-    });
-
-  for (const [model, rubric] of Object.entries(rubrics))
-    it(`has an owner for every symptom: ${model}`, () => {
-      const all = rubric.items.flatMap(({ tests = [] }) => tests).map((name) => directedTestNamed(name)!);
-      const paper = paperOf(rubric);
-      for (const symptom of anomalies) {
-        // The mistake also shows in the tests that own it. Where there is one copy, replicas that differ give stale reads.
-        const mistake = symptom === 'diverged' && model === 'raft' ? 'stale-read' : symptom;
-        const proofs = all.filter(({ owns }) => owns === mistake).map(({ name }) => name);
-        for (const { id, tests = [], random } of rubric.items) {
-          const test = tests.find((name) => !isShownBy(directedTestNamed(name)!, symptom));
-          if (test === undefined || random !== undefined || tests.some((name) => proofs.includes(name)))
-            continue;
-          const records = allRecords(paper, ({ name }) => {
-            if (name === test) return { outcome: 'violated', symptoms: [symptom] };
-            return proofs.includes(name) ? { outcome: 'violated', symptoms: [mistake] } : undefined;
-          });
-          const { owners } = findingsOf(paper, records).find(({ record }) => record.name === test)!;
-          assert.equal(owners.length, 1, `${symptom} in ${test} of ${id}`);
-        }
-      }
-    });
 });

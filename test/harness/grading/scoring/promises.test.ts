@@ -41,6 +41,23 @@ describe('marking with a search', () => {
         assert.deepEqual([status, trials[1]?.outcome], ['passed', outcome]);
   });
 
+  it('withholds that item if the machine may have broken the promise', () => {
+    const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
+    assert.equal(statuses({ ...breaking('a'), doubts }), 'withheld, passed, passed');
+  });
+
+  it('searches despite a loss by another program, and an item without promises', () => {
+    const searched = [item('a'), item('b', { promises: [] })];
+    const two = {
+      ...paperOf({ ...rubric, items: [...searched, item('c', { program: 'second' })] }),
+      searchable: [undefined],
+    };
+    const id = { item: 'a', name: 'search', isMeasurement: false, crashes: true };
+    assert.deepEqual(mark(two, recordsOf({}, 'c').slice(0, -1)), {
+      needed: [{ ...id, isUnlocked: true, isUnavailable: false, searched }],
+    });
+  });
+
   it('does not search if a lost item could be the cause', () => {
     assert.equal(statuses(breaking('a'), 'b'), 'passed, failed, passed');
   });

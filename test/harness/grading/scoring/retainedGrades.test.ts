@@ -25,5 +25,14 @@ describe('stored grades', () => {
     const pending = [{ name: 'same', hash: 'h', rubric: heavier }];
     assert.deepEqual(retainedGrades(earlier, pending, { keepOthers: false }), []);
   });
+  it("are dropped if the teacher's files have changed", () => {
+    const own = { ...rubric, items: [{ ...rubric.items[0]!, tests: ['tests.mjs:first'] }] };
+    const stored = [{ ...grade('same', 'h'), rubric: rubricName(own, 'old') }];
+    const keptWith = (hash: string) =>
+      retainedGrades(stored, [{ name: 'same', hash: 'h', rubric: own, teacher: { hash } }], {
+        keepOthers: false,
+      });
+    assert.deepEqual([keptWith('old'), keptWith('new')], [stored, []]);
+  });
   it('are kept for the others with keepOthers', () => assert.deepEqual(names(true), ['same', 'other']));
 });

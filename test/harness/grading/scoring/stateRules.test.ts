@@ -154,6 +154,19 @@ describe('a rubric that requires the state', () => {
       [showing()],
       /^2 passed/,
     ],
+    [
+      'asks for no log or vote beside applied entries',
+      { ...lenient, state: { applied: 'done' } },
+      [showing('election-safety')],
+      /^2 passed/,
+    ],
+    [
+      'still asks for the role and term',
+      { ...lenient, state: { applied: 'done' } },
+      [logs],
+      /usable "role" or "term"$/,
+    ],
+    ['asks for the log under other settings', { ...lenient, state: {} }, [votes], /usable "log"/],
     ['is needed for any of this', lenient, [hidden], /^2 passed/],
     ['keeps the reason of an item that failed', rubricOf(random), [runs.stale], /^0 failed linearizable/],
     ['spares an item that no invariant could cost', rubricOf(directed, random), [hidden], /^2 passed/],
@@ -176,6 +189,21 @@ describe('a rubric that requires the state', () => {
       return grade!.status;
     });
     assert.deepEqual(statuses, ['withheld', 'failed']);
+  });
+
+  it('is not withheld if a trial had faults, was random, or showed some state or none at all', () => {
+    const gradeOf = (only: RubricItem, run: Recorded): ItemGrade =>
+      marked(rubricOf(only), ({ name }) => ({ ...trialOf(run), name, runtime: 'process' }))[0]!;
+    for (const [only, run] of [
+      [withInvariants.items[0]!, showing()],
+      [random, showing()],
+      [directed, votes],
+      [directed, hidden],
+    ] as const)
+      assert.equal(gradeOf(only, run).status, 'failed');
+    const { why = '' } = gradeOf(directed, showing());
+    assert.match(textIn(why, 'en'), /Add a random run/);
+    assert.match(textIn(why, 'es'), /Añade una ejecución aleatoria/);
   });
 
   it('gives its reasons in Spanish', () => {

@@ -1,23 +1,6 @@
 import assert from 'node:assert/strict';
-import { nodeId } from '../../../../harness/base/ids.ts';
-import type { Op } from '../../../../harness/contract/event.ts';
 import { divergenceSymptoms, singleCopySymptoms } from '../../../../harness/grading/scoring/symptoms.ts';
-
-/** One operation after another: `w2@1` writes 2 at n1, `r-@3` reads nothing at n3, `?` has an unknown outcome and `!` fails. */
-function historyOf(text: string): readonly Op[] {
-  const events = text.split(' ').flatMap((word, process): readonly Omit<Op, 'index' | 'timeNs'>[] => {
-    if (!word.includes('@')) return [{ process: 'nemesis', type: 'info', f: word, value: null }];
-    const [kind, digit, , node, end] = word;
-    const value = digit === '-' ? null : Number(digit);
-    const op = { process, f: kind === 'w' ? 'write' : 'read', key: 'x', node: nodeId(Number(node)) };
-    const failure = end === '?' ? 'info' : 'fail';
-    return [
-      { ...op, type: 'invoke', value: kind === 'w' ? value : null },
-      { ...op, type: end === undefined ? 'ok' : failure, value },
-    ];
-  });
-  return events.map((event, index) => ({ ...event, index, timeNs: index }));
-}
+import { historyOf } from '../histories.ts';
 
 describe('the symptoms of a single copy', () => {
   for (const [title, history, expected] of [
@@ -34,6 +17,12 @@ describe('the symptoms of a single copy', () => {
     ['a stale read stands beside that', 'w1@1 w2@1? r-@3 r2@1 r1@2', 'stale-read,unstable-read'],
     ['a failed write is read', 'w1@1 w2@1! r2@1', 'aborted-read'],
     ['a failed write comes and goes', 'w1@1 w2@1! r2@1 r1@2', 'aborted-read,unstable-read'],
+    ['a value is read before it is written', 'w1@1 r2@1 w2@1', 'wrong-result'],
+    ['a value is invented beside a stale read', 'w1@1 r-@2 r2@3 r1@2', 'stale-read,wrong-result'],
+    ['an unacknowledged write takes effect late', 'w1@1? w2@1 r-@2 r1@3', 'stale-read'],
+    ['it returns only once a fault starts', 'w1@1 r-@2 start-kill r1@3', 'lost-write'],
+    ['it returns only once a fault stops', 'w1@1 start-kill r-@2 stop-kill r1@3', 'lost-write'],
+    ['it is gone after a second fault', 'w1@1 start-kill r1@2 start-pause r-@3', 'lost-write'],
     ['a value is invented', 'w1@1 r2@1', 'wrong-result'],
   ] as const)
     it(`are ${expected} if ${title}`, () => {
@@ -42,6 +31,21 @@ describe('the symptoms of a single copy', () => {
         expected,
       );
     });
+
+  it('are not recognized beside an operation other than a read or a write', () => {
+    const history = historyOf('w1@1 r-@2 w2@1').map((op) => (op.value === 2 ? { ...op, f: 'cas' } : op));
+    assert.deepEqual(singleCopySymptoms(history, { looksAgain: true, isAtomic: false }), ['wrong-result']);
+  });
+
+  it('are read from each key alone', () => {
+    for (const [text, expected] of [
+      ['w1@1 r-@2 w2@1 r1@2', 'stale-read'],
+      ['w1@1 r-@2 r1@3', 'lost-write,wrong-result'],
+    ] as const) {
+      const history = historyOf(text).map((op) => (op.process === 2 ? { ...op, key: 'y' } : op));
+      assert.equal(singleCopySymptoms(history, { looksAgain: true, isAtomic: true }).join(), expected);
+    }
+  });
 
   it('are judged by the last reads in a test that does not look again', () => {
     const history = historyOf('w1@1 r-@2 heal r1@2');
@@ -54,6 +58,9 @@ describe('the symptoms of replicas that differ', () => {
     ['one lacks an update', 'w1@1 r1@2 w2@1 r2@1 r1@2', 'diverged'],
     ['an overwritten value is back', 'w1@1 r1@2 w2@1 r1@1 r2@2', 'wrong-result'],
     ['one has forgotten its own write', 'w1@1 r1@2 r-@1', 'wrong-result'],
+    ['one has written the same value twice', 'w1@1 r1@2 w1@1 r1@1', 'diverged'],
+    ["one has adopted another's write", 'w1@1 w2@1 w3@2 r3@1 r3@1', 'diverged'],
+    ['they share only an empty value', 'w-@1 r-@2', 'diverged,incomplete'],
     ['they share nothing', 'w1@1 r1@1 r-@2', 'diverged,incomplete'],
   ] as const)
     it(`are ${expected} if ${title}`, () =>
