@@ -16,7 +16,7 @@ export const areas: readonly Area[] = [
       'harness/campaign/trials/{outage,tally}.ts',
     ],
     tests: [
-      'test/harness/results/{judge,tally,checkRun}.test.ts',
+      'test/harness/results/{judge,tally,tallyFields,checkRun,resultFields,standing}.test.ts',
       'test/harness/grading/trials/outcome.test.ts',
     ],
   },
@@ -36,7 +36,7 @@ export const areas: readonly Area[] = [
   {
     name: 'scoring',
     sources: ['harness/grading/scoring/*.ts', 'harness/grading/trials/outcome.ts'],
-    tests: ['test/harness/grading/scoring/*.test.ts', 'test/harness/grading/trials/outcome.test.ts'],
+    tests: ['test/harness/grading/scoring/*.test.ts', 'test/harness/grading/trials/outcome*.test.ts'],
   },
   {
     name: 'state checks',

@@ -19,7 +19,7 @@ const caughtShareMin = 0.9;
 /** A mutant that makes the tests this many times slower is taken to loop forever, which they would notice. */
 const slowdownMax = 10;
 /** Roughly the share of mutants for which even the slowest tests have to run. */
-const slowShare = 0.5;
+const slowShare = 0.2;
 
 interface TimedStage {
   readonly tests: readonly string[];
