@@ -26,15 +26,18 @@ Runs the long tests, or those with one of the words in their name.
 Exits 1 if a unit failed, and 2 if none failed but some did not run.`;
 
 const cacheFile = 'node_modules/.cache/ordeal/test-long.json';
+/** The environment variables that change what a unit tests. */
+const settings = ['ORDEAL_MUTANTS', 'ORDEAL_MUTANT_SEED', 'ORDEAL_NEWEST'];
 
 interface Cache {
   readonly hash: string;
   readonly outcomes: Record<string, Outcome>;
 }
 
-/** A hash of all the code that the outcomes depend on. */
+/** A hash of all the code and settings that the outcomes depend on. */
 async function codeHash(): Promise<string> {
   const hash = createHash('sha256').update(process.version);
+  for (const name of settings) hash.update(`${name}=${process.env[name] ?? ''}\n`);
   const code = [...sourceFolders, 'test'].map(
     (folder) => `${folder}/**/*.{ts,tsx,js,cjs,mjs,c,py,go,java,json,yaml,proto}`,
   );
