@@ -7,8 +7,8 @@ import type { Recorded } from '../../contract/recorded.ts';
 import type { Gap } from '../../contract/results.ts';
 import { standingOfGap } from '../../results/standing.ts';
 
-/** The reference Raft behind proxies has one outage in 1,000 seeds. */
-const passesPerOutageMin = 100;
+/** The reference Raft behind proxies has an outage in about one seed of 1,000, and one of 50 under the profile `leaders`. */
+const passesPerOutageMin = 20;
 
 /** Whether a run would be vacuous but for nodes that responded to no client, and that recovered after the faults. */
 export function isSilentOnlyInOutage(gaps: readonly Gap[], { history, observed }: Recorded): boolean {

@@ -163,22 +163,22 @@ describe('a seed with a silent node', () => {
   }
 
   const rows = [
-    ['is vacuous if it is a rare outage', 100, [outage()], [0, 1]],
-    ['is unknown among fewer passes', 99, [outage()], [1, 0]],
-    ['needs as many passes for each outage', 199, [outage(), outage()], [2, 0]],
-    ['takes no other seed for a pass', 99, [outage(), noWrite, stuck, stale], [2, 1]],
-    ['excuses no other seed', 100, [outage(), stuck], [1, 1]],
-    ['is unknown without a fault', 100, [outage([write(1, { error: '500' }), heal, read(null)])], [1, 0]],
-    ['is unknown if the others worked', 100, [outage([...working, partition, heal, read(1)])], [1, 0]],
-    ['is unknown if the node ignores probes', 100, [outage(readOnly, {})], [1, 0]],
-    ['is unknown if another node does', 100, [outage([silenceOf('n3'), ...readOnly])], [1, 0]],
+    ['is vacuous if it is a rare outage', 20, [outage()], [0, 1]],
+    ['is unknown among fewer passes', 19, [outage()], [1, 0]],
+    ['needs as many passes for each outage', 39, [outage(), outage()], [2, 0]],
+    ['takes no other seed for a pass', 19, [outage(), noWrite, stuck, stale], [2, 1]],
+    ['excuses no other seed', 20, [outage(), stuck], [1, 1]],
+    ['is unknown without a fault', 20, [outage([write(1, { error: '500' }), heal, read(null)])], [1, 0]],
+    ['is unknown if the others worked', 20, [outage([...working, partition, heal, read(1)])], [1, 0]],
+    ['is unknown if the node ignores probes', 20, [outage(readOnly, {})], [1, 0]],
+    ['is unknown if another node does', 20, [outage([silenceOf('n3'), ...readOnly])], [1, 0]],
     [
       'is unknown if the node does not recover',
-      100,
+      20,
       [outage([...readOnly, event('no-answer', { nodes: ['n2'] })])],
       [1, 0],
     ],
-    ['is unknown if the cluster does not recover', 100, [outage([...readOnly, noRecovery])], [1, 0]],
+    ['is unknown if the cluster does not recover', 20, [outage([...readOnly, noRecovery])], [1, 0]],
   ] as const;
   for (const [name, passes, others, expected] of rows)
     it(name, () => {
@@ -187,13 +187,13 @@ describe('a seed with a silent node', () => {
     });
 
   it('is named if the campaign passes', () => {
-    const summary = summaryAmong(200, [outage(), outage()]);
+    const summary = summaryAmong(40, [outage(), outage()]);
     assert.equal(validityOf(summary), true);
     assert.match(summary.caveats.join('\n'), /seed 1 had nothing to check: n2 never responded/);
   });
 
   it('is no evidence that a fault was survived', () => {
-    const summary = summaryAmong(100, [outage()], noFault);
+    const summary = summaryAmong(20, [outage()], noFault);
     assert.deepEqual(
       [validityOf(summary), ...summary.gaps.map(({ code }) => code)],
       ['unknown', 'no-success'],
