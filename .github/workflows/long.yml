@@ -11,7 +11,7 @@ permissions:
 jobs:
   shard:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:

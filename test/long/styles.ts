@@ -19,7 +19,7 @@ import type { Unit } from './unit.ts';
 
 /** Rough durations of one directed test, and of a whole grading. */
 const testSeconds = { sim: 3, process: 7 };
-const gradingSeconds = { sim: 50, process: 150 };
+const gradingSeconds = { sim: 50, process: 600 };
 
 function unitOf(
   claim: string,
