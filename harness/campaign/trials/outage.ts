@@ -7,7 +7,7 @@ import type { Recorded } from '../../contract/recorded.ts';
 import type { Gap } from '../../contract/results.ts';
 import { standingOfGap } from '../../results/standing.ts';
 
-/** The reference Raft behind proxies has an outage in about one seed of 1,000, and one of 50 under the profile `leaders`. */
+/** The reference Raft behind proxies has an outage in about one seed of 1,000, and one of 125 under the profile `leaders`. */
 const passesPerOutageMin = 20;
 
 /** Whether a run would be vacuous but for nodes that responded to no client, and that recovered after the faults. */
