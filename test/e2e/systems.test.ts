@@ -69,8 +69,8 @@ describe('a database under test', () => {
 
     it('loses writes acknowledged by a partitioned primary, keeps its data as evidence, and leaves no processes', async () => {
       const { code, stdout, stderr } = await run([
-        ...['--system', 'redis', '--time-limit', '7', '--seed', '1'],
-        ...['--schedule', 'test/samples/primary-cut-off.json'],
+        ...['--system', 'redis', '--time-limit', '2', '--seed', '1'],
+        ...['--schedule', 'test/samples/primary-cut-off-until-replaced.json'],
       ]);
       assert.equal(code, 1, stdout + stderr);
       const { figures, folder: made } = JSON.parse(stdout) as Results & { readonly folder: string };
