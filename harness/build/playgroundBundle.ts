@@ -1,8 +1,8 @@
 /** Bundles the playground for the browser. It contains every model and checker. */
 import { build, type Metafile, type Plugin } from 'esbuild';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { HarnessError, messageOf } from '../contract/exit.ts';
 import { projectRoot } from './cache.js';
 import { licenseNotices } from './licenses.ts';
@@ -23,7 +23,7 @@ export async function bundlePlayground(
       write: false,
       metafile: true,
       logLevel: 'silent',
-      plugins: [withoutNode, withoutOtherCommands],
+      plugins: [withoutNode],
     });
     // An HTML parser removes carriage returns, after which the script would not match its hash.
     const notices = licenseNotices(projectRoot, [metafile]).replaceAll('\r', '');
@@ -34,31 +34,6 @@ export async function bundlePlayground(
     throw new HarnessError(`the playground could not be compiled: ${messageOf(error)}`);
   }
 }
-
-/** The catalogue of messages is one object, from which the bundler can drop nothing. Only other commands use these areas. */
-const withoutOtherCommands: Plugin = {
-  name: 'without-other-commands',
-  setup(setup) {
-    const filter =
-      /messages.areas.(autograder|bench\w+|calibration|check|debugger|doctor|grading|init\w*|machine|manifest|ownTest|promise|refusal|rubric|schedule|selfCheck|startup|system|testFunction|unitMistake)\.ts$/;
-    setup.onLoad({ filter }, ({ path }) => ({
-      contents: `export const ${basename(path, '.ts')}Messages = {};`,
-    }));
-    // A search needs a submission's statement, and a session has only reference models.
-    setup.onLoad(
-      { filter: /(engine.searchPlan|story.searchSteps|trials.searchReductions)\.ts$/ },
-      ({ path }) => {
-        const exported = readFileSync(path, 'utf8').matchAll(/^export (?:const|function) (\w+)/gm);
-        return { contents: [...exported].map(([, name]) => `export let ${name};`).join('') };
-      },
-    );
-    // The units' directed tests make their messages as they load, and no lesson plays them.
-    setup.onLoad({ filter: /directed.units.\w+\.ts$/ }, ({ path }) => {
-      const tests = /^export const (\w+Tests)\b/m.exec(readFileSync(path, 'utf8'))?.[1];
-      return tests === undefined ? undefined : { contents: `export const ${tests} = [];` };
-    });
-  },
-};
 
 const withoutNode: Plugin = {
   name: 'without-node',

@@ -10,11 +10,11 @@ import { fileIn } from './check/inProcess.ts';
 describe('the playground command', () => {
   const folder = temporaryFolder();
 
-  it('writes one page of at most 1.5 MB, with its licences, and prints its path', async () => {
+  it('writes one page of at most 3 MB, with its licences, and prints its path', async () => {
     const file = join(folder(), 'new/site/index.html');
     const { code, stdout, stderr } = await runCommand(['playground', '--out', file]);
     assert.deepEqual([code, stdout], [0, `${file}\n`], stderr);
-    assert(statSync(file).size <= 1_500_000);
+    assert(statSync(file).size <= 3_000_000);
     const page = readFileSync(file, 'utf8');
     for (const part of [
       '<div id="playground"',
