@@ -20,6 +20,8 @@ export interface Explanation {
   readonly invariant?: string;
   /** The situation during or after which it was seen. Absent if the run had no situations. */
   readonly situation?: Row;
+  /** If the violation is a stale read: another write, which the run lost for good. */
+  readonly lostWrite?: Row;
   /** The faults that overlapped the witness. Absent if none did, or a directed test's steps name them. */
   readonly faults?: Row;
   /** What the violated guarantee requires. Absent if the check that failed is not a guarantee. */
@@ -31,6 +33,7 @@ export function rowsOf({
   rows,
   situation,
   faults,
-}: Pick<Explanation, 'rows' | 'situation' | 'faults'>): readonly Row[] {
-  return [...rows, ...(situation ? [situation] : []), ...(faults ? [faults] : [])];
+  lostWrite,
+}: Pick<Explanation, 'rows' | 'situation' | 'faults' | 'lostWrite'>): readonly Row[] {
+  return [...rows, situation, faults, lostWrite].filter((row) => row !== undefined);
 }

@@ -3,12 +3,14 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { guarantees } from '../../harness/contract/guarantee.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
-import type { NodeState, SimTrace } from '../../harness/contract/trace.ts';
+import { traceEntriesMax, type NodeState, type SimTrace } from '../../harness/contract/trace.ts';
+import { implies } from '../../harness/verdict/levels.ts';
 import { findingOf, type Finding } from '../messages/finding.ts';
 import { finderOf, type FindMessages } from '../messages/transit.ts';
 import { contextOf, type RunContext, type Checked } from '../story/context.ts';
 import { diagnose, isLostWithoutFault, rankOf, undiagnosed, type Diagnosis } from '../story/diagnosis.ts';
 import { exceptionAt, type Printed } from '../story/exception.ts';
+import type { Proof } from '../story/findWitness.ts';
 import { observationsOf, type Witness } from '../story/witness.ts';
 import type { HistoryData, HistoryResults, TimedOperation } from './view.ts';
 
@@ -28,6 +30,8 @@ export interface FoundAnomaly {
   /** When the last offending operation completed; null if its events are not in the history. */
   readonly timeNs: number | null;
   readonly diagnosis: Diagnosis;
+  /** Only for the first violation, if that is a stale read: a write that the run also lost for good. */
+  readonly lostWrite?: Pick<FoundAnomaly, 'anomaly' | 'diagnosis'>;
 }
 
 export interface CheckedHistory extends Pick<HistoryData, 'operations' | 'bands'>, Printed {
@@ -71,7 +75,6 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
   // The context takes several passes over the history.
   const isDiagnosed = view.results.isRecorded !== true && !anomalies.some(isAssertion);
   const context = isDiagnosed ? contextFor(proofs, view) : undefined;
-  const find = isDiagnosed ? finderOf(view) : undefined;
   return proofs
     .map((proof) => {
       const diagnosis = context ? diagnose(proof, context) : undiagnosed(proof);
@@ -87,16 +90,44 @@ export function anomaliesOf(view: CheckedHistory): FoundAnomaly[] {
     .map(({ ofKey, ...item }, at) => {
       // The order depends on the history alone, so that all accounts of a run begin with the same violation.
       if (at > 0 || !context) return { number: at + 1, ...item };
-      const lookUp = (witness: Witness): Finding => ({
-        ...(find && findingOf(witness, item.anomaly.key, { ...view, find })),
-        ...(witness.kind === 'outcome' && { exception: exceptionAt(witness.request, view) }),
-      });
-      const states = view.trace?.states ?? view.states;
-      return { number: 1, ...item, diagnosis: diagnose({ ...item, ofKey }, context, lookUp, states) };
+      const diagnosis = diagnoseInFull({ ...item, ofKey }, context, view);
+      const lostWrite = lostWriteBeside(diagnosis.witness, context, view);
+      return { number: 1, ...item, diagnosis, ...(lostWrite && { lostWrite }) };
     });
 }
 
-function contextFor(proofs: readonly Parameters<typeof diagnose>[0][], view: CheckedHistory): RunContext {
+/** Also consults the messages, the states and the nodes' output, which is too slow to do for every violation. */
+function diagnoseInFull(proof: Proof, context: RunContext, view: CheckedHistory): Diagnosis {
+  const find = finderOf(view);
+  const lookUp = (witness: Witness): Finding => ({
+    ...(find && findingOf(witness, proof.anomaly.key, { ...view, find })),
+    ...(witness.kind === 'outcome' && { exception: exceptionAt(witness.request, view) }),
+  });
+  const states = view.trace?.states ?? view.states;
+  // A full trace has dropped the later changes of leader.
+  const isCutShort = view.trace?.states?.length === traceEntriesMax;
+  return diagnose(proof, context, lookUp, isCutShort ? undefined : states);
+}
+
+/** A stale read must not hide a lost write, which is worse and may have another cause. */
+function lostWriteBeside(
+  first: Witness,
+  context: RunContext,
+  view: CheckedHistory,
+): FoundAnomaly['lostWrite'] {
+  const { guarantee, checkers } = view.results;
+  if (first.kind !== 'stale' || first.order === 'final') return undefined;
+  if (!guarantee.judged.some((level) => implies(level, 'no-lost-writes'))) return undefined;
+  const anomalies = checkers['no-lost-writes']?.anomalies ?? [];
+  const byEvent = operationsByEvent(view, anomalies);
+  const byKey = operationsByKey(view, new Set(anomalies.map(({ key }) => key)));
+  const proof = anomalies
+    .map((anomaly) => ({ anomaly, ...locate(anomaly, byEvent), ofKey: byKey.get(anomaly.key) ?? [] }))
+    .find(({ offending }) => !offending.includes(first.newer.operation));
+  return proof && { anomaly: proof.anomaly, diagnosis: diagnoseInFull(proof, context, view) };
+}
+
+function contextFor(proofs: readonly Proof[], view: CheckedHistory): RunContext {
   const context = contextOf(view, view.results, view.config);
   const losesWithoutFault = proofs.some((proof) => isLostWithoutFault(diagnose(proof, context), view.bands));
   return { ...context, losesWithoutFault };

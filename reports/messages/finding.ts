@@ -3,9 +3,10 @@ import { isRead, observationOf } from '../story/observations.ts';
 import { isCrash } from '../story/relevantFault.ts';
 import type { StaleRead, Witness } from '../story/witness.ts';
 import { inboundOf, type Inbound } from './inbound.ts';
-import { journeyOf, type Journey } from './journey.ts';
+import { covers, journeyOf, type Journey } from './journey.ts';
 import { findLostUpdate, type LostUpdate } from './lostUpdate.ts';
 import { isNeverResent } from './resending.ts';
+import { successorIn } from './successor.ts';
 import { lostValueIn, type LostValue, type Sources } from './trace.ts';
 import {
   carries,
@@ -22,6 +23,10 @@ import {
 export interface Finding {
   /** Whether the log is complete, and has no message between nodes. */
   readonly isSilent?: boolean;
+  /** Whether the log has no gap between the witness's read and the write that it lacks. */
+  readonly isLogged?: boolean;
+  /** The node that took over as Raft's leader between the two. */
+  readonly successor?: string | undefined;
   /** Of the value that the witness's read lacks. */
   readonly journey?: Journey | undefined;
   readonly inbound?: Inbound | undefined;
@@ -32,6 +37,8 @@ export interface Finding {
   readonly lostUpdate?: LostUpdate | undefined;
   /** Whether any node sent the value that the read lacks. */
   readonly wasSent?: boolean | undefined;
+  /** Whether any node sent the value that a stale read returned instead. */
+  readonly wasOlderSent?: boolean;
   /** Whether a node that had that value asked for votes with an empty log after a crash. */
   readonly hadEmptyLog?: boolean | undefined;
   /** For a replica that was not repaired: whether the write is in no message that it received. */
@@ -45,7 +52,10 @@ export function findingOf(witness: Witness, key: string | undefined, sources: So
   const isComplete = find.isComplete?.(0, operations.at(-1)?.startNs ?? 0) === true;
   const lost = lostValueIn(witness, key, operations);
   const about = aboutValue(witness, key, sources);
+  const isLogged = lost !== undefined && covers(lost.writer.startNs, lost.reader, find);
   return {
+    isLogged,
+    successor: isLogged ? successorIn(lost, find) : undefined,
     isSilent: isComplete && !hasAny(find, 0, isBetweenNodes),
     inbound: lost && inboundOf(lost, find),
     wasSent: lost && messagesWith(lost, find).length > 0,
@@ -97,9 +107,11 @@ function aboutValue(witness: Witness, key: string | undefined, sources: Sources)
     const { newer, overwritten } = witness;
     const rival =
       overwritten && isRead(newer.operation) && follow({ ...witness, read: newer, newer: overwritten });
+    const isTimed = hasWallTime(witness, key, find);
     return {
       journey: follow(witness),
-      hasWallTime: hasWallTime(witness, key, find),
+      hasWallTime: isTimed,
+      wasOlderSent: isTimed !== undefined,
       ...(rival && { rival }),
     };
   }
@@ -109,7 +121,7 @@ function aboutValue(witness: Witness, key: string | undefined, sources: Sources)
 }
 
 /** Seconds since 1970, or any finer unit, or a formatted time. */
-const wallTime = /\d{10}|\d\d:\d\d:\d\d/;
+const wallTime = /(?<![\d.])[12]\d{9}|\d\d:\d\d:\d\d/;
 
 function hasWallTime(
   { overwritten, read }: StaleRead,

@@ -5,6 +5,7 @@ import type { LostValue } from './trace.ts';
 import {
   isBetweenNodes,
   isResponse,
+  isUndecoded,
   resultsMax,
   spellsOut,
   transitsOf,
@@ -15,6 +16,8 @@ import {
 export interface Inbound {
   /** Whether a message had both the key and the value in its text, as in `SET k0 23`. */
   readonly spellsValue: boolean;
+  /** Whether the log has the whole text of each. */
+  readonly isDecoded: boolean;
   /** Whether the last requests before the read counted down, as a leader's do while it looks for a common log entry. */
   readonly isBackingUp: boolean;
 }
@@ -33,6 +36,7 @@ export function inboundOf(subject: LostValue, find: FindMessages): Inbound | und
   const last = arrived.filter((each) => !isResponse(each)).slice(-countdownLength);
   return {
     spellsValue: arrived.some((each) => spellsOut(each, subject)),
+    isDecoded: !arrived.some(isUndecoded),
     isBackingUp: lines.length < resultsMax && last.length === countdownLength && countsDown(last),
   };
 }

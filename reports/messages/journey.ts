@@ -39,6 +39,14 @@ export interface Journey {
   readonly reached: readonly string[];
   /** When each of those first received it. */
   readonly receipts: readonly { readonly node: string; readonly timeNs: number }[];
+  /** Those that got it from the write's node during the write, rather than in a reply that they need not store. */
+  readonly copiedTo: readonly string[];
+  /** Whether the reader received the key and the value together, in a format that is not understood. */
+  readonly isSpelledToReader: boolean;
+  /** Whether all messages that reached the reader until the read ended are logged as text, and lack the value. */
+  readonly isUnseenByReader: boolean;
+  /** How many nodes at most had it when the write ended, its own included. Undefined if the log cannot tell. */
+  readonly copiesMax: number | undefined;
   /** How often the reader received it since it last started, before the read. */
   readonly deliveries: number;
   /** Whether the reader first received it while the read was in progress. */
@@ -103,11 +111,16 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     .map(({ sentNs }) => sentNs);
   const reached = holders.filter((node) => node !== write.node);
   const isLegible = hiding !== undefined && [...sent, ...hiding].some((each) => spellsOut(each, subject));
+  const hiddenAtReader = hiding?.filter(({ to, arrivalsNs }) => to === read.node && arrivalsNs.length > 0);
   return {
     write,
     read,
     reached,
     receipts: reached.map((node) => ({ node, timeNs: Math.min(...before(node)) })),
+    copiedTo: reached.filter((node) => sent.some((each) => each.to === node && isCopyOf(write, each))),
+    isSpelledToReader: hiddenAtReader?.some((each) => spellsOut(each, subject)) === true,
+    isUnseenByReader: isCovered && hiddenAtReader?.length === 0 && !arrivals.has(read.node),
+    copiesMax: isComplete ? receiversDuring(write, [...sent, ...hiding]) + 1 : undefined,
     isNeverSent: isCovered && isLegible && toReader.length === 0,
     deliveries: before(read.node).filter((atNs) => atNs > startedNs && atNs !== writer.startNs).length,
     isLate: isComplete && arrivals.has(read.node) && !holders.includes(read.node),
@@ -127,6 +140,19 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     ),
     ...queriesOf(read, sources),
   };
+}
+
+function isCopyOf({ node, operation }: Observation, transit: Transit): boolean {
+  const { from, sentNs, arrivalsNs } = transit;
+  return from === node && sentNs <= operation.endNs && arrivalsNs.length > 0 && !isResponse(transit);
+}
+
+/** How many other nodes received one of these messages before the write ended. */
+function receiversDuring({ node, operation }: Observation, transits: readonly Transit[]): number {
+  const inTime = transits.filter(
+    ({ to, arrivalsNs }) => to !== node && arrivalsNs.some((atNs) => atNs <= operation.endNs),
+  );
+  return new Set(inTime.map(({ to }) => to)).size;
 }
 
 function crashesOf(
@@ -206,7 +232,7 @@ function hidingPlaces(subject: LostValue, find: FindMessages): readonly Transit[
 }
 
 /** Whether the log has no gap up to the end of the read. One that does not record its gaps ends when it is full. */
-function covers(fromNs: number, read: TimedOperation, find: FindMessages): boolean {
+export function covers(fromNs: number, read: TimedOperation, find: FindMessages): boolean {
   if (find.isComplete) return find.isComplete(fromNs, read.endNs);
   const response = `"from":${JSON.stringify(observationOf(read).node)},"to":"c`;
   return (

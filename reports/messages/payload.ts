@@ -56,12 +56,21 @@ export function valuesOfKey(json: Json, search: Search): readonly Json[] {
 export function valuesIn(entry: Json, isCollection: boolean): readonly Json[] {
   if (typeof entry !== 'object' || entry === null) return [entry];
   const isList = Array.isArray(entry);
+  const versioned = isList && !isCollection ? valueBesideVersion(entry as readonly Json[]) : undefined;
+  if (versioned !== undefined) return [versioned];
   return dataIn(entry).flatMap(([name, child]) => {
     if (valueName.test(name)) return valuesIn(child, isCollection || name.endsWith('s'));
     return (isList && isCollection) || (typeof child === 'object' && child !== null)
       ? valuesIn(child, isCollection)
       : [];
   });
+}
+
+/** The value of a pair such as `[[3, "n1"], 5]`. In a pair of two numbers, either may be the version. */
+function valueBesideVersion(pair: readonly Json[]): Json | undefined {
+  const isVersion = (json: Json): boolean => Array.isArray(json) && typeof json[0] === 'number';
+  if (pair.length !== 2 || !pair.some(isVersion)) return undefined;
+  return pair.find((each) => typeof each !== 'object');
 }
 
 /** The parameters and path segments of a request line such as `POST /store/k1?value=5`. */

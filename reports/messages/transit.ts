@@ -139,7 +139,7 @@ export function mayBeUndecoded(line: string): boolean {
 }
 
 /** Whether the log has only the size of the message, or part of its text. */
-function isUndecoded({ message }: Transit): boolean {
+export function isUndecoded({ message }: Transit): boolean {
   const { type, body, omittedBytes } = fieldsOf(message);
   if (typeof message === 'string' || omittedBytes !== undefined) return true;
   if (typeof body === 'string') return body.length > plainTextMax || body.endsWith(' bytes');

@@ -33,6 +33,7 @@ export const causes = [
   'check-then-act',
   'local-stock',
   'keeps-siblings',
+  'failed-cas-applied',
   'no-write-back',
 ] as const;
 export type Cause = (typeof causes)[number];

@@ -3,10 +3,13 @@
  * for each kind of witness, in which the first rule that applies wins. A wrong hint costs the reader more time than no
  * hint, so a rule needs a veto for every other mistake that leaves the same evidence. Where the evidence is only a
  * symptom, the cause is a suspicion until its mechanism is observed.
+ *
+ * Messages and states may be missing, cut short or unreadable, and that must never add a cause. So evidence and mechanisms
+ * hold only for what the record shows, and a veto holds unless the record rules it out.
  */
 import { holdsAcrossRoles } from './acrossRoles.ts';
 import type { Cause } from './causeNames.ts';
-import { anyOf, type Case, type Sign } from './signs/case.ts';
+import { allOf, anyOf, inHistory, type Case, type Sign } from './signs/case.ts';
 import * as diverged from './signs/diverged.ts';
 import * as grant from './signs/grant.ts';
 import * as leader from './signs/leader.ts';
@@ -36,10 +39,22 @@ export interface Suspicion {
 /** Signs that the value may have been destroyed, and was not just late. */
 const mayBeLost = [stale.followsCrash, stale.lostUnderSkew];
 
+const unsyncedWrite = {
+  cause: 'unsynced-write',
+  evidence: [anyOf(missing.wasLostWithPower, inHistory(missing.wasLostWithPower))],
+  mechanism: missing.isShown(missing.wasLostWithPower),
+} as const;
+
+const volatileState = {
+  cause: 'volatile-state',
+  evidence: [anyOf(missing.wasLostInRestart, inHistory(missing.wasLostInRestart))],
+  mechanism: allOf(missing.isShown(missing.wasLostInRestart), missing.isGoneFromLog),
+} as const;
+
 const staleRules: readonly Rule<stale.Stale>[] = [
   {
     cause: 'small-quorums',
-    evidence: [settings.isCorrect, settings.hasSmallQuorums, stale.missedEveryCopy],
+    evidence: [settings.isCorrect, settings.hasSmallQuorums, stale.missedAcknowledgedWrite],
     vetoes: [stale.isFinal, settings.isSloppy],
   },
   // Without the stand-ins, these settings would rule out the violation.
@@ -58,51 +73,56 @@ const staleRules: readonly Rule<stale.Stale>[] = [
   {
     cause: 'no-replication',
     evidence: [missing.readerShowsNoCopies],
-    vetoes: [missing.readerHadIt, missing.readerGotTraffic],
+    vetoes: [inHistory(missing.readerHadIt)],
+    mechanism: missing.readerGotNoCopy,
   },
   {
     cause: 'small-quorums',
     evidence: [
       settings.hasSmallQuorums,
-      stale.missedEveryCopy,
+      stale.missedAcknowledgedWrite,
       anyOf(stale.writerWasIsolated, stale.readerWasIsolated, stale.isLate, stale.stayedAtWriter),
     ],
-    vetoes: [stale.isFinal, settings.isSloppy, missing.wasForgotten],
+    vetoes: [stale.isFinal, settings.isSloppy, inHistory(missing.wasForgotten)],
   },
   {
     cause: 'minority-write',
     evidence: [run.isSingleCopy, stale.writerWasIsolated],
-    vetoes: [stale.readerForgotOwnValue],
+    vetoes: [inHistory(stale.readerForgotOwnValue)],
   },
   {
     cause: 'deposed-leader',
-    evidence: [run.isSingleCopy, stale.readerWasIsolated, leader.readerLed],
-    vetoes: [stale.readerForgotOwnValue],
+    evidence: [run.isSingleCopy, stale.readerWasIsolated, leader.readerLedMinority],
+    vetoes: [inHistory(stale.readerForgotOwnValue)],
   },
-  // With a bug, a leader that can reach its followers may have asked them, and got a wrong answer.
-  {
-    cause: 'deposed-leader',
-    evidence: [settings.isCorrect, leader.readerWasReplaced],
-    vetoes: [stale.isFinal],
-  },
+  { cause: 'deposed-leader', evidence: [leader.readerWasReplaced], vetoes: [stale.isFinal] },
   {
     cause: 'local-read',
     evidence: [run.isSingleCopy, stale.readerWasIsolated],
-    vetoes: [stale.readerForgotOwnValue],
+    vetoes: [inHistory(stale.readerForgotOwnValue)],
   },
-  { cause: 'unsynced-write', evidence: [missing.wasLostWithPower] },
-  { cause: 'volatile-state', evidence: [missing.wasLostInRestart], mechanism: missing.isGoneFromLog },
+  unsyncedWrite,
+  volatileState,
+  {
+    cause: 'minority-write',
+    evidence: [
+      run.isSingleCopy,
+      stale.hadTooFewCopies,
+      anyOf(run.hasLeader, stale.consultedNoCopy, stale.isLate),
+    ],
+  },
   { cause: 'no-total-order', evidence: [run.isQuorumStore, stale.isTie], vetoes: [stale.followsCrash] },
   {
     cause: 'wall-clock',
-    evidence: [stale.lostUnderSkew],
-    mechanism: anyOf(stale.wasStored, stale.winnerHadWallTime),
+    evidence: [inHistory(stale.lostUnderSkew)],
+    mechanism: anyOf(stale.winnerHadWallTime, allOf(stale.wasStored, settings.option('timestamps', 'wall'))),
     vetoes: [stale.followsCrash, run.hasLeader, run.losesWithoutFault],
   },
   {
     cause: 'lost-in-failover',
     evidence: [stale.isFinal, run.hasLeader, leader.failedAfterWrite],
-    vetoes: [leader.followerHadIt, leader.neverChanged, stale.lostUnderSkew],
+    mechanism: anyOf(leader.writerWasReplaced, leader.successorLackedIt),
+    vetoes: [stale.wasSeenElsewhere, stale.lostUnderSkew],
   },
   {
     cause: 'no-tombstone',
@@ -119,6 +139,7 @@ const staleRules: readonly Rule<stale.Stale>[] = [
   {
     cause: 'missing-dependency',
     evidence: [stale.isLate],
+    mechanism: anyOf(stale.hasNoRival, stale.readerCaughtUp, stale.consultedNoCopy),
     vetoes: [stale.isFinal, stale.isRealTime, stale.mayNeverArrive, ...mayBeLost],
   },
   {
@@ -132,9 +153,21 @@ const staleRules: readonly Rule<stale.Stale>[] = [
     vetoes: [stale.lostUnderSkew],
   },
   {
+    cause: 'lost-in-failover',
+    evidence: [run.hasLeader, stale.wasAcknowledged, leader.successorLackedIt],
+    vetoes: [stale.readerHadReturnedIt],
+  },
+  {
     cause: 'lagging-read',
     evidence: [stale.isRealTime, stale.wasAcknowledged, stale.isLate],
-    vetoes: [stale.wasInterrupted, leader.mayBeSplit, leader.readerIsNoFollower, ...mayBeLost],
+    mechanism: anyOf(
+      stale.consultedNoCopy,
+      allOf(
+        run.hasLeader,
+        anyOf(stale.foundNothingYet, stale.readerCaughtUp, leader.readerFollowedOneLeader),
+      ),
+    ),
+    vetoes: [stale.wasInterrupted, leader.mayBeSplit, ...mayBeLost],
   },
   {
     cause: 'minority-write',
@@ -142,8 +175,15 @@ const staleRules: readonly Rule<stale.Stale>[] = [
     vetoes: [stale.lostUnderSkew],
   },
   {
-    cause: 'lost-in-failover',
-    evidence: [stale.isFinal, leader.writerWasReplaced, leader.successorMissedIt],
+    cause: 'older-wins',
+    evidence: [stale.returnsEarlierWrite, stale.consultedCopy, stale.wasStored],
+    vetoes: [
+      run.mayHaveLeader,
+      stale.missesDelete,
+      settings.hasSmallQuorums,
+      settings.isSloppy,
+      ...mayBeLost,
+    ],
   },
 ];
 
@@ -153,24 +193,24 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
   {
     cause: 'no-replication',
     evidence: [missing.readerShowsNoCopies],
-    vetoes: [missing.readerHadIt, missing.readerGotTraffic],
+    vetoes: [inHistory(missing.readerHadIt)],
+    mechanism: missing.readerGotNoCopy,
   },
   {
-    cause: 'unsynced-write',
-    evidence: [diverged.readerCrashedWithIt, missing.wasLostWithPower],
+    ...unsyncedWrite,
+    evidence: [diverged.readerCrashedWithIt, ...unsyncedWrite.evidence],
     vetoes: [diverged.logsMayConflict],
   },
   {
-    cause: 'volatile-state',
-    evidence: [diverged.readerCrashedWithIt, missing.wasLostInRestart],
-    mechanism: missing.isGoneFromLog,
+    ...volatileState,
+    evidence: [diverged.readerCrashedWithIt, ...volatileState.evidence],
     vetoes: [diverged.logsMayConflict],
   },
   {
     cause: 'no-retransmission',
     evidence: [diverged.wasMissedInFault],
     mechanism: diverged.isInNoMessage,
-    vetoes: [missing.readerHadIt, diverged.wasResent, diverged.logsMayConflict],
+    vetoes: [inHistory(missing.readerHadIt), inHistory(diverged.wasResent), diverged.logsMayConflict],
   },
   {
     cause: 'no-total-order',
@@ -181,7 +221,8 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
   {
     cause: 'no-total-order',
     evidence: [diverged.hasTwoWinners],
-    vetoes: [run.hasFaults, diverged.wasWithheld, run.hasLeader, missing.readerShowsNoCopies],
+    mechanism: diverged.bothWereSpelled,
+    vetoes: [run.hasFaults, run.isQuorumStore, run.hasLeader, missing.readerShowsNoCopies],
   },
 ];
 
@@ -204,6 +245,7 @@ const sumRules: readonly Rule<value.Sum>[] = [
 const garbageRules: readonly Rule<value.Garbage>[] = [
   { cause: 'keeps-siblings', evidence: [value.hasSiblings] },
   { cause: 'failed-write-applied', evidence: [value.wasRejected], vetoes: [value.isFromCas] },
+  { cause: 'failed-cas-applied', evidence: [value.isFromCas] },
   { cause: 'type-changed', evidence: [value.hasLookalike], vetoes: [value.wasRejected] },
 ];
 
@@ -219,7 +261,11 @@ const outcomeRules: readonly Rule<outcome.Outcome>[] = [
     vetoes: [outcome.writerCouldNotResend],
     mechanism: outcome.wasNeverResent,
   },
-  { cause: 'local-read', evidence: [outcome.wasNotRejected, outcome.isRead], vetoes: [outcome.passedProxy] },
+  {
+    cause: 'local-read',
+    evidence: [outcome.wasNotRejected, outcome.isRead, outcome.overlapsFault],
+    vetoes: [outcome.passedProxy],
+  },
   {
     cause: 'minority-write',
     evidence: [outcome.wasNotRejected],
@@ -229,7 +275,7 @@ const outcomeRules: readonly Rule<outcome.Outcome>[] = [
   {
     cause: 'waits-for-all',
     evidence: [outcome.hasFailed, outcome.overlapsFault],
-    vetoes: [outcome.mayLackLeader, outcome.failsWithoutFault],
+    vetoes: [outcome.showsCrash, outcome.mayLackLeader, outcome.failsWithoutFault],
     mechanism: outcome.gaveUpOnPeer,
   },
 ];
@@ -256,48 +302,51 @@ const otherRules: readonly Rule<grant.Other>[] = [
   },
 ];
 
-/** These apply to a cause whichever rule found it. The violation then has no cause, since later rules fit it less well. */
+/** These apply to a cause whichever rule found it. */
 const finalVetoes: Readonly<Partial<Record<Cause, readonly Sign<Case>[]>>> = {
   'local-read': [settings.waitsForQuorums, settings.readsFromMinority, settings.hasStandIns],
   'minority-write': [settings.waitsForQuorums, settings.writesToMinority, settings.hasStandIns],
   'lagging-read': [settings.waitsForQuorums],
-  'no-write-back': [settings.missesMajority],
+  'no-write-back': [settings.mayMissMajority],
   'unsynced-write': [run.hasOwnCrashes, missing.spansManyFaults],
   'volatile-state': [run.hasOwnCrashes, missing.spansManyFaults],
 };
 
-export function suspicionOf(violation: Case): Suspicion | undefined {
-  const suspicion = suggestedCause(violation);
-  if (suspicion === undefined) return undefined;
-  const { cause } = suspicion;
-  const isVetoed =
-    finalVetoes[cause]?.some((holds) => holds(violation)) === true ||
-    settings.hasSpecialQuorums(violation) ||
-    settings.contradictsDesign(cause, violation) ||
-    (violation.context.hasRoles === true && !holdsAcrossRoles(cause, violation.loss));
-  return isVetoed ? undefined : suspicion;
+/** Every cause that fits the violation, the best first. */
+export function suspicionsOf(violation: Case): readonly Suspicion[] {
+  if (settings.hasSpecialQuorums(violation)) return [];
+  return suggestedCauses(violation).filter(({ cause }) => !isVetoed(cause, violation));
 }
 
-function suggestedCause(violation: Case): Suspicion | undefined {
+function isVetoed(cause: Cause, violation: Case): boolean {
+  return (
+    finalVetoes[cause]?.some((holds) => holds(violation)) === true ||
+    settings.contradictsDesign(cause, violation) ||
+    (violation.context.hasRoles === true && !holdsAcrossRoles(cause, violation.loss))
+  );
+}
+
+function suggestedCauses(violation: Case): readonly Suspicion[] {
   const { witness, loss } = violation;
   switch (witness.kind) {
     case 'stale':
-      return loss && firstMatch(staleRules, { ...violation, witness, loss });
+      return loss === undefined ? [] : matches(staleRules, { ...violation, witness, loss });
     case 'diverged':
-      return firstMatch(divergenceRules, { ...violation, witness });
+      return matches(divergenceRules, { ...violation, witness });
     case 'sum':
-      return firstMatch(sumRules, { ...violation, witness });
+      return matches(sumRules, { ...violation, witness });
     case 'garbage':
-      return firstMatch(garbageRules, { ...violation, witness });
+      return matches(garbageRules, { ...violation, witness });
     case 'outcome':
-      return firstMatch(outcomeRules, { ...violation, witness });
+      return matches(outcomeRules, { ...violation, witness });
     case 'other':
-      return firstMatch(otherRules, { ...violation, witness });
+      return matches(otherRules, { ...violation, witness });
   }
 }
 
-function firstMatch<Of>(rules: readonly Rule<Of>[], violation: Of): Suspicion | undefined {
+function matches<Of>(rules: readonly Rule<Of>[], violation: Of): readonly Suspicion[] {
   const holds = (sign: Sign<Of>): boolean => sign(violation);
-  const rule = rules.find(({ evidence, vetoes = [] }) => evidence.every(holds) && !vetoes.some(holds));
-  return rule && { cause: rule.cause, isObserved: rule.mechanism?.(violation) ?? true };
+  return rules
+    .filter(({ evidence, vetoes = [] }) => evidence.every(holds) && !vetoes.some(holds))
+    .map(({ cause, mechanism }) => ({ cause, isObserved: mechanism?.(violation) ?? true }));
 }

@@ -1,30 +1,30 @@
-/** Each cause and its fix, in English. */
+/** Each cause in English: no more than its rules in causes.ts have observed, and then what to check. */
 import type { Sentences } from './sentences.ts';
 
 export const causesEn: Sentences['causes'] = {
   'uncaught-error': {
-    cause: 'the request handler throws an uncaught error',
-    fix: "send the same request by hand and read the node's log",
+    cause: 'the node printed an exception, and the request failed',
+    fix: "send the same request by hand, and look for an uncaught error in the node's log",
   },
   'type-changed': {
-    cause: 'values are converted between numbers and strings',
-    fix: 'store and return JSON values unchanged; 1 and "1" are different values',
+    cause: 'a value was written as one type and read back as another',
+    fix: 'check that JSON values are stored and returned unchanged; 1 and "1" are different values',
   },
   'reads-find-nothing': {
-    cause: 'no read ever returned a value, so reads probably use the wrong route, key or response field',
-    fix: 'write a key and read it back by hand, and compare the requests with those that the test sends',
+    cause: 'no read ever returned a value',
+    fix: 'write a key and read it back by hand, and compare the route, key and response field with those that the test uses',
   },
   'no-messages': {
     cause: 'no message crossed a link between the nodes',
     fix: 'send each write to the other nodes, at the addresses that the node was given; if it does, look in its log for connection errors',
   },
   'no-replication': {
-    cause: 'writes are not replicated to this node',
+    cause: "this node never returned another node's write, and no message to it shows this one",
     fix: {
-      any: 'send every write to all peers, and check that they accept it',
-      raft: 'send AppendEntries to every follower, and apply entries up to the commit index',
-      'leader-follower': 'have the leader send every write to all followers, and check that they apply it',
-      crdt: 'send the state to every peer periodically, and merge the state received',
+      any: 'check that every write is sent to all peers, and that they accept it',
+      raft: 'check that the node has joined the cluster, and that the leader sends AppendEntries to every follower',
+      'leader-follower': 'check that the leader sends every write to all followers, and that they apply it',
+      crdt: 'check that each node sends its state to every peer periodically, and merges the state received',
     },
   },
   'small-quorums': {
@@ -33,63 +33,69 @@ export const causesEn: Sentences['causes'] = {
   },
   'catching-up': {
     cause:
-      'the node was still catching up, because the leader steps back through its log one entry at a time',
-    fix: 'after a rejection, retry at once, and skip back to the index that the follower reports',
+      'the node was still catching up: the last requests to it stepped back through the log one entry at a time',
+    fix: 'check that the leader retries at once after a rejection, and skips back to the index that the follower reports',
   },
   'sloppy-quorums': {
     cause:
-      'other nodes stand in for unreachable replicas, so two quorums need not overlap even with r + w > n',
+      'other nodes may stand in for unreachable replicas, so two quorums need not overlap even with r + w > n',
     fix: "set sloppy=off, so that only a key's own replicas count towards its quorums",
   },
   'keeps-siblings': {
-    cause: 'the store keeps conflicting writes as siblings, and leaves the choice to the client',
+    cause: 'the store keeps several writes as siblings, and leaves the choice to the client',
     fix: 'check a guarantee that allows siblings, such as convergence, or have all nodes agree on one order of writes',
   },
   'local-stock': {
-    cause: 'a node sells units that another node has already sold, before it learns of that sale',
-    fix: 'let each node sell only its own share of the stock (a bounded counter), or decide every sale at one node',
+    cause: 'a node sold units that another node had already sold',
+    fix: 'check that each node sells only its own share of the stock (a bounded counter), or that one node decides every sale',
   },
   'minority-write': {
     cause: {
-      any: 'a write is acknowledged before a majority has stored it',
-      raft: 'the leader acknowledges an entry before it is committed',
-      'leader-follower': 'the leader acknowledges a write before enough followers have stored it',
-      quorum: 'a write is acknowledged without a write quorum',
+      any: 'a write was acknowledged before it had reached enough nodes',
+      raft: 'a write was acknowledged before it had reached a majority of the nodes',
+      'leader-follower': 'a write was acknowledged before it had reached enough followers',
+      quorum: 'a write was acknowledged before it had reached a write quorum',
     },
     fix: {
-      any: 'acknowledge a write only after a majority of all nodes has stored it',
-      raft: 'reply only after a majority of the whole cluster has stored the entry',
+      any: 'check that a write waits for a majority of all nodes, and that each node knows all the others',
+      raft: 'check that the leader replies only once that very entry is committed, counts the majority correctly, and knows all members',
       'leader-follower':
-        'wait for the required number of followers, and fail the write if they do not confirm',
-      quorum: 'wait for W distinct replicas (all N at the level ALL), and fail the write if fewer respond',
+        'check that the leader waits for the required number of distinct followers, and fails the write if they do not confirm',
+      quorum:
+        'check that a write waits for W distinct replicas (all N at the level ALL), and counts no error or hint as one',
     },
   },
   'failed-write-applied': {
-    cause: 'a write is reported as failed although it can still take effect',
+    cause: 'a write was reported as failed, and still took effect',
     fix: 'once a write has been stored or sent to a peer, report errors as an unknown outcome, such as a timeout',
   },
+  'failed-cas-applied': {
+    cause: 'a cas was reported as failed, and still took effect',
+    fix: 'check that a retried cas is not run twice, that an error after it was sent on is reported as an unknown outcome, and that all replicas apply the same updates',
+  },
   'waits-for-all': {
-    cause: 'the node waits for a peer that is unreachable',
-    fix: 'put a timeout on every request to a peer, and continue as soon as enough peers have responded',
+    cause: 'during a fault, the request failed after a wait or with a status from 502 to 504',
+    fix: 'check that the node continues as soon as enough peers have responded, and that every request to a peer has a timeout',
   },
   'deposed-leader': {
-    cause: 'a deposed leader serves reads from local state',
+    cause: 'a deposed leader answered a read',
     fix: {
-      any: 'confirm leadership with a majority before replying',
-      raft: 'confirm leadership with a majority before replying (ReadIndex)',
+      any: 'check that a majority confirms the leader for each read, or that its lease ends in time',
+      raft: 'check that a majority confirms the leader for each read (ReadIndex), or that its lease ends in time',
     },
   },
   'local-read': {
     cause: {
-      any: 'a node serves reads from local state',
-      raft: 'a node serves reads without hearing from a majority',
-      quorum: 'a read is served without a read quorum',
+      any: 'a node answered a read while it could not reach enough other nodes',
+      raft: 'a node answered a read while it could not reach a majority',
+      quorum: 'a node answered a read while it could not reach enough replicas',
     },
     fix: {
-      any: 'reject a read unless the node can confirm with a majority that its value is current',
-      raft: 'forward reads to the leader, which must confirm its leadership before replying (ReadIndex)',
-      'leader-follower': 'forward reads to the leader, and fail them if it is unreachable',
-      quorum: 'wait for R replicas, return the newest version, and fail the read if fewer respond',
+      any: 'check that a node rejects a read unless a majority confirms that its value is current',
+      raft: 'check that reads go to the leader, and that a majority confirms the leader for each one (ReadIndex)',
+      'leader-follower': 'check that reads go to the current leader, and fail if it is unreachable',
+      quorum:
+        'check that a read waits for R replicas, counts no error as a reply, and fails if fewer respond',
     },
   },
   'truncated-file': {
@@ -101,97 +107,99 @@ export const causesEn: Sentences['causes'] = {
     fix: 'if replies already wait for the disk: replace the file by renaming a new one, or append records with checksums and remove a damaged end at startup',
   },
   'unsynced-write': {
-    cause: 'a node acknowledges a write before syncing it to disk',
-    fix: 'call fsync after writing to the file, and reply only when it has returned',
+    cause: 'a write was missing after a node that had it lost power with unsynced data',
+    fix: 'check that the node calls fsync after writing to the file, and replies only when it has returned',
   },
   'volatile-state': {
-    cause: 'a node loses acknowledged state when it restarts',
+    cause: 'an update was missing after the crash or restart of a node that had it',
     fix: {
-      any: 'sync each change to disk before acknowledging it, and reload the data before serving requests',
-      raft: 'sync the log, term and vote to disk before replying, and catch up before serving reads',
-      crdt: "sync the node's own updates to disk before acknowledging them, and reload them at startup",
+      any: 'check that each change is on disk before it is acknowledged, and is reloaded before requests are served',
+      raft: 'check that the log, term and vote are on disk before each reply, and that a node catches up before serving reads',
+      crdt: "check that the node's own updates are on disk before they are acknowledged, and are reloaded at startup",
     },
   },
   'lost-in-failover': {
-    cause: 'the node that took over as leader did not have the write',
+    cause: 'the node that took over as leader had not applied an acknowledged write',
     fix: {
-      any: 'replicate a write before acknowledging it, and promote only a follower that has it',
-      raft: 'acknowledge only committed entries, and vote only for candidates with an up-to-date log',
+      any: 'check that followers have a write on disk before it is acknowledged, and that only a follower with all such writes is promoted',
+      raft: 'check that votes go only to candidates with an up-to-date log, that a majority stores and keeps each acknowledged entry, and that a new leader commits an entry and applies its log before serving reads',
     },
   },
   'no-retransmission': {
-    cause: 'a write that a node missed is never sent again',
+    cause: 'a node missed a write during a fault, and it was not sent again before the read',
     fix: {
-      any: 'retry until every peer confirms, or exchange state periodically (anti-entropy)',
-      'leader-follower': "track each follower's position in the log, and resend from there",
+      any: 'check that nodes retry until every peer confirms, or exchange all their state periodically (anti-entropy)',
+      'leader-follower':
+        "check that the leader tracks each follower's position in the log, and resends from there",
       quorum:
-        'send the write again: when a read finds the replica stale (read repair), or unasked (hinted handoff, anti-entropy)',
-      crdt: 'send the full state periodically; merging the same state twice is harmless',
+        'check that a write is sent again: when a read finds the replica stale (read repair), or unasked (hinted handoff, anti-entropy)',
+      crdt: 'check that the full state is sent periodically; merging the same state twice is harmless',
     },
   },
   'no-read-repair': {
-    cause: 'a read returns the newest value, but does not send it to the replica that lacks it',
-    fix: 'after a read, write the newest version to each replica that returned an older one, or none',
+    cause: 'a read returned the newest value, but no message took it to the replica that lacks it',
+    fix: 'check that a read writes the newest version to each replica that returned an older one, or none',
   },
   'lost-update': {
-    cause: 'one addition overwrites another',
+    cause: 'an acknowledged addition went missing without any fault',
     fix: {
-      any: 'make each addition atomic, for example with a lock or compare-and-set',
-      crdt: 'keep one count per node, update it atomically, and merge by taking the per-node maximum',
+      any: 'check that one addition cannot overwrite another: make each atomic, for example with a lock or compare-and-set',
+      crdt: 'check that there is one count per node, updated atomically, and that a merge takes the per-node maximum',
     },
   },
   'applied-twice': {
-    cause: 'an update that is delivered twice is applied twice',
+    cause: "the result holds more than the clients' updates add up to",
     fix: {
-      any: 'record the Request-Id of each applied update, and ignore repeats',
-      crdt: 'merge per-node counts by maximum, not by sum; ignore a client retry with a known Request-Id',
+      any: 'check that no update is applied twice: record the Request-Id of each, and ignore repeats',
+      crdt: 'check that per-node counts are merged by maximum, not by sum, and that a retry with a known Request-Id is ignored',
     },
   },
   'lagging-read': {
     cause: {
-      any: 'reads are served by a replica that has not yet received the write',
-      raft: 'a node serves reads before it has applied all committed entries',
-      'leader-follower': 'a follower serves reads while it lags behind the leader',
-      quorum: 'a read can miss every replica that stored the write',
+      any: 'the read was served by a replica that had not yet applied the write',
+      quorum: 'the write had not reached the node that served the read, and no reply brought it',
     },
     fix: {
-      any: 'make every read consult a node that is sure to have all acknowledged writes',
-      raft: "get the leader's commit index (ReadIndex), and apply the log up to it before replying",
+      any: 'check that every read consults a node that is sure to have all acknowledged writes',
+      raft: "check that a read gets the current leader's commit index (ReadIndex), and waits until the log is applied up to it",
       'leader-follower':
-        'forward reads to the leader, or acknowledge writes only after every follower has them',
-      quorum: 'wait for W replicas on writes and R on reads, with R + W > N, and return the newest version',
+        'check that reads go to the current leader, or that writes are acknowledged only after every follower has applied them',
+      quorum: 'check that writes wait for W distinct replicas and reads for R, with R + W > N',
     },
   },
   'missing-dependency': {
-    cause: 'a node serves a read before it has received a write that the client depends on',
+    cause: 'a node served a read before it had applied a write that the client depends on',
     fix: {
-      any: 'have clients send the latest version they have seen, and delay the read until the node has it',
-      causal:
-        'track dependencies with vector clocks, and delay writes and reads until their dependencies arrive',
+      any: 'have clients send the latest version they have seen, and check that a read waits until the node has it',
+      causal: 'check that vector clocks cover all dependencies, and that writes and reads wait for them',
     },
   },
   'wall-clock': {
-    cause: 'writes are ordered by wall-clock time, and the clocks disagree',
-    fix: 'order writes with a logical clock, such as a Lamport or vector clock',
+    cause: "an older write with a wall-clock time won while a writer's clock was skewed",
+    fix: 'check that writes are ordered by a logical clock, such as a Lamport or vector clock',
   },
   'no-tombstone': {
-    cause: 'a deleted value is copied back from a replica that still has it',
-    fix: 'store a delete as a versioned tombstone, and replicate it like a write',
+    cause: 'a deleted value came back after a read had found it gone',
+    fix: 'check that a delete is stored as a tombstone with a newer version, and is replicated like a write',
   },
   'older-wins': {
-    cause: 'conflict resolution prefers an older write to a newer one',
-    fix: 'give each write a version above every version that the node has seen, and keep the higher one',
+    cause: 'an older write won over a newer one that a node had already returned or sent on',
+    fix: {
+      any: 'check that a write gets a version above all that its node has seen, that a copy keeps its version, and that every merge keeps the higher one',
+      quorum:
+        'check that a write gets a version above all that a quorum has, that each replica stores the higher version, and that a read returns the highest',
+    },
   },
   'no-total-order': {
-    cause: 'replicas pick different winners among the same writes',
-    fix: 'compare the versions that the nodes exchanged: a write must keep its version, and all nodes must order two versions the same way, also in a tie',
+    cause: 'two reads had the same two writes to choose from, and chose differently',
+    fix: 'check that each write has its own version and keeps it, and that all nodes order two versions the same way, also in a tie',
   },
   'check-then-act': {
-    cause: 'the state is checked and updated in two steps, so concurrent requests both pass the check',
-    fix: 'check and update in one atomic step',
+    cause: 'concurrent requests were granted the same thing',
+    fix: 'check that the state is tested and updated in one atomic step, and that all nodes decide on the same copy of it',
   },
   'no-write-back': {
-    cause: 'a read returns a value that only a minority has stored, so a later read can miss it',
-    fix: 'write the newest value back to a quorum before replying to the read',
+    cause: 'a read returned a write that was not yet acknowledged, and a later read missed it',
+    fix: 'check that a read takes the newest value of a quorum, and writes it back to a quorum before replying',
   },
 };

@@ -1,32 +1,31 @@
-/** Each cause and its fix, in Spanish. */
+/** Each cause and what to check, in Spanish. */
 import type { Sentences } from './sentences.ts';
 
 export const causesEs: Sentences['causes'] = {
   'uncaught-error': {
-    cause: 'el manejador de la solicitud lanza un error que no se captura',
-    fix: 'envía la misma solicitud a mano y revisa el log del nodo',
+    cause: 'el nodo imprimió una excepción, y la solicitud falló',
+    fix: 'envía la misma solicitud a mano, y busca un error sin capturar en el log del nodo',
   },
   'type-changed': {
-    cause: 'los valores se convierten entre números y cadenas',
-    fix: 'guarda y devuelve los valores JSON sin cambios; 1 y "1" son valores distintos',
+    cause: 'un valor se escribió con un tipo y se leyó con otro',
+    fix: 'comprueba que los valores JSON se guardan y se devuelven sin cambios; 1 y "1" son valores distintos',
   },
   'reads-find-nothing': {
-    cause:
-      'ninguna lectura devolvió un valor, así que la ruta, la clave o el campo de la respuesta deben de estar mal',
-    fix: 'escribe y lee una clave a mano, y compara tus solicitudes con las que envía la prueba',
+    cause: 'ninguna lectura devolvió un valor',
+    fix: 'escribe y lee una clave a mano, y compara la ruta, la clave y el campo de la respuesta con los que usa la prueba',
   },
   'no-messages': {
     cause: 'ningún mensaje pasó por los enlaces entre los nodos',
     fix: 'envía cada escritura a los demás nodos, a las direcciones que recibió el nodo; si ya lo hace, busca errores de conexión en su log',
   },
   'no-replication': {
-    cause: 'las escrituras no se replican a este nodo',
+    cause: 'este nodo nunca devolvió una escritura de otro, y esta no aparece en ningún mensaje que recibió',
     fix: {
-      any: 'envía cada escritura a todos los nodos y comprueba que la aceptan',
-      raft: 'envía AppendEntries a cada seguidor y aplica las entradas hasta el commit index',
+      any: 'comprueba que cada escritura se envía a todos los nodos, y que la aceptan',
+      raft: 'comprueba que el nodo se unió al clúster, y que el líder envía AppendEntries a cada seguidor',
       'leader-follower':
-        'haz que el líder envíe cada escritura a todos los seguidores y comprueba que la aplican',
-      crdt: 'envía el estado a cada nodo periódicamente y fusiona el estado recibido',
+        'comprueba que el líder envía cada escritura a todos los seguidores, y que la aplican',
+      crdt: 'comprueba que cada nodo envía su estado a los demás periódicamente, y que fusiona el que recibe',
     },
   },
   'small-quorums': {
@@ -36,64 +35,69 @@ export const causesEs: Sentences['causes'] = {
   },
   'catching-up': {
     cause:
-      'el nodo aún se estaba poniendo al día, porque el líder retrocede por su log de entrada en entrada',
-    fix: 'tras un rechazo, reintenta de inmediato y retrocede hasta el índice que indique el seguidor',
+      'el nodo aún se estaba poniendo al día: las últimas solicitudes que recibió retrocedían por el log de entrada en entrada',
+    fix: 'comprueba que el líder reintenta de inmediato tras un rechazo, y que retrocede hasta el índice que indica el seguidor',
   },
   'sloppy-quorums': {
     cause:
-      'otros nodos sustituyen a las réplicas inalcanzables, así que dos quórums pueden no solaparse aunque r + w > n',
+      'otros nodos pueden sustituir a las réplicas inalcanzables, así que dos quórums pueden no solaparse aunque r + w > n',
     fix: 'usa sloppy=off, para que solo las réplicas de una clave cuenten en sus quórums',
   },
   'keeps-siblings': {
-    cause: 'el almacén conserva las escrituras en conflicto (siblings) y deja la elección al cliente',
+    cause: 'el almacén conserva varias escrituras (siblings) y deja la elección al cliente',
     fix: 'comprueba una garantía que admita siblings, como convergence, o haz que todos los nodos acuerden un orden de escrituras',
   },
   'local-stock': {
-    cause: 'un nodo vende unidades que otro ya vendió, antes de enterarse de esa venta',
-    fix: 'haz que cada nodo venda solo su parte de las existencias (un contador acotado), o decide todas las ventas en un solo nodo',
+    cause: 'un nodo vendió unidades que otro ya había vendido',
+    fix: 'comprueba que cada nodo vende solo su parte de las existencias (un contador acotado), o que un solo nodo decide todas las ventas',
   },
   'minority-write': {
     cause: {
-      any: 'una escritura se confirma antes de que la guarde una mayoría',
-      raft: 'el líder confirma una entrada antes de su commit',
-      'leader-follower': 'el líder confirma una escritura antes de que la guarden suficientes seguidores',
-      quorum: 'una escritura se confirma sin quórum de escritura',
+      any: 'una escritura se confirmó antes de llegar a suficientes nodos',
+      raft: 'una escritura se confirmó antes de llegar a la mayoría de los nodos',
+      'leader-follower': 'una escritura se confirmó antes de llegar a suficientes seguidores',
+      quorum: 'una escritura se confirmó antes de llegar a un quórum de escritura',
     },
     fix: {
-      any: 'confirma una escritura solo cuando la haya guardado la mayoría de todos los nodos',
-      raft: 'responde solo cuando la mayoría de todo el clúster haya guardado la entrada',
+      any: 'comprueba que una escritura espera a la mayoría de todos los nodos, y que cada nodo conoce a todos los demás',
+      raft: 'comprueba que el líder responde solo tras el commit de esa misma entrada, que cuenta bien la mayoría y que conoce a todos los miembros',
       'leader-follower':
-        'espera el mínimo de confirmaciones de los seguidores, y devuelve un error si no llegan',
+        'comprueba que el líder espera el mínimo de confirmaciones de seguidores distintos, y que devuelve un error si no llegan',
       quorum:
-        'espera a W réplicas distintas (a las N en el nivel ALL), y devuelve un error si responden menos',
+        'comprueba que una escritura espera a W réplicas distintas (a las N en el nivel ALL), sin contar errores ni hints',
     },
   },
   'failed-write-applied': {
-    cause: 'una escritura se reporta como fallida aunque todavía puede tener efecto',
+    cause: 'una escritura se reportó como fallida, y aun así tuvo efecto',
     fix: 'si la escritura ya se guardó o se envió a otro nodo, reporta el error como resultado desconocido, por ejemplo un timeout',
   },
+  'failed-cas-applied': {
+    cause: 'un cas se reportó como fallido, y aun así tuvo efecto',
+    fix: 'comprueba que un cas reintentado no se ejecuta dos veces, que un error tras reenviarlo se reporta como resultado desconocido, y que todas las réplicas aplican los mismos cambios',
+  },
   'waits-for-all': {
-    cause: 'el nodo espera a otro nodo que no está disponible',
-    fix: 'pon un timeout a cada solicitud entre nodos, y continúa en cuanto respondan los suficientes',
+    cause: 'durante un fallo, la solicitud terminó en error tras una espera o con un estado de 502 a 504',
+    fix: 'comprueba que el nodo continúa en cuanto responden los suficientes, y que cada solicitud entre nodos tiene un timeout',
   },
   'deposed-leader': {
-    cause: 'un líder ya reemplazado atiende lecturas con su estado local',
+    cause: 'un líder ya reemplazado atendió una lectura',
     fix: {
-      any: 'confirma el liderazgo con una mayoría antes de responder',
-      raft: 'confirma el liderazgo con una mayoría antes de responder (ReadIndex)',
+      any: 'comprueba que una mayoría confirma al líder en cada lectura, o que su lease vence a tiempo',
+      raft: 'comprueba que una mayoría confirma al líder en cada lectura (ReadIndex), o que su lease vence a tiempo',
     },
   },
   'local-read': {
     cause: {
-      any: 'un nodo atiende lecturas con su estado local',
-      raft: 'un nodo atiende lecturas sin consultar a una mayoría',
-      quorum: 'una lectura se atiende sin quórum de lectura',
+      any: 'un nodo atendió una lectura cuando no alcanzaba a suficientes nodos',
+      raft: 'un nodo atendió una lectura cuando no alcanzaba a una mayoría',
+      quorum: 'un nodo atendió una lectura cuando no alcanzaba a suficientes réplicas',
     },
     fix: {
-      any: 'rechaza la lectura si el nodo no puede confirmar con una mayoría que su valor está al día',
-      raft: 'reenvía las lecturas al líder, que debe confirmar su liderazgo antes de responder (ReadIndex)',
-      'leader-follower': 'reenvía las lecturas al líder, y devuelve un error si no está disponible',
-      quorum: 'espera a R réplicas, devuelve la versión más reciente, y devuelve un error si responden menos',
+      any: 'comprueba que un nodo rechaza la lectura si una mayoría no confirma que su valor está al día',
+      raft: 'comprueba que las lecturas van al líder, y que una mayoría lo confirma en cada una (ReadIndex)',
+      'leader-follower': 'comprueba que las lecturas van al líder actual, y que fallan si no está disponible',
+      quorum:
+        'comprueba que una lectura espera a R réplicas, que no cuenta un error como respuesta y que falla si responden menos',
     },
   },
   'truncated-file': {
@@ -106,100 +110,103 @@ export const causesEs: Sentences['causes'] = {
     fix: 'si las respuestas ya esperan al disco: sustituye el archivo renombrando uno nuevo, o añade registros con suma de comprobación y elimina al arrancar el final dañado',
   },
   'unsynced-write': {
-    cause: 'un nodo confirma una escritura antes de sincronizarla con el disco',
-    fix: 'llama a fsync después de escribir en el archivo, y responde solo cuando haya terminado',
+    cause:
+      'una escritura faltaba después de que un nodo que la tenía se quedara sin energía con datos sin sincronizar',
+    fix: 'comprueba que el nodo llama a fsync después de escribir en el archivo, y que responde solo cuando ha terminado',
   },
   'volatile-state': {
-    cause: 'un nodo pierde al reiniciarse lo que ya había confirmado',
+    cause: 'un cambio faltaba tras la caída o el reinicio de un nodo que lo tenía',
     fix: {
-      any: 'guarda cada cambio en disco antes de confirmarlo, y carga los datos antes de atender solicitudes',
-      raft: 'guarda el log, el término y el voto en disco antes de responder, y ponte al día antes de atender lecturas',
-      crdt: 'guarda en disco los cambios propios del nodo antes de confirmarlos, y cárgalos al arrancar',
+      any: 'comprueba que cada cambio está en disco antes de confirmarlo, y que se carga antes de atender solicitudes',
+      raft: 'comprueba que el log, el término y el voto están en disco antes de cada respuesta, y que un nodo se pone al día antes de atender lecturas',
+      crdt: 'comprueba que los cambios propios del nodo están en disco antes de confirmarlos, y que se cargan al arrancar',
     },
   },
   'lost-in-failover': {
-    cause: 'el nodo que pasó a ser líder no tenía la escritura',
+    cause: 'el nodo que pasó a ser líder no tenía aplicada una escritura confirmada',
     fix: {
-      any: 'replica cada escritura antes de confirmarla, y promueve solo a un seguidor que la tenga',
-      raft: 'confirma solo entradas con commit, y vota solo por candidatos con el log al día',
+      any: 'comprueba que los seguidores tienen una escritura en disco antes de confirmarla, y que solo se promueve a uno que las tenga todas',
+      raft: 'comprueba que solo se vota por candidatos con el log al día, que una mayoría guarda y conserva cada entrada confirmada, y que un líder nuevo hace commit de una entrada y aplica su log antes de atender lecturas',
     },
   },
   'no-retransmission': {
-    cause: 'una escritura que no llegó a un nodo nunca se reenvía',
+    cause: 'una escritura no llegó a un nodo durante un fallo, y no se le reenvió antes de la lectura',
     fix: {
-      any: 'reintenta hasta que cada nodo confirme, o intercambia el estado periódicamente (anti-entropía)',
-      'leader-follower': 'registra la posición de cada seguidor en el log, y reenvía desde ahí',
+      any: 'comprueba que los nodos reintentan hasta que todos confirman, o que intercambian todo su estado periódicamente (anti-entropía)',
+      'leader-follower':
+        'comprueba que el líder registra la posición de cada seguidor en el log, y que reenvía desde ahí',
       quorum:
-        'reenvía la escritura: cuando una lectura encuentre la réplica atrasada (read repair) o sin que nadie lo pida (hinted handoff, anti-entropía)',
-      crdt: 'envía el estado completo periódicamente; fusionar dos veces el mismo estado no hace daño',
+        'comprueba que la escritura se reenvía: cuando una lectura encuentra la réplica atrasada (read repair) o sin que nadie lo pida (hinted handoff, anti-entropía)',
+      crdt: 'comprueba que el estado completo se envía periódicamente; fusionar dos veces el mismo estado no hace daño',
     },
   },
   'no-read-repair': {
-    cause: 'una lectura devuelve el valor más reciente, pero no lo envía a la réplica que no lo tiene',
-    fix: 'tras una lectura, escribe la versión más reciente en cada réplica que devolvió una anterior, o ninguna',
+    cause:
+      'una lectura devolvió el valor más reciente, pero ningún mensaje lo llevó a la réplica que no lo tiene',
+    fix: 'comprueba que una lectura escribe la versión más reciente en cada réplica que devolvió una anterior, o ninguna',
   },
   'lost-update': {
-    cause: 'un incremento sobrescribe a otro',
+    cause: 'un incremento confirmado desapareció sin que hubiera fallos',
     fix: {
-      any: 'haz atómico cada incremento, por ejemplo con un lock o compare-and-set',
-      crdt: 'lleva un contador por nodo, actualízalo de forma atómica, y fusiona tomando el máximo de cada uno',
+      any: 'comprueba que un incremento no puede sobrescribir a otro: hazlos atómicos, por ejemplo con un lock o compare-and-set',
+      crdt: 'comprueba que hay un contador por nodo, actualizado de forma atómica, y que al fusionar se toma el máximo de cada uno',
     },
   },
   'applied-twice': {
-    cause: 'una actualización que llega dos veces se aplica dos veces',
+    cause: 'el resultado contiene más de lo que suman las actualizaciones de los clientes',
     fix: {
-      any: 'registra el Request-Id de cada actualización aplicada, e ignora las repetidas',
-      crdt: 'fusiona los contadores por nodo con el máximo, no con la suma; ignora un reintento con un Request-Id conocido',
+      any: 'comprueba que ninguna actualización se aplica dos veces: registra el Request-Id de cada una, e ignora las repetidas',
+      crdt: 'comprueba que los contadores por nodo se fusionan con el máximo, no con la suma, y que se ignora un reintento con un Request-Id conocido',
     },
   },
   'lagging-read': {
     cause: {
-      any: 'las lecturas las atiende una réplica que aún no recibió la escritura',
-      raft: 'un nodo atiende lecturas antes de aplicar todas las entradas con commit',
-      'leader-follower': 'un seguidor atiende lecturas cuando va atrasado respecto al líder',
-      quorum: 'una lectura puede no consultar ninguna réplica que guardó la escritura',
+      any: 'la lectura la atendió una réplica que aún no había aplicado la escritura',
+      quorum: 'la escritura no había llegado al nodo que atendió la lectura, y ninguna respuesta se la llevó',
     },
     fix: {
-      any: 'haz que cada lectura consulte a un nodo que tenga con certeza todas las escrituras confirmadas',
-      raft: 'obtén el commit index del líder (ReadIndex), y aplica el log hasta ahí antes de responder',
+      any: 'comprueba que cada lectura consulta a un nodo que tiene con certeza todas las escrituras confirmadas',
+      raft: 'comprueba que una lectura obtiene el commit index del líder actual (ReadIndex), y que espera a que el log se aplique hasta ahí',
       'leader-follower':
-        'reenvía las lecturas al líder, o confirma las escrituras solo cuando las tengan todos los seguidores',
-      quorum:
-        'espera a W réplicas al escribir y a R al leer, con R + W > N, y devuelve la versión más reciente',
+        'comprueba que las lecturas van al líder actual, o que las escrituras se confirman solo cuando las han aplicado todos los seguidores',
+      quorum: 'comprueba que se espera a W réplicas distintas al escribir y a R al leer, con R + W > N',
     },
   },
   'missing-dependency': {
-    cause: 'un nodo atiende una lectura antes de recibir una escritura de la que depende el cliente',
+    cause: 'un nodo atendió una lectura antes de aplicar una escritura de la que depende el cliente',
     fix: {
-      any: 'haz que los clientes envíen la última versión que vieron, y retrasa la lectura hasta que el nodo la tenga',
+      any: 'haz que los clientes envíen la última versión que vieron, y comprueba que la lectura espera a que el nodo la tenga',
       causal:
-        'registra las dependencias con relojes vectoriales, y retrasa escrituras y lecturas hasta que lleguen',
+        'comprueba que los relojes vectoriales cubren todas las dependencias, y que escrituras y lecturas las esperan',
     },
   },
   'wall-clock': {
-    cause: 'las escrituras se ordenan por la hora del sistema, y los relojes no coinciden',
-    fix: 'ordena las escrituras con un reloj lógico, como uno de Lamport o uno vectorial',
+    cause:
+      'ganó una escritura anterior que llevaba la hora del sistema, con el reloj desfasado en uno de los nodos que escribieron',
+    fix: 'comprueba que las escrituras se ordenan con un reloj lógico, como uno de Lamport o uno vectorial',
   },
   'no-tombstone': {
-    cause: 'un valor borrado se vuelve a copiar desde una réplica que aún lo tiene',
-    fix: 'guarda el borrado como una marca con versión (tombstone), y replícala como una escritura',
+    cause: 'un valor borrado reapareció cuando una lectura ya no lo había encontrado',
+    fix: 'comprueba que un borrado se guarda como una marca (tombstone) con una versión más reciente, y que se replica como una escritura',
   },
   'older-wins': {
-    cause: 'la resolución de conflictos prefiere una escritura antigua a una más reciente',
-    fix: 'da a cada escritura una versión mayor que todas las que el nodo ha visto, y conserva la mayor',
+    cause: 'una escritura anterior ganó a otra más reciente que un nodo ya había devuelto o enviado',
+    fix: {
+      any: 'comprueba que una escritura recibe una versión mayor que todas las que vio su nodo, que una copia conserva su versión, y que al fusionar queda siempre la mayor',
+      quorum:
+        'comprueba que una escritura recibe una versión mayor que todas las de un quórum, que cada réplica guarda la versión mayor, y que una lectura devuelve la más alta',
+    },
   },
   'no-total-order': {
-    cause: 'las réplicas eligen ganadores distintos entre las mismas escrituras',
-    fix: 'compara las versiones que intercambiaron los nodos: una escritura debe conservar su versión, y todos los nodos deben ordenar igual dos versiones, también si empatan',
+    cause: 'dos lecturas tenían a su alcance las mismas dos escrituras, y cada una devolvió una distinta',
+    fix: 'comprueba que cada escritura tiene su propia versión y la conserva, y que todos los nodos ordenan igual dos versiones, también si empatan',
   },
   'check-then-act': {
-    cause:
-      'el estado se comprueba y se actualiza en dos pasos, y dos solicitudes concurrentes pasan la comprobación',
-    fix: 'comprueba y actualiza en un solo paso atómico',
+    cause: 'se concedió lo mismo a varias solicitudes concurrentes',
+    fix: 'comprueba que el estado se consulta y se actualiza en un solo paso atómico, y que todos los nodos deciden sobre la misma copia',
   },
   'no-write-back': {
-    cause:
-      'una lectura devuelve un valor que solo guardó una minoría, y una lectura posterior puede no verlo',
-    fix: 'escribe el valor más reciente en un quórum antes de responder a la lectura',
+    cause: 'una lectura devolvió una escritura aún sin confirmar, y una lectura posterior no la vio',
+    fix: 'comprueba que una lectura toma el valor más reciente de un quórum, y que lo escribe en un quórum antes de responder',
   },
 };

@@ -5,7 +5,7 @@ import type { Band } from '../data/bands.ts';
 import type { Finding } from '../messages/finding.ts';
 import { faultAcrossRoles } from './acrossRoles.ts';
 import { causes, type Cause } from './causeNames.ts';
-import { suspicionOf } from './causes.ts';
+import { suspicionsOf } from './causes.ts';
 import type { Architecture, RunContext } from './context.ts';
 import { findWitness, genericWitness, type Proof } from './findWitness.ts';
 import { lossOf } from './loss.ts';
@@ -26,6 +26,8 @@ export interface Diagnosis {
   /** What the message log shows. Only a run's first violation is looked up there. */
   readonly finding?: Finding | undefined;
   readonly cause: Cause | undefined;
+  /** Every cause that the record supports. Only the first is stated. */
+  readonly observed?: readonly Cause[];
   /** The file that the cause is about. */
   readonly file?: string;
   /** The cause that the symptom suggests. It is never shown, and only selects the violation to look up. */
@@ -51,8 +53,9 @@ export function diagnose(
         : relevantFaultOf(witness, suspects, loss?.spansManyFaults === true ? undefined : loss);
     const key = observationsOf(witness)[0]?.operation.operation.invocation.key;
     const breakpoint = context.breakpoints?.findLast((hit) => hit.key === key);
-    const suspicion = suspicionOf({ ...proof, ...finding, witness, loss, context, states });
-    const cause = suspicion?.isObserved ? suspicion.cause : undefined;
+    const suspicions = suspicionsOf({ ...proof, ...finding, witness, loss, context, states });
+    const observed = suspicions.filter(({ isObserved }) => isObserved).map((each) => each.cause);
+    const [cause] = observed;
     // Nodes that never exchange a message diverge whatever the faults, and a test of repair only looks through its last ones.
     const isIncidental =
       cause === 'no-messages' || (witness.kind === 'outcome' && witness.expected === 'repair');
@@ -68,7 +71,8 @@ export function diagnose(
       finding,
       cause: broken === undefined ? cause : `${broken.how}-file`,
       ...(broken && { file: broken.file }),
-      suspected: suspicion?.cause,
+      observed,
+      suspected: suspicions[0]?.cause,
       architecture,
     };
   } catch (error) {

@@ -62,7 +62,7 @@ interface Surroundings extends Setting, Printed, Pick<HistoryData, 'operations' 
   readonly brokenInvariant?: InternalFailure | undefined;
 }
 
-type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis'>;
+type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis' | 'lostWrite'>;
 
 /** Like `explainRun`, for violations that are already diagnosed and ranked. */
 export function explainFirst(
@@ -89,9 +89,7 @@ export function explainFirst(
   if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
     return { ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language), checkers, others: 0 };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
-  const advice = diagnosis.cause && sentences.causes[diagnosis.cause];
-  const forArchitecture = (text: ByArchitecture): string =>
-    typeof text === 'string' ? text : (text[diagnosis.architecture] ?? text.any);
+  const advice = adviceOf(sentences, diagnosis);
   const rows: Row[] = [];
   if (test !== undefined)
     rows.push({
@@ -102,8 +100,7 @@ export function explainFirst(
         run.mistake && phraseIn(run.mistake, language),
       ),
     });
-  const file = diagnosis.file === undefined ? '' : `: ${visible(diagnosis.file, 80)}`;
-  if (advice) rows.push({ label: labels.cause, text: forArchitecture(advice.cause) + file });
+  if (advice) rows.push({ label: labels.cause, text: advice.cause });
   // A database's user cannot fix the database, but needs to know whether it promises this guarantee.
   if (system !== undefined && system.promise !== '') {
     const isPromised = guarantee.claimed.some((claimed) => level !== undefined && implies(claimed, level));
@@ -111,7 +108,7 @@ export function explainFirst(
       label: labels.promised,
       text: sentences.promised(isPromised, localized(system, language).promise),
     });
-  } else if (advice) rows.push({ label: labels.fix, text: forArchitecture(advice.fix) });
+  } else if (advice) rows.push({ label: labels.fix, text: advice.fix });
   const name = anomalyName(violation, language);
   const check = level ?? checkers[0] ?? '';
   const isRedundant =
@@ -120,6 +117,7 @@ export function explainFirst(
   const names = ownNamesOf(run.config ?? {});
   const damaged = powerLossIn(diagnosis).map((node) => withOwnNames(node, rolesOf(run.config ?? {})));
   const faults = test === undefined ? describeOverlap(sentences, diagnosis) : undefined;
+  const lostWrite = describeLostWrite(sentences, violation);
   return {
     headline: damaged.length === 0 ? title : headline.afterPowerLoss(title, damaged),
     checkers,
@@ -128,10 +126,39 @@ export function explainFirst(
     rows,
     ...circumstancesOf(diagnosis, run, language),
     ...(faults && { faults: { ...faults, text: withOwnNames(faults.text, names) } }),
+    ...(lostWrite && { lostWrite: { ...lostWrite, text: withOwnNames(lostWrite.text, names) } }),
     ...(level && {
       definition: { label: labels.guarantee, text: `${level}: ${sentences.guarantees[level]}` },
     }),
   };
+}
+
+/** What was observed and what to check, in the terms of the system's architecture. */
+function adviceOf(
+  sentences: Sentences,
+  { cause, file, architecture }: Diagnosis,
+): { readonly cause: string; readonly fix: string } | undefined {
+  if (cause === undefined) return undefined;
+  const textOf = (text: ByArchitecture): string =>
+    typeof text === 'string' ? text : (text[architecture] ?? text.any);
+  const advice = sentences.causes[cause];
+  const suffix = file === undefined ? '' : `: ${visible(file, 80)}`;
+  return { cause: textOf(advice.cause) + suffix, fix: textOf(advice.fix) };
+}
+
+/** The lost write beside a stale read, with its cause unless the two share it. */
+function describeLostWrite(sentences: Sentences, { lostWrite, diagnosis }: Violation): Row | undefined {
+  if (lostWrite === undefined) return undefined;
+  const { labels, language } = sentences;
+  const parts = [describeViolation(sentences, lostWrite).replace(/\.$/, '')];
+  const advice = adviceOf(sentences, lostWrite.diagnosis);
+  if (advice !== undefined && lostWrite.diagnosis.cause !== diagnosis.cause) {
+    parts.push(`${labels.cause}: ${advice.cause}`);
+    if (diagnosis.architecture !== 'database') parts.push(`${labels.fix}: ${advice.fix}`);
+  }
+  const name = capitalised(anomalyName(lostWrite, language));
+  const { key } = lostWrite.anomaly;
+  return { label: key === undefined ? name : `${name} (${visible(key, 30)})`, text: parts.join('. ') };
 }
 
 function circumstancesOf(

@@ -1,5 +1,9 @@
-/** The causes that are true of each planted bug. Stating none is always acceptable, and is all that is for a bug not listed. */
+/**
+ * The causes that are true of each planted bug and of each mistake in the catalogue (model-labelled). Stating none is always
+ * acceptable. Any other cause is wrong until it is listed here.
+ */
 import assert from 'node:assert/strict';
+import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
@@ -9,78 +13,162 @@ import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
 import { describeViolation } from '../../reports/story/explanation.ts';
 
-const forgets: readonly Cause[] = ['volatile-state', 'unsynced-write'];
-const acknowledgesEarly: readonly Cause[] = ['minority-write', 'lost-in-failover'];
-const readsUnconfirmed: readonly Cause[] = ['deposed-leader', 'local-read', 'lagging-read'];
-const smallQuorums: readonly Cause[] = ['minority-write', 'local-read', 'lagging-read', 'no-write-back'];
-const misorders: readonly Cause[] = ['older-wins', 'no-total-order'];
+interface Labels {
+  /** The mistake is among the things that the cause's fix says to check. */
+  readonly exact: readonly string[];
+  /** The observation is true and leads to the right part of the protocol, but the fix does not name the mistake. */
+  readonly vague?: readonly string[];
+}
 
-/** By `model bug`, or by the bug's name alone if it is the same mistake in every model. */
-const acceptable: Readonly<Record<string, readonly Cause[]>> = {
-  'log-not-persisted': forgets,
-  'commit-not-journaled': forgets,
-  'ack-received-not-persisted': forgets,
-  'ack-before-write': forgets,
-  'crdt counter-not-durable': forgets,
-  'eventual counter-not-durable': [...forgets, ...misorders],
-  'majority-off-by-one': [...acknowledgesEarly, ...readsUnconfirmed],
-  'match-from-last': acknowledgesEarly,
-  'ack-before-commit': acknowledgesEarly,
-  'ack-before-replication': acknowledgesEarly,
-  'counts-same-follower-twice': acknowledgesEarly,
-  'no-election-restriction': ['lost-in-failover'],
-  'election-restriction-by-length': ['lost-in-failover'],
-  'promotes-any-follower': ['lost-in-failover'],
-  'stale-leader-read': readsUnconfirmed,
-  'read-confirmed-by-old-acks': readsUnconfirmed,
-  'lease-too-long': readsUnconfirmed,
-  'follower-read-without-index': ['local-read', 'lagging-read'],
-  'quorum-read-of-commit-index': ['lagging-read'],
-  'definite-error-after-append': ['failed-write-applied'],
-  'definite-error-after-send': ['failed-write-applied'],
-  'definite-error-after-write': ['failed-write-applied'],
-  'no-request-dedup': ['applied-twice'],
-  'sessions-not-in-snapshot': ['applied-twice'],
-  'snapshot-without-sessions': ['applied-twice'],
-  'retries-unsafe': ['applied-twice'],
-  'merge-adds': ['applied-twice'],
-  'hints-count-as-writes': smallQuorums,
-  'quorum-of-live-nodes': smallQuorums,
-  'counts-same-replica-twice': smallQuorums,
-  // With r=1, a read that does not wait for its write-back consults no other node.
-  'no-write-back': ['no-write-back', 'local-read'],
-  'hint-lost-on-crash': ['no-retransmission'],
-  'last-range-skipped': ['no-retransmission'],
-  'unreachable-peer-given-up': ['no-retransmission'],
-  'delta-dropped-on-loss': ['no-retransmission'],
-  'tombstone-dropped': ['no-tombstone'],
-  'first-key-tie-break': ['no-total-order'],
-  'missing-entry-as-equal': misorders,
-  'merge-keeps-local-clock': misorders,
-  'receive-ticks-clock': misorders,
-  'lww-by-arrival': misorders,
-  'lamport-not-advanced-on-receive': misorders,
-  'last-arrival-wins': misorders,
-  'state-overwrites': misorders,
-  // The node reuses a version, so its peers reject the new write, or seem to have it already.
-  'applied-vector-not-journaled': [...forgets, ...misorders, 'no-retransmission'],
-  'dependencies-ignored': ['missing-dependency'],
-  'own-writes-only-as-dependencies': ['missing-dependency'],
-  'context-ignored': ['missing-dependency'],
-  'causal gap-skipped': ['missing-dependency', 'no-retransmission'],
+const forgets = [
+  'log-not-persisted',
+  'ack-received-not-persisted',
+  'ack-before-write',
+  'counter-not-durable',
+  'never-loads',
+  'journal-capped',
+  'followers-forget',
+];
+const forgetsPart = ['commit-not-journaled', 'applied-vector-not-journaled', 'snapshot-loses-keys'];
+const acknowledgesEarly = ['ack-before-commit', 'ack-before-replication', 'acknowledges-at-once'];
+const miscounts = ['majority-off-by-one', 'counts-same-follower-twice'];
+const shrinksQuorums = [
+  'hints-count-as-writes',
+  'quorum-of-live-nodes',
+  'counts-same-replica-twice',
+  'ignores-failures',
+];
+const readsUnconfirmed = ['stale-leader-read', 'read-confirmed-by-old-acks', 'leader-reads-locally'];
+const overrunsLease = ['lease-too-long', 'lease-from-receive-time', 'lease-survives-transfer'];
+const reportsFailure = [
+  'definite-error-after-append',
+  'definite-error-after-send',
+  'definite-error-after-write',
+];
+const repeats = [
+  'no-request-dedup',
+  'sessions-not-in-snapshot',
+  'snapshot-without-sessions',
+  'retries-unsafe',
+];
+const ignoresVersions = ['lww-by-arrival', 'last-arrival-wins', 'state-overwrites', 'hint-overwrites-newer'];
+const changesVersions = ['merge-keeps-local-clock', 'receive-ticks-clock'];
+const miscompares = ['missing-entry-as-equal', 'versions-as-text', 'ranks-as-text'];
+const reusesVersions = ['eventual counter-not-durable', 'applied-vector-not-journaled'];
+const mixesLogs = [
+  'leader-follower gap-skipped',
+  'rejoin-keeps-suffix',
+  'no-fencing',
+  'accepts-stale-append',
+  'no-previous-term-check',
+  'keeps-conflicts',
+];
+
+/** A mistake is `model name`, or its name alone if it is the same in every model. */
+const labels: Readonly<Partial<Record<Cause, Labels>>> = {
+  'volatile-state': { exact: forgets, vague: forgetsPart },
+  'unsynced-write': { exact: [], vague: [...forgets, ...forgetsPart] },
+  'minority-write': {
+    exact: [...acknowledgesEarly, ...miscounts, ...shrinksQuorums],
+    vague: ['match-from-last'],
+  },
+  'lost-in-failover': {
+    exact: [
+      ...acknowledgesEarly,
+      'no-election-restriction',
+      'election-restriction-by-length',
+      'longer-log-wins',
+      'compares-terms-only',
+      'promotes-any-follower',
+      'keeps-own-log',
+      'longest-log-wins',
+      'read-before-own-term-commit',
+      'ack-received-not-persisted',
+      'followers-forget',
+      'truncates-always',
+    ],
+    vague: [...miscounts, ...mixesLogs, 'match-from-last', 'promise-not-persisted', 'log-not-persisted'],
+  },
+  'deposed-leader': { exact: [...readsUnconfirmed, ...overrunsLease], vague: [...miscounts, 'no-fencing'] },
+  'local-read': {
+    exact: [...readsUnconfirmed, ...shrinksQuorums, 'follower-read-without-index', 'reads-locally'],
+    // With r=1, a read that does not wait for its write-back consults no other node.
+    vague: [...overrunsLease, 'majority-off-by-one', 'no-write-back'],
+  },
+  'lagging-read': {
+    exact: ['follower-read-without-index', 'reads-locally'],
+    vague: [
+      ...readsUnconfirmed,
+      ...overrunsLease,
+      ...shrinksQuorums,
+      'majority-off-by-one',
+      'quorum-read-of-commit-index',
+    ],
+  },
+  'no-write-back': { exact: ['no-write-back'], vague: shrinksQuorums },
+  'failed-write-applied': { exact: reportsFailure },
+  'failed-cas-applied': { exact: [...reportsFailure, ...repeats], vague: mixesLogs },
+  'applied-twice': { exact: [...repeats, 'merge-adds'] },
+  'lost-update': { exact: ['one-total'] },
+  'waits-for-all': { exact: ['needs-all'], vague: ['needs-a-peer'] },
+  'no-retransmission': {
+    exact: ['unreachable-peer-given-up', 'delta-dropped-on-loss', 'sends-once', 'never-repairs'],
+    vague: [
+      'hint-lost-on-crash',
+      'last-range-skipped',
+      'causal gap-skipped',
+      'applied-vector-not-journaled',
+      'history-capped',
+    ],
+  },
+  'no-read-repair': { exact: ['never-repairs'] },
+  'no-tombstone': { exact: ['tombstone-dropped'] },
+  'wall-clock': { exact: ['wall-clock'] },
+  'older-wins': {
+    exact: [
+      ...ignoresVersions,
+      ...changesVersions,
+      'lamport-not-advanced-on-receive',
+      'no-timestamp-query',
+      'version-from-own-copy',
+      'version-wraps',
+      'greatest-value-wins',
+    ],
+    vague: [...miscompares, ...reusesVersions],
+  },
+  'no-total-order': {
+    exact: [
+      ...ignoresVersions,
+      ...changesVersions,
+      'first-key-tie-break',
+      'no-tie-break',
+      'one-version-twice',
+    ],
+    vague: [...miscompares, ...reusesVersions, 'lamport-not-advanced-on-receive'],
+  },
+  'missing-dependency': {
+    exact: ['dependencies-ignored', 'own-writes-only-as-dependencies', 'context-ignored', 'ignores-causes'],
+    vague: ['causal gap-skipped'],
+  },
 };
 
-interface Recorded {
+export type Score = 'exact' | 'vague' | 'none';
+
+export interface Recorded {
+  readonly config?: RunConfig | undefined;
   readonly history: readonly Op[];
   readonly results: Results;
   readonly trace: SimTrace;
 }
 
-/** `planted` is the model's name and the bug's. */
-export function assertNoFalseCause(planted: string, run: Recorded): void {
+/** `planted` is the model's name and the mistake's. Returns how well the stated cause fits it. */
+export function assertNoFalseCause(planted: string, run: Recorded): Score {
   const [found] = anomaliesOf({ ...historyDataOf(run.history), ...run });
   const cause = found?.diagnosis.cause;
-  if (found === undefined || cause === undefined) return;
-  const causes = acceptable[planted] ?? acceptable[planted.replace(/^\S+ /, '')] ?? [];
-  assert.ok(causes.includes(cause), `${planted} is blamed on ${cause}: ${describeViolation(en, found)}`);
+  if (found === undefined || cause === undefined) return 'none';
+  const { exact = [], vague = [] } = labels[cause] ?? {};
+  const isPlanted = (name: string): boolean => name === planted || name === planted.replace(/^\S+ /, '');
+  if (exact.some(isPlanted)) return 'exact';
+  assert.ok(vague.some(isPlanted), `${planted} is blamed on ${cause}: ${describeViolation(en, found)}`);
+  return 'vague';
 }

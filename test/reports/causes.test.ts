@@ -50,7 +50,12 @@ describe('the cause of a planted bug under random faults', () => {
         const { history } = simulatePlan({ ...plan, workload, model: withoutInvariants(plan.model) }, trace);
         const results = judgeTrial(plan, { history, failure: null });
         assert.equal(results.valid, false, `seed ${seed}`);
-        assertNoFalseCause(`${model} ${bug}`, { history, results, trace: trace.recorded() });
+        assertNoFalseCause(`${model} ${bug}`, {
+          history,
+          results,
+          config: plan.config,
+          trace: trace.recorded(),
+        });
       }
     });
 });

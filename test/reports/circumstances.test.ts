@@ -141,8 +141,8 @@ describe('a write that is acknowledged while a partition heals', () => {
   };
 
   it('is blamed on its node only if no link can have been open yet', () => {
-    assert.match(causeWith(10)!, /acknowledges an entry before it is committed/);
-    assert.doesNotMatch(causeWith(60) ?? '', /acknowledges/);
+    assert.match(causeWith(10)!, /acknowledged before it had reached a majority/);
+    assert.doesNotMatch(causeWith(60) ?? '', /acknowledged before/);
   });
 });
 

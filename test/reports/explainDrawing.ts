@@ -14,6 +14,7 @@ import { en } from '../../reports/story/en.ts';
 import { explainFirst } from '../../reports/story/explanation.ts';
 import type { Sentences } from '../../reports/story/sentences.ts';
 import { parseDrawing } from '../harness/checkers/notation.ts';
+import { assertLessEvidenceAddsNoCause } from './lessEvidence.ts';
 import { syntheticRun } from './syntheticRun.ts';
 
 const run = syntheticRun({ seed: 1, operations: 0, seconds: 1, faults: false, staleRead: false });
@@ -45,7 +46,7 @@ interface Explained extends Explanation {
   readonly marked: string | undefined;
 }
 
-/** Explains an anomaly on key x. A column of the drawing is a tenth of a second. */
+/** Explains an anomaly on key x. A column of the drawing is a tenth of a second. No part of its record may add a cause by its absence. */
 export function explain(drawing: string, scenario: Scenario = {}): Explained {
   const {
     kind = 'non-linearizable',
@@ -73,15 +74,17 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
     checkers: { [level]: { valid: false, anomalies: [anomaly], stats: {} } },
     guarantee: { claimed: [level], judged: [level] },
   };
-  const [found] = anomaliesOf({
+  const recorded = {
     ...view,
     results,
     trace: scenario.messages && { messages: scenario.messages },
     outputOf: () => scenario.output ?? '',
     states: scenario.states,
     config: scenario.config && { ...run.config, ...scenario.config },
-  });
+  };
+  const [found] = anomaliesOf(recorded);
   assert.ok(found);
+  assertLessEvidenceAddsNoCause(recorded, found.diagnosis);
   const explanation = explainFirst(scenario.language ?? en, results, [found], {
     ...view,
     config: { ...run.config, ...scenario.config },
@@ -104,4 +107,10 @@ export function band(fault: string, node: string, fromS: number, toS: number, le
   const cutOff = fault === 'partition' ? nodes : [];
   const labels = { label: node, shortLabel: node, detail: '' };
   return { fault, fromNs: fromS * 1e9, toNs: toS * 1e9, nodes, cutOff, leader, ...labels, index: 0 };
+}
+
+/** A complete log in which the only copy of a write to x was lost on its way. */
+export function lostCopy(from: string, to: string, value: number, atS = 1): SimTrace['messages'] {
+  const message = { type: 'POST /copy', body: { key: 'x', value } };
+  return [{ from, to, sentNs: atS * 1e9, timeNs: atS * 1e9, fate: 'dropped', message }];
 }

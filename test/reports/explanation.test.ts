@@ -3,7 +3,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Band } from '../../reports/data/bands.ts';
 import { minimalWindowOf } from '../../reports/data/violationWindow.ts';
 import { es } from '../../reports/story/es.ts';
-import { band, brief, explain, type Scenario } from './explainDrawing.ts';
+import { band, brief, explain, lostCopy, type Scenario } from './explainDrawing.ts';
 
 const eventual = { model: 'eventual', level: 'convergence' } as const;
 const missedWrite = `
@@ -27,8 +27,11 @@ describe('the explanation of a stale read', () => {
       'n3 returned null after n5 had acknowledged write 2. n3 was partitioned from the majority.',
     );
     assert.deepEqual(rows, [
-      { label: 'Likely cause', text: 'a deposed leader serves reads from local state' },
-      { label: 'Fix', text: 'confirm leadership with a majority before replying (ReadIndex)' },
+      { label: 'Likely cause', text: 'a deposed leader answered a read' },
+      {
+        label: 'Fix',
+        text: 'check that a majority confirms the leader for each read (ReadIndex), or that its lease ends in time',
+      },
     ]);
   });
 
@@ -41,7 +44,7 @@ describe('the explanation of a stale read', () => {
     );
     assert.deepEqual(rows[0], {
       label: 'Causa probable',
-      text: 'un líder ya reemplazado atiende lecturas con su estado local',
+      text: 'un líder ya reemplazado atendió una lectura',
     });
     assert.equal(
       explain(forgotten, { language: es, bands: [band('kill', 'n1', 2.5, 3)] }).what,
@@ -64,7 +67,7 @@ describe('the explanation of a stale read', () => {
     const fixFor = (model: string): string | undefined =>
       explain(missedWrite, { model, bands: [band('partition', 'n3', 3, 9, 'n5')] }).rows[1]?.text;
     assert.match(fixFor('raft') ?? '', /ReadIndex/);
-    assert.match(fixFor('leader-follower') ?? '', /^forward reads to the leader/);
+    assert.match(fixFor('leader-follower') ?? '', /reads go to the current leader/);
     assert.match(fixFor('quorum') ?? '', /R replicas/);
     assert.doesNotMatch(fixFor('a program') ?? 'leader', /leader|replicas/);
   });
@@ -134,12 +137,16 @@ describe('the explanation of a stale read', () => {
       'no-write-back',
     ]);
     assert.equal(explain(drawing('-?'), { proof, model: 'raft' }).cause, undefined);
-    assert.equal(explain(drawing('-|'), { proof }).cause, 'lagging-read');
+    assert.equal(
+      explain(drawing('-|'), { proof, messages: lostCopy('n1', 'n3', 2, 3) }).cause,
+      'lagging-read',
+    );
   });
 
   it('gives no cause if the write may have been either late or overwritten', () => {
     assert.deepEqual(brief(overwritten), ['n3 returned 1 after n1 had acknowledged write 2.', undefined]);
-    assert.equal(explain(missedWrite).cause, 'lagging-read');
+    assert.equal(explain(missedWrite, { messages: lostCopy('n5', 'n3', 2) }).cause, 'lagging-read');
+    assert.equal(explain(missedWrite).cause, undefined, 'the read may have passed over a reply');
   });
 
   it('blames the write if its node was cut off', () => {
@@ -179,6 +186,7 @@ describe('the explanation of a stale read', () => {
     `;
     const scenario = {
       proof: [2, 8],
+      messages: lostCopy('n1', 'n3', 2, 3).map((copy) => ({ ...copy, fate: 'arrived' as const })),
       bands: [band('partition', 'n2', 2.5, 13), band('kill', 'n1', 13.1, 13.5)],
     };
     assert.equal(explain(drawing('-x'), scenario).cause, 'volatile-state');
@@ -191,7 +199,11 @@ describe('the explanation of a stale read', () => {
       `p0@n1  |- x: write 1 -|  |- x: read -> ${seen} -|\np1@n3  ${' '.repeat(50)}${reads}`;
     const proof = [0, 21];
 
-    it('blames replication', () => assert.equal(explain(drawing('1'), { proof }).cause, 'no-replication'));
+    it('blames replication', () =>
+      assert.equal(
+        explain(drawing('1'), { proof, messages: lostCopy('n1', 'n2', 1) }).cause,
+        'no-replication',
+      ));
 
     it('blames the request format if no node ever returned a value', () => {
       const scenario = { ...eventual, kind: 'lost-write', proof };
@@ -241,7 +253,7 @@ describe('the explanation of a lost write', () => {
       explain(overwritten, { ...eventual, kind, messages, bands: [band('kill', node, fromS, fromS + 0.1)] })
         .cause;
     const emptied = overwritten.replace('read -> 1', 'read -> null');
-    const scenario = { ...eventual, kind, proof: [1, 2], bands: [band('kill', 'n1', 4.2, 4.3)] };
+    const scenario = { ...eventual, kind, messages, proof: [1, 2], bands: [band('kill', 'n1', 4.2, 4.3)] };
     assert.equal(explain(emptied, scenario).cause, 'volatile-state');
     assert.equal(causeOf('n1', 4.2), undefined, 'the older value may have won a conflict');
     assert.equal(causeOf('n1', 0.1), 'older-wins');
@@ -260,6 +272,7 @@ describe('the explanation of a lost write', () => {
         ...eventual,
         kind,
         messages,
+        config: { bug: 'any', options: { timestamps: 'wall' } },
         bands: [band('clock', node, 0, 2.4)],
       }).cause;
     assert.equal(causeOf('n1'), 'wall-clock');
@@ -286,7 +299,9 @@ describe('the crash behind a missing value', () => {
     const { headline, what, cause } = explain(missedWrite, { bands: [down, powerLoss('n5', 2.6)] });
     assert.equal(headline, 'Not linearizable: stale read on x, after n5 lost power');
     assert.match(what, /\. n5 lost power and its unsynced data \d+ ms after write 2\.$/);
-    assert.equal(cause, 'unsynced-write');
+    assert.equal(cause, undefined, 'other nodes may have had it');
+    const traced = { bands: [down, powerLoss('n5', 2.6)], messages: lostCopy('n5', 'n3', 2) };
+    assert.equal(explain(missedWrite, traced).cause, 'unsynced-write');
     const harmless = explain(missedWrite, { bands: [down, band('disk', 'n5', 2.6, 2.7)] });
     assert.deepEqual([harmless.headline, harmless.cause], ['Not linearizable: stale read on x', undefined]);
     assert.equal(explain(missedWrite, { bands: [powerLoss('n2', 2.6)] }).cause, undefined);
@@ -335,7 +350,12 @@ describe('an explanation', () => {
 
   it('blames silence only once a periodic exchange was due', () => {
     const causeIn = (drawing: string): string | undefined =>
-      explain(drawing, { model: 'eventual', level: 'convergence', probes: { 'messages-passed': 0 } }).cause;
+      explain(drawing, {
+        model: 'eventual',
+        level: 'convergence',
+        messages: [],
+        probes: { 'messages-passed': 0 },
+      }).cause;
     const later = missedWrite.replace('p1@n3', `p1@n3${' '.repeat(40)}`);
     assert.deepEqual([causeIn(missedWrite), causeIn(later)], ['lagging-read', 'no-messages']);
   });
@@ -424,6 +444,7 @@ describe('an explanation', () => {
 
 describe('the explanation of replicas that diverge', () => {
   const scenario = { ...eventual, kind: 'diverged' };
+  const traced = { ...scenario, messages: [...lostCopy('n1', 'n2', 1), ...lostCopy('n2', 'n1', 2)] };
   const bands = [band('partition', 'n2', 0, 2.5)];
 
   it('marks the read that lacks the value, whichever came last', () => {
@@ -436,13 +457,10 @@ describe('the explanation of replicas that diverge', () => {
       what,
       'In the final reads, n2 returned null and n1 returned 1. n2 was partitioned from the majority during write 1.',
     );
-    assert.deepEqual([cause, marked], ['no-retransmission', 'n2']);
-    assert.equal(explain(drawing, scenario).cause, 'no-replication');
-    assert.equal(
-      explain(drawing, { ...scenario, bands, model: 'raft' }).cause,
-      undefined,
-      'logs may conflict',
-    );
+    assert.deepEqual([cause, marked], [undefined, 'n2']);
+    assert.equal(explain(drawing, { ...traced, bands }).cause, 'no-retransmission');
+    assert.equal(explain(drawing, traced).cause, 'no-replication');
+    assert.equal(explain(drawing, { ...traced, bands, model: 'raft' }).cause, undefined, 'logs may conflict');
   });
 
   it('follows the later of two writes, even if a fault was active during the earlier one', () => {
@@ -473,7 +491,7 @@ describe('the explanation of replicas that diverge', () => {
       p0@n1  |- x: add 1 -|  |- x: read -> [1,2,3,4,5,6] -|
       p1@n2                    |- x: read -> [2,3] -|
     `;
-    const { what, cause } = explain(drawing, { ...scenario, bands });
+    const { what, cause } = explain(drawing, { ...traced, bands });
     assert.match(what, /^In the final reads, n2 was missing 1, 4, 5 and 6, which n1 returned\./);
     assert.equal(cause, 'no-retransmission');
   });
@@ -486,25 +504,31 @@ describe('the explanation of replicas that diverge', () => {
       p3@n2                                                             |- y: read -> ${other} -|
     `;
     const proof = [3, 4];
+    /** Both copies arrive, in a format that is not understood. */
+    const messages = traced.messages.map((copy, at) => ({
+      ...copy,
+      fate: 'arrived' as const,
+      message: { body: `SET x ${at + 1}` },
+    }));
 
     it('blames a missing retransmission, not the tie-break, if the writes fell into a partition', () =>
-      assert.equal(explain(conflict('null'), { ...scenario, proof, bands }).cause, 'no-retransmission'));
+      assert.equal(explain(conflict('null'), { ...traced, proof, bands }).cause, 'no-retransmission'));
 
     it('gives no cause if other writes did get across that partition', () =>
-      assert.equal(explain(conflict('3'), { ...scenario, proof, bands }).cause, undefined));
+      assert.equal(explain(conflict('3'), { ...traced, proof, bands }).cause, undefined));
 
     it('treats a pause like a partition', () => {
-      const paused = { ...scenario, proof, bands: [band('pause', 'n2', 0, 2.5)] };
+      const paused = { ...traced, proof, bands: [band('pause', 'n2', 0, 2.5)] };
       assert.equal(explain(conflict('null'), paused).cause, 'no-retransmission');
       assert.equal(explain(conflict('3'), paused).cause, undefined);
     });
 
     it('blames the tie-break if no fault interfered', () =>
-      assert.equal(explain(conflict('3'), { ...scenario, proof }).cause, 'no-total-order'));
+      assert.equal(explain(conflict('3'), { ...scenario, proof, messages }).cause, 'no-total-order'));
 
     it('does not guess that under a leader, which may never have sent the write', () =>
       assert.equal(
-        explain(conflict('3'), { ...scenario, proof, model: 'leader-follower' }).cause,
+        explain(conflict('3'), { ...scenario, proof, messages, model: 'leader-follower' }).cause,
         undefined,
       ));
   });

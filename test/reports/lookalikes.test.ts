@@ -24,11 +24,12 @@ const lostWrite = { kind: 'lost-write', level: 'no-lost-writes' } as const;
 const divergence = { kind: 'diverged', level: 'convergence' } as const;
 
 describe('a deposed leader', () => {
-  it('is recognised by its state, whoever was thought to lead when the partition began', () => {
+  it('is recognised by its state, or by having led when the partition began', () => {
     const causeWith = (polled: string | undefined, ...states: readonly NodeState[]): string | undefined =>
       explain(missedWrite, { model: 'raft', bands: [band('partition', 'n3', 0.1, 9, polled)], states }).cause;
     assert.equal(causeWith(undefined, became('n3', 'leader', 0)), 'deposed-leader');
-    assert.equal(causeWith('n3', became('n3', 'leader', 0), became('n3', 'follower', 1)), 'local-read');
+    assert.equal(causeWith('n3', became('n3', 'leader', 0), became('n3', 'follower', 1)), 'deposed-leader');
+    assert.equal(causeWith('n1', became('n3', 'follower', 0)), 'local-read');
   });
 
   it('is not taken for a lagging follower once it can reach its peers', () => {
@@ -39,7 +40,7 @@ describe('a deposed leader', () => {
         states: [became('n3', role, 0), became('n1', 'leader', 0.5)],
       }).cause;
     assert.equal(causeWith('leader', null), 'deposed-leader');
-    assert.equal(causeWith('leader', 'majority-off-by-one'), undefined);
+    assert.equal(causeWith('leader', 'stale-leader-read'), 'deposed-leader');
     assert.equal(causeWith('follower', null), 'lagging-read');
   });
 });
@@ -55,10 +56,23 @@ describe('a failover', () => {
     }).cause;
   const entry = sent('n3', 1, { key: 'x', value: 23 });
 
-  it('is blamed only if another node took over, and no follower had the write', () => {
+  it('is blamed only if another node took over, whether or not the write had reached it', () => {
     assert.equal(causeWith('n3', { ...entry, fate: 'dropped' }), 'lost-in-failover');
     assert.equal(causeWith('n1', { ...entry, fate: 'dropped' }), undefined);
-    assert.equal(causeWith('n3', entry), undefined);
+    assert.equal(causeWith('n3', entry), 'lost-in-failover');
+  });
+
+  it("is recognised by the terms in Raft's messages", () => {
+    const causeAt = (term: number): string | undefined =>
+      explain(missedWrite, {
+        model: 'raft',
+        bands: [band('kill', 'n1', 2.5, 9)],
+        messages: [
+          sent('n2', 1, { term: 2, entries: [{ key: 'x', value: 23 }] }),
+          { ...sent('n2', 4, { term, entries: [] }), from: 'n3' },
+        ],
+      }).cause;
+    assert.deepEqual([causeAt(3), causeAt(1)], ['lost-in-failover', undefined]);
   });
 });
 

@@ -162,13 +162,6 @@ const twins: readonly Twins[] = [
     },
   },
   {
-    cause: 'failed-write-applied',
-    run: { drawing: 'p0@n1  |- x: write 2 -x  |- x: read -> 2 -|', kind: 'garbage-read' },
-    unless: {
-      'a cas fails because it is applied twice': { drawing: 'p0@n1  |- x: cas [1,2] -x  |- x: read -> 2 -|' },
-    },
-  },
-  {
     cause: 'check-then-act',
     run: { drawing: race, kind: 'two-holders', proof: [0, 1] },
     unless: { 'the lock is never checked': { drawing: `${race}  |- x: acquire -> null -|` } },
@@ -182,6 +175,15 @@ describe('a cause that names a mechanism', () => {
     for (const [reason, changes] of Object.entries(unless))
       it(`is ${cause}, but none if ${reason}`, () =>
         assert.deepEqual([causeOf(run), causeOf({ ...run, ...changes })], [cause, undefined]));
+
+  it('tells a failed write from a failed cas, which may have been applied twice', () => {
+    const causeAfter = (update: string): string | undefined =>
+      causeOf({ drawing: `p0@n1  |- x: ${update} -x  |- x: read -> 2 -|`, kind: 'garbage-read' });
+    assert.deepEqual(
+      [causeAfter('write 2'), causeAfter('cas [1,2]')],
+      ['failed-write-applied', 'failed-cas-applied'],
+    );
+  });
 
   it("comes with the exception, and gives way to the program's own error", () => {
     const whatWith = (error: string): string =>

@@ -39,7 +39,7 @@ function explained(
 describe('the explanation of a short session', () => {
   for (const model of ['eventual', 'crdt'])
     it(`blames lag if the first sync of ${model} is not due yet`, () =>
-      assert.match(explained(model, ['syncInterval=150'], [write, read]), /has not yet received the write/));
+      assert.match(explained(model, ['syncInterval=150'], [write, read]), /had not yet applied the write/));
 
   it('does not take a node that is down to have forgotten its write', () =>
     assert.match(

@@ -19,3 +19,13 @@ export type Sign<Of> = (violation: Of) => boolean;
 export function anyOf<Of>(...signs: readonly Sign<Of>[]): Sign<Of> {
   return (violation) => signs.some((holds) => holds(violation));
 }
+
+export function allOf<Of>(...signs: readonly Sign<Of>[]): Sign<Of> {
+  return (violation) => signs.every((holds) => holds(violation));
+}
+
+/** The sign as the history alone shows it, so that it is the same however much else was recorded. */
+export function inHistory<Of extends Case>(sign: Sign<Of>): Sign<Of> {
+  return ({ anomaly, offending, ofKey, witness, loss, context }) =>
+    sign({ anomaly, offending, ofKey, witness, loss, context } as Of);
+}

@@ -1,11 +1,12 @@
 /** Signs in final reads that differ. */
 import type { Band } from '../../data/bands.ts';
+import type { Journey } from '../../messages/journey.ts';
 import { crashesBetween, faultNearWrite, hits } from '../relevantFault.ts';
 import { suspectsOf } from '../suspects.ts';
 import type { Divergence } from '../witness.ts';
 import type { Case } from './case.ts';
-import { readerHadIt } from './missing.ts';
-import { hasLeader, isRaft } from './run.ts';
+import { isTraced, readerHadIt } from './missing.ts';
+import { hasLeader, isQuorumStore, isRaft } from './run.ts';
 
 export type Diverged = Case<Divergence>;
 
@@ -57,24 +58,27 @@ export function hasTwoWinners({ witness }: Diverged): boolean {
   return witness.write !== undefined && !isAbsent(witness) && witness.other.value !== null;
 }
 
-function otherHadRival({ witness, rival }: Diverged): boolean {
-  return rival !== undefined && [rival.write.node, ...rival.reached].includes(witness.other.node);
-}
-
+/** Whether each of the two nodes wrote the other's value, or was sent it to store. */
 export function bothSawBoth(violation: Diverged): boolean {
-  return readerHadIt(violation) && otherHadRival(violation);
+  const { witness, loss, journey, rival } = violation;
+  const wasOffered = (traced: Journey | undefined): boolean => {
+    if (traced === undefined) return false;
+    // A node of a quorum store also receives values in replies to its queries.
+    const receivers = isQuorumStore(violation) ? traced.copiedTo : traced.reached;
+    return [traced.write.node, ...receivers].includes(traced.read.node);
+  };
+  const wasReturned = !isQuorumStore(violation) && loss?.holders.includes(witness.read.node ?? '') === true;
+  return (wasReturned || wasOffered(journey)) && wasOffered(rival);
 }
 
-/** Whether the messages show that one node never got the other's value. */
-export function wasWithheld(violation: Diverged): boolean {
-  const { journey, rival } = violation;
-  return (
-    (!readerHadIt(violation) && journey?.missed !== undefined) ||
-    (!otherHadRival(violation) && rival?.missed !== undefined)
-  );
+/** Whether each of the two nodes received the other's value, in a format that is not understood. */
+export function bothWereSpelled({ journey, rival }: Diverged): boolean {
+  return journey?.isSpelledToReader === true && rival?.isSpelledToReader === true;
 }
 
-/** Whether no message to the reader was logged, or those that were are known to lack the value. */
-export function isInNoMessage({ inbound, journey }: Diverged): boolean {
-  return inbound === undefined || journey?.missed !== undefined || journey?.isNeverSent === true;
+/** Whether a log without gaps shows that the value neither reached the reader, nor was sent to it after the fault. */
+export function isInNoMessage(violation: Diverged): boolean {
+  const { inbound, journey, isLogged } = violation;
+  if (isLogged !== true || readerHadIt(violation) || wasResent(violation)) return false;
+  return inbound === undefined || isTraced(violation) || journey?.isNeverSent === true;
 }

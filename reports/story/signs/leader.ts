@@ -1,10 +1,11 @@
-/** Signs of who led during a stale read or a lost write. A node's own state overrules the leader that a fault recorded. */
+/** Signs of who led during a stale read or a lost write. */
 import { fieldsOf } from '../../../harness/base/json.ts';
-import { isolationOf } from '../observations.ts';
+import { isolationOf, isRead, observationOf } from '../observations.ts';
 import { faultNearWrite, hits } from '../relevantFault.ts';
 import type { Observation } from '../witness.ts';
 import type { NodeState } from '../../../harness/contract/trace.ts';
-import { hasLeader } from './run.ts';
+import { holdersOf, isTraced } from './missing.ts';
+import { hasLeader, isRaft } from './run.ts';
 import type { Stale } from './stale.ts';
 
 /** Undefined if the state does not tell. */
@@ -34,13 +35,13 @@ function newestLeader(atNs: number, { states = [] }: Stale): string | undefined 
   return newest;
 }
 
-export function readerLed(violation: Stale): boolean {
-  const {
-    witness: { read },
-    context,
-  } = violation;
-  if (!hasLeader(violation) || read.node === undefined) return false;
-  return ledDuring(read, violation) ?? isolationOf(read, context.bands)?.leader === read.node;
+/** Whether the reader led when it was cut off or when it responded, and the other side went on without it. */
+export function readerLedMinority(violation: Stale): boolean {
+  const { read, newer } = violation.witness;
+  const partition = isolationOf(read, violation.context.bands);
+  if (!hasLeader(violation) || partition === undefined) return false;
+  if (newer.operation.endNs < partition.fromNs || partition.cutOff.includes(newer.node ?? '')) return false;
+  return partition.leader === read.node || ledDuring(read, violation) === true;
 }
 
 /** Whether the reader still took itself for the leader, although another node had taken over before the write. */
@@ -52,9 +53,12 @@ export function readerWasReplaced(violation: Stale): boolean {
   );
 }
 
-/** A new Raft leader may lag until it has applied its log. Any other leader is not a lagging follower. */
-export function readerIsNoFollower(violation: Stale): boolean {
-  return violation.context.architecture === 'raft' ? readerWasReplaced(violation) : readerLed(violation);
+/** Whether the states show one leader from the write to the read, and that it is not the reader. */
+export function readerFollowedOneLeader(violation: Stale): boolean {
+  const { read, newer } = violation.witness;
+  const leader = newestLeader(newer.operation.startNs, violation);
+  if (leader === undefined || leader === read.node || ledDuring(read, violation) === true) return false;
+  return leader === newestLeader(read.operation.endNs, violation);
 }
 
 /** Two nodes that acknowledged writes during one partition may both have been leaders. */
@@ -78,34 +82,41 @@ export function failedAfterWrite({ witness: { newer }, loss, context }: Stale): 
   return fault.leader === newer.node && hits(fault, newer.node);
 }
 
-/** Whether the states show that the writer led, and that another node had taken over when the value was missed. */
-export function writerWasReplaced(violation: Stale): boolean {
-  const {
-    witness: { newer },
-    loss,
-  } = violation;
-  const successor = newestLeader(loss.lacked.operation.endNs, violation);
-  return ledDuring(newer, violation) === true && successor !== undefined && successor !== newer.node;
-}
-
-/** Whether the states show no leader but the writer. */
-export function neverChanged({ witness: { newer }, states = [] }: Stale): boolean {
-  const leading = states.filter(isLeading);
-  return leading.length > 0 && leading.every(({ node }) => node === newer.node);
-}
-
-export function followerHadIt({ witness: { read }, loss, journey }: Stale): boolean {
-  return loss.holders.length > 1 || journey?.reached.includes(read.node ?? '') === true;
-}
-
-/** Whether the messages show that no follower had received the write when the next leader took over. */
-export function successorMissedIt(violation: Stale): boolean {
-  const { journey, loss, states = [] } = violation;
-  const successor = newestLeader(loss.lacked.operation.endNs, violation) ?? '';
-  if (journey?.missed === undefined || loss.holders.includes(successor)) return false;
-  const elected = states.find(
-    (each) => each.node === successor && each.timeNs >= journey.write.operation.startNs && isLeading(each),
+/** Whether, before the read, a later fault found another leader, or others acknowledged writes while the writer was away. */
+export function writerWasReplaced({ witness: { newer, read }, ofKey, context }: Stale): boolean {
+  const faults = context.bands.filter(
+    ({ fromNs, toNs }) => toNs > newer.operation.startNs && fromNs < read.operation.startNs,
   );
-  // If any follower had it in time, that follower may have forgotten it.
-  return journey.receipts.every(({ timeNs }) => timeNs > (elected?.timeNs ?? Infinity));
+  const writes = ofKey.filter((each) => each.outcome === 'ok' && !isRead(each)).map(observationOf);
+  return faults.some((band) => {
+    if (band.leader !== newer.node) return band.leader !== undefined && band.fromNs > newer.operation.endNs;
+    return (
+      hits(band, newer.node) &&
+      writes.some(
+        ({ node, operation }) =>
+          !hits(band, node) && operation.startNs > band.fromNs && operation.endNs < band.toNs,
+      )
+    );
+  });
+}
+
+/** The leader at the read, if the states show that it took over from the one under which the value was acknowledged. */
+function successorInStates(violation: Stale): string | undefined {
+  const { read, newer } = violation.witness;
+  const predecessor =
+    ledDuring(newer, violation) === true ? newer.node : newestLeader(newer.operation.endNs, violation);
+  const successor = newestLeader(read.operation.endNs, violation);
+  return predecessor === undefined || predecessor === successor ? undefined : successor;
+}
+
+/** Whether another node took over as leader, and answered without the value, never received it, or lost it for all. */
+export function successorLackedIt(violation: Stale): boolean {
+  const { witness, loss, successor } = violation;
+  const lackedIt = (node: string | undefined): boolean => {
+    if (node === undefined) return false;
+    if (node === witness.read.node) return true;
+    if (isTraced(violation) && !holdersOf(violation).includes(node)) return true;
+    return loss.isGone && !loss.isReadLater && !loss.holders.includes(node);
+  };
+  return lackedIt(successorInStates(violation)) || (isRaft(violation) && lackedIt(successor));
 }

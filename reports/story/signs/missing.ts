@@ -1,11 +1,12 @@
 /** Signs of what became of a value that a read lacks, in a stale read or a divergence. */
+import { nodeIds } from '../../../harness/base/ids.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import { sameValue } from '../../../harness/specs/describe.ts';
 import type { Band } from '../../data/bands.ts';
 import { isRead, observationOf } from '../observations.ts';
 import { hits } from '../relevantFault.ts';
 import type { Divergence, Loss, StaleRead } from '../witness.ts';
-import type { Case } from './case.ts';
+import { allOf, inHistory, type Case, type Sign } from './case.ts';
 import { hasLeader, isRaft } from './run.ts';
 
 type Missing = Case<StaleRead | Divergence>;
@@ -28,6 +29,9 @@ export function readerHadIt(violation: Missing): boolean {
   return holdersOf(violation).includes(violation.witness.read.node ?? '');
 }
 
+/** Whether the messages can show that a node never received the value. */
+export const isTraced = ({ journey }: Case): boolean => journey?.missed !== undefined;
+
 /** Minimum number of operations on one key for its history to count as long. */
 const longHistory = 10;
 
@@ -39,14 +43,16 @@ export function readerShowsNoCopies({ witness, ofKey, context }: Missing): boole
 }
 
 /** In Raft, even a message without entries may be a step in the repair of a log. */
-export function readerGotTraffic(violation: Missing): boolean {
-  const { inbound } = violation;
-  return inbound !== undefined && (inbound.spellsValue || inbound.isBackingUp || isRaft(violation));
+export function readerGotNoCopy(violation: Missing): boolean {
+  const { inbound, isLogged } = violation;
+  if (isLogged !== true || readerHadIt(violation)) return false;
+  if (inbound === undefined) return true;
+  return inbound.isDecoded && !inbound.spellsValue && !inbound.isBackingUp && !isRaft(violation);
 }
 
 /** Whether the leader still had the value, and was searching backwards for the end of the reader's log. */
-export function readerIsCatchingUp({ witness, inbound, loss }: Missing): boolean {
-  if (inbound?.isBackingUp !== true) return false;
+export function readerIsCatchingUp({ witness, inbound, isLogged, loss }: Missing): boolean {
+  if (isLogged !== true || inbound?.isBackingUp !== true) return false;
   return witness.kind === 'diverged' || inbound.spellsValue || loss?.isReadLater === true;
 }
 
@@ -89,6 +95,32 @@ export function wasLostInRestart(violation: Missing): boolean {
     (!hasLeader(violation) || readerHadIt(violation)) &&
     loss.crashes.some((band) => band.nodes.length !== 1 && involved.every((node) => hits(band, node)));
   return isQuorumBound || isOnlyCopy || (isEverywhere && isWiped(loss));
+}
+
+/**
+ * Whether a loss in a crash is shown. It takes a complete trace to know which nodes had the value, unless the crashes
+ * leave no other node that matters.
+ */
+export function isShown(wasLost: Sign<Missing>): Sign<Missing> {
+  return (violation) => {
+    if (inHistory(allOf(needsNoTrace, wasLost))(violation)) return true;
+    const isKnown = isTraced(violation) || (violation.isLogged === true && needsNoTrace(violation));
+    return isKnown && wasLost(violation);
+  };
+}
+
+function needsNoTrace(violation: Missing): boolean {
+  const { witness, loss, context } = violation;
+  // A database's messages are never logged, and only messages show that a Maelstrom node keeps its data in a service.
+  if (context.architecture === 'database') return true;
+  if (loss === undefined || context.config?.maelstrom !== undefined) return false;
+  // An older value that outlived a plain restart may have been sent again since.
+  const isReplaced = witness.read.value !== null && !Array.isArray(witness.read.value);
+  if (isReplaced && loss.crashes.every(({ unsynced = [] }) => unsynced.length === 0)) return false;
+  const crashed = (node: string | undefined): boolean => loss.crashes.some((band) => hits(band, node));
+  const nodes = nodeIds(context.config?.nodes ?? 0);
+  if (nodes.length > 0 && nodes.every(crashed)) return true;
+  return !hasLeader(violation) && readerHadIt(violation) && crashed(witness.read.node);
 }
 
 /** A Raft node that has reloaded its log also returns nothing, until it commits a new entry and applies the log. */

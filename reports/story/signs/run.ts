@@ -8,6 +8,10 @@ export function hasLeader({ context: { architecture } }: Case): boolean {
   return architecture === 'raft' || architecture === 'leader-follower' || architecture === 'database';
 }
 
+export function mayHaveLeader(violation: Case): boolean {
+  return hasLeader(violation) || violation.context.architecture === 'unknown';
+}
+
 export const isRaft = ({ context }: Case): boolean => context.architecture === 'raft';
 export const isQuorumStore = ({ context }: Case): boolean => context.architecture === 'quorum';
 export const isSingleCopy = ({ context }: Case): boolean => context.isSingleCopy;

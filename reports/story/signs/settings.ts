@@ -44,10 +44,21 @@ export const hasStandIns: Sign<Case> = quorumsWhere(
   ({ n }, violation) => isSloppy(violation) && n < (violation.context.config?.nodes ?? 0),
 );
 
-/** Whether a majority had the value, and the quorums are small enough to miss it all the same. */
-export const missesMajority: Sign<Case> = quorumsWhere(
-  ({ n, r, w }, { journey }) => r + w <= n && 1 + (journey?.reached.length ?? 0) > n / 2,
+/** Whether a majority may have had the value, and the quorums are small enough to miss it all the same. */
+export const mayMissMajority: Sign<Case> = quorumsWhere(
+  ({ n, r, w }, { journey }) =>
+    r + w <= n && (journey?.missed === undefined || 1 + journey.reached.length > n / 2),
 );
+
+/** How many nodes must have a write before it is acknowledged. Undefined if the settings do not say. */
+export function copiesNeeded(violation: Case): number | undefined {
+  const { architecture, config, bands } = violation.context;
+  if (config === undefined || bands.some(({ fault }) => fault === 'membership')) return undefined;
+  const needsMajority = architecture === 'raft' || option('ack', 'majority')(violation);
+  if (needsMajority) return Math.floor(config.nodes / 2) + 1;
+  // The steps of a directed test may choose their own levels.
+  return config.test === undefined ? quorumsOf(violation)?.w : undefined;
+}
 
 /** Whether quorums are regional, or Raft's are not majorities. The rules know neither, and would name a wrong cause. */
 export function hasSpecialQuorums({ context: { config } }: Case): boolean {

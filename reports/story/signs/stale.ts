@@ -7,16 +7,18 @@ import { syncDueNs } from '../context.ts';
 import { isBefore, isolationOf, isRead, observationOf } from '../observations.ts';
 import { writesOf } from '../registers.ts';
 import { crashesBetween, skewDuring } from '../relevantFault.ts';
-import type { Loss, StaleRead } from '../witness.ts';
+import type { Loss, Observation, StaleRead } from '../witness.ts';
 import type { Case } from './case.ts';
-import { holdersOf, wasForgotten } from './missing.ts';
-import { followsFault, hasLeader } from './run.ts';
+import { isTraced, readerHadIt, wasForgotten } from './missing.ts';
+import { followsFault, hasLeader, isQuorumStore } from './run.ts';
+import { copiesNeeded } from './settings.ts';
 
 export type Stale = Case<StaleRead> & { readonly loss: Loss };
 
 export const isFinal = ({ witness }: Stale): boolean => witness.order === 'final';
 export const isRealTime = ({ witness }: Stale): boolean => witness.order === 'real-time';
 export const winnerHadWallTime = ({ hasWallTime }: Stale): boolean => hasWallTime === true;
+export const wasSeenElsewhere = ({ loss }: Stale): boolean => loss.holders.length > 1;
 export const missesDelete = ({ witness }: Stale): boolean => witness.newer.value === null;
 
 export function returnsOlderValue({ witness }: Stale): boolean {
@@ -46,6 +48,10 @@ export function writerWasCutOffFromRead({ witness: { read, newer }, context }: S
   );
 }
 
+export function readerHadReturnedIt({ witness: { read }, loss: { had } }: Stale): boolean {
+  return isRead(had.operation) && had.node === read.node;
+}
+
 export function readerForgotOwnValue(violation: Stale): boolean {
   const { read, newer } = violation.witness;
   return read.node === newer.node && wasForgotten(violation);
@@ -59,6 +65,13 @@ export function stayedAtWriter({ witness: { read, newer }, journey }: Stale): bo
     journey?.missed !== undefined &&
     journey.reached.length === 0
   );
+}
+
+/** Whether the messages show that fewer nodes had received the write at its acknowledgement than the settings require. */
+export function hadTooFewCopies(violation: Stale): boolean {
+  const copies = violation.journey?.copiesMax;
+  const needed = copiesNeeded(violation);
+  return copies !== undefined && needed !== undefined && copies < needed && wasAcknowledged(violation);
 }
 
 /** Whether two reads each had the values of two overlapping writes before them, and chose differently. */
@@ -88,33 +101,79 @@ export function wasAcknowledged({ witness: { read, newer }, ofKey }: Stale): boo
   return writesOf(newer.value, ofKey).some((write) => isBefore(write, read.operation));
 }
 
-/** Whether the value still existed, but at no node that the read consulted. */
+/** Whether the value still existed, and the history does not show that the reader had it. */
 export function isLate(violation: Stale): boolean {
   const {
     witness: { read, isElement },
     loss,
-    journey,
+    context,
   } = violation;
   const wasNotOutranked = read.value === null || (isElement && !hasLeader(violation)) || loss.wasRead;
   // The write was merely late if it is read afterwards. Without faults, it also cannot have been lost.
   const isSafe = loss.isReadLater || (!followsFault(violation) && wasNotOutranked);
-  // A follower applies an entry some time after it receives it.
-  const holders = hasLeader(violation) ? loss.holders : holdersOf(violation);
-  return isSafe && ![read.node, ...(journey?.answered ?? [])].some((node) => holders.includes(node ?? ''));
+  // A proxy passes values on without keeping them.
+  const isProxy = Number(read.node?.slice(1)) > (context.config?.nodes ?? Infinity);
+  return isSafe && (isProxy || !loss.holders.includes(read.node ?? ''));
 }
 
-/** Whether a read that waited for the value might have waited forever. */
-export function mayNeverArrive({ witness: { read, newer, isElement }, ofKey, context }: Stale): boolean {
-  const later = ofKey
+/** Whether the messages show that the value had not reached the reader, not even in a reply. */
+export function consultedNoCopy(violation: Stale): boolean {
+  const { journey, wasSent, wasOlderSent } = violation;
+  if (journey === undefined || readerHadIt(violation)) return false;
+  // A follower need not apply at once what arrives during the read.
+  if (hasLeader(violation) && isTraced(violation)) return true;
+  const areValuesVisible = isTraced(violation) || wasSent === true || wasOlderSent === true;
+  return areValuesVisible && journey.isUnseenByReader;
+}
+
+/** Whether the reader, or a node that answered it, had acknowledged the write or was sent it to store. */
+export function consultedCopy(violation: Stale): boolean {
+  const { witness, journey } = violation;
+  const receivers = (isQuorumStore(violation) ? journey?.copiedTo : journey?.reached) ?? [];
+  const holders = [witness.newer.node, ...receivers];
+  const consulted = [witness.read.node, ...(journey?.answered ?? [])];
+  return consulted.some((node) => node !== undefined && holders.includes(node));
+}
+
+/** Whether the write of the value that the read returned had ended before the newer write began. */
+export function returnsEarlierWrite({ witness: { overwritten, newer } }: Stale): boolean {
+  return (
+    overwritten !== undefined && !isRead(newer.operation) && isBefore(overwritten.operation, newer.operation)
+  );
+}
+
+/** The stale read, and the later reads at its node. */
+function readsSince({ witness: { read }, ofKey }: Stale): readonly Observation[] {
+  return ofKey
     .filter((each) => isRead(each) && each.index >= read.operation.index)
     .map(observationOf)
     .filter(({ node }) => node === read.node);
-  const returned = later.flatMap(({ value }) =>
-    isElement && Array.isArray(value) ? (value as readonly Json[]) : [value],
-  );
-  if (returned.some((value) => sameValue(value, newer.value))) return false;
+}
+
+export function readerCaughtUp(violation: Stale): boolean {
+  const { newer, isElement } = violation.witness;
+  return readsSince(violation)
+    .flatMap(({ value }) => (isElement && Array.isArray(value) ? (value as readonly Json[]) : [value]))
+    .some((value) => sameValue(value, newer.value));
+}
+
+/** Whether the read returned no value that could have won a conflict with the missing one. */
+export const hasNoRival = (violation: Stale): boolean => !returnsOlderValue(violation);
+
+/** Whether the read found nothing, before any fault could have destroyed the value. */
+export function foundNothingYet(violation: Stale): boolean {
+  return violation.witness.read.value === null && !followsFault(violation);
+}
+
+/** Whether a read that waited for the value might have waited forever. */
+export function mayNeverArrive(violation: Stale): boolean {
+  const {
+    witness: { read, newer, isElement },
+    context,
+  } = violation;
+  if (readerCaughtUp(violation)) return false;
   if (context.hasDiverged) return true;
-  const last = later.at(-1) ?? read;
+  const last = readsSince(violation).at(-1) ?? read;
   const healedNs = Math.max(newer.operation.endNs, ...context.bands.map(({ toNs }) => toNs));
   return (isElement || sameValue(last.value, read.value)) && last.operation.startNs > healedNs + syncDueNs;
 }
@@ -128,23 +187,17 @@ export function wasInterrupted({ witness: { read }, context }: Stale): boolean {
   );
 }
 
-/** Whether a read began after a write was acknowledged, and consulted no node that had it. */
-export function missedEveryCopy(violation: Stale): boolean {
+/** Whether a read began after a write was acknowledged, at a node that had neither made nor returned it. */
+export function missedAcknowledgedWrite(violation: Stale): boolean {
   const {
     witness: { read },
-    journey,
     loss,
     context,
   } = violation;
-  const holders = holdersOf(violation);
   // The read may instead have seen the write, and preferred an older one with a skewed timestamp.
   const mayBeOutranked =
     read.value !== null && !loss.isReadLater && context.bands.some(({ fault }) => fault === 'clock');
-  return (
-    wasAcknowledged(violation) &&
-    !mayBeOutranked &&
-    ![read.node, ...(journey?.answered ?? [])].some((node) => holders.includes(node ?? ''))
-  );
+  return wasAcknowledged(violation) && !mayBeOutranked && !loss.holders.includes(read.node ?? '');
 }
 
 /** Whether a read or a message showed the newer value. A write that was acknowledged and ignored met no conflict. */

@@ -38,7 +38,7 @@ const expectations: Readonly<Record<string, Expected>> = {
   },
   'read-repair': {
     reason: /^linearizable: .*new–old inversion/,
-    cause: /only a minority has stored/,
+    cause: /not yet acknowledged, and a later read missed it/,
     fix: ['readRepair=off', 'readRepair=sync'],
   },
   'vector-clocks': {
@@ -103,7 +103,7 @@ describe('the lessons', () => {
     };
     assert.match(explained(session.setup)?.headline ?? '', /lost write on x/);
     const cause = explained({ ...session.setup, guarantee: 'linearizable' })?.rows[0];
-    assert.match(cause?.text ?? '', /acknowledges a write before enough followers/);
+    assert.match(cause?.text ?? '', /acknowledged before it had reached enough followers/);
   });
 
   it('cannot state an outcome that does not occur', () => {

@@ -21,7 +21,7 @@ const commands = {
 };
 type Runtime = keyof typeof commands;
 
-const unsynced = /acknowledges a write before syncing it/;
+const unsynced = /a node that had it lost power with unsynced data/;
 const truncated = /truncated a file with synced data.*: items/;
 const torn = /only part of a write in a file: items/;
 
