@@ -7,12 +7,13 @@ import type { SimOptions } from '../simulate.ts';
 import { planScenario } from '../trials/scenario.ts';
 import { Workers } from '../workers.ts';
 import type { Debugged } from './debugTask.ts';
+import { programPathOf } from './replacement.ts';
 import { openReplay, requireSameWorkload } from './replay.ts';
 import { isFolderOfRuns } from './storedFailures.ts';
 
 export interface DebugOptions extends SimOptions {
-  /** Called when the debugger takes over the standard streams. */
-  readonly onStart: () => void;
+  /** Called when the debugger takes over the standard streams, with the path of the program. */
+  readonly onStart: (program: string | undefined) => void;
 }
 
 /** Undefined if it was stopped. Rejects with UsageError or ProgramError. */
@@ -30,6 +31,6 @@ export async function debugReplay(name: string, options: DebugOptions): Promise<
     const { all } = rosterOf(model, config.options, config.nodes);
     const node = all.find((one) => one === name);
     if (node === undefined) throw new UsageError(message('debug.no-node', { name, nodes: all.join(', ') }));
-    return workers.debug({ kind: 'debug', scenario, node, language }, onStart);
+    return workers.debug({ kind: 'debug', scenario, node, language }, () => onStart(programPathOf(flags)));
   });
 }

@@ -11,6 +11,7 @@ import { flagArgs } from '../../text/flags.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import { pathOptions, withPathsMoved } from '../stored/origin.ts';
+import type { OpenedScenario } from '../stored/scenarioFile.ts';
 
 /** `rules` overrides the stored rules field by field, such as `build` or `env`. */
 export type Replacement = Pick<CampaignOptions, (typeof pathOptions)[number] | 'rules' | 'args'>;
@@ -31,6 +32,22 @@ export function withReplacement(stored: CampaignOptions, given: Replacement): Ca
   return options;
 }
 
+/** Throws UsageError, with the command for each, if the scenario could mean several programs and none is given. */
+export function requireOneProgram(
+  path: string,
+  { options: stored, candidates }: Pick<OpenedScenario, 'options' | 'candidates'>,
+  given: Replacement & Pick<CampaignOptions, 'isolation'>,
+): void {
+  if (candidates === undefined || programPathOf(given) !== undefined) return;
+  const commands = candidates.map(({ rules, ...paths }) => {
+    const moved = rules !== undefined &&
+      rules !== stored.rules && { rules: mergedRules(rules, given.rules ?? '{}') };
+    const chosen = given.manifest !== undefined && { manifest: given.manifest };
+    return `\n  ${replayCommand(path, { ...given, ...paths, ...moved, ...chosen })}`;
+  });
+  throw new UsageError(message('cli.replay-which-program', { commands: [...new Set(commands)].join('') }));
+}
+
 /** The command that repeats a replay. */
 export function replayCommand(path: string, given: Replacement & Pick<CampaignOptions, 'isolation'>): string {
   const sandbox = given.isolation === 'sandbox' ? ['--sandbox'] : [];
@@ -38,7 +55,9 @@ export function replayCommand(path: string, given: Replacement & Pick<CampaignOp
   return words.length === 0 ? replayLine(path) : `${replayLine(path)} ${shellCommand(words)}`;
 }
 
-export function programPathOf({ submission, system, maelstrom }: Replacement): string | undefined {
+/** For a Maelstrom program that an interpreter runs, it is the script. */
+export function programPathOf({ submission, system, maelstrom, args = [] }: Replacement): string | undefined {
+  if (maelstrom !== undefined && basename(maelstrom) === maelstrom) return args.find(isAbsolute) ?? maelstrom;
   return submission ?? system ?? maelstrom;
 }
 

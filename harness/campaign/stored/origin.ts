@@ -5,18 +5,29 @@
  * relative path survives all three. So the options keep absolute paths, and the file lists the folders that may move as a whole.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { manifestName } from '../../targets/submission/manifestFile.ts';
 import type { CampaignOptions } from '../campaign.ts';
+import { areAlike, areClones, hasFilesOf, holds, traitsOf, type Traits } from './copies.ts';
 
 export interface Origin {
   /** Where the scenario was written. */
   readonly folder: string;
   /** The folders above the program that may move as a whole. */
   readonly roots: readonly string[];
-  /** A copy of a root is recognised by having this file in the same place. */
+  /** A copy of a root has this file in the same place. */
   readonly programFile: string;
+  /** Those of a submission. Earlier releases stored none. */
+  readonly traits?: Traits;
+}
+
+/** Where the program would be if the root `from` had moved to `to`. */
+interface Place {
+  readonly from: string;
+  readonly to: string;
+  /** The folder of its `programFile`. */
+  readonly program: string;
 }
 
 export const pathOptions = ['system', 'submission', 'manifest', 'maelstrom'] as const;
@@ -33,26 +44,69 @@ export function originOf(options: CampaignOptions, folder: string): Origin | und
   const repository = above.find((one) => existsSync(join(one, '.git')));
   const project = repository ?? above.find((one) => one === process.cwd()) ?? above[0];
   const roots = [...new Set([shared, project])].filter((root) => root !== undefined);
-  return { folder, roots, programFile };
+  if (options.submission === undefined) return { folder, roots, programFile };
+  return { folder, roots, programFile, traits: traitsOf(dirname(programFile), folder) };
 }
 
 /**
- * The options of a scenario that is now in `folder`, or undefined if they stay as they are. The nearest copy of the program
- * wins even if the original still exists, since a second clone must test its own code.
+ * The options for each program that the scenario in `file` could mean, the nearest first. The nearest is the only one if it is
+ * evidently a copy of the others, since a second clone must test its own code.
  */
-export function relocated(
+export function possiblePrograms(
   options: CampaignOptions,
   origin: Origin,
-  folder: string,
-): CampaignOptions | undefined {
-  if (folder === origin.folder) return undefined;
-  for (const candidate of foldersUpFrom(folder)) {
-    const root = origin.roots.find((one) =>
-      hasSameOwner(join(candidate, relative(one, origin.programFile)), folder),
+  file: string,
+): readonly CampaignOptions[] {
+  if (dirname(file) === origin.folder) return [options];
+  const stored = dirname(origin.programFile);
+  const isStillThere = existsSync(origin.programFile);
+  const traits =
+    isStillThere && options.submission !== undefined ? traitsOf(stored, origin.folder) : origin.traits;
+  const fits = ({ program }: Place): boolean =>
+    traits === undefined || areAlike(traits, traitsOf(program, file));
+  const isDescribedOutside = options.manifest !== undefined && !holds(stored, options.manifest);
+  const [nearest, ...farther] = placesAbove(file, origin).filter((place) => {
+    const has = (name: string): boolean => hasSameOwner(join(place.program, name), dirname(file));
+    // An exported copy has no `.git`.
+    return (
+      has(basename(origin.programFile)) || (isDescribedOutside && traits?.files.some(has) && fits(place))
     );
-    if (root !== undefined) return root === candidate ? undefined : withPathsMoved(options, root, candidate);
-  }
-  return undefined;
+  });
+  if (nearest === undefined || nearest.program === stored) return [options];
+
+  const original: Place = { from: stored, to: stored, program: stored };
+  const others = farther.filter((place) => ![stored, nearest.program].includes(place.program) && fits(place));
+  if (isStillThere) others.push(original);
+  const optionsAt = ({ from, to }: Place): CampaignOptions => withPathsMoved(options, from, to);
+  const isCopy = others.every((other) => isCopyOf(nearest, other, origin, file));
+  const isOwn = (fits(nearest) || areClones(nearest.to, nearest.from)) && !heldTheRun(nearest, origin);
+  if (isOwn && isCopy) return [optionsAt(nearest)];
+  return [nearest, ...(others.length > 0 ? others : [original])].map(optionsAt);
+}
+
+/** The nearest first. */
+function placesAbove(file: string, { roots, programFile }: Origin): readonly Place[] {
+  return foldersUpFrom(dirname(file)).flatMap((to) =>
+    roots.map((from) => ({ from, to, program: join(to, relative(from, dirname(programFile))) })),
+  );
+}
+
+/** Whether the run was written in a folder of this name outside the root. That folder then existed beside the program. */
+function heldTheRun({ from, to }: Place, { folder }: Origin): boolean {
+  return !holds(from, folder) && relative(from, folder).split(sep).includes(basename(to));
+}
+
+/** Programs that grew from one starter look alike, so this asks for more. */
+function isCopyOf(place: Place, other: Place, origin: Origin, file: string): boolean {
+  const inOther = (path: string): string => join(other.program, relative(place.program, path));
+  const bothHaveScenario = inOther(file) !== file && existsSync(inOther(file));
+  const tookRunAlong =
+    holds(place.from, origin.folder) && existsSync(join(place.to, relative(place.from, origin.folder)));
+  const otherRoot = inOther(place.to);
+  const isClone = otherRoot !== place.to && areClones(place.to, otherRoot);
+  return (
+    bothHaveScenario || tookRunAlong || isClone || hasFilesOf(place.program, other.program, origin.folder)
+  );
 }
 
 /** Moves each path that is within `from`. */
@@ -97,8 +151,4 @@ function hasSameOwner(file: string, folder: string): boolean {
 function foldersUpFrom(folder: string): readonly string[] {
   const parent = dirname(folder);
   return parent === folder ? [] : [folder, ...foldersUpFrom(parent)];
-}
-
-function holds(folder: string, path: string): boolean {
-  return path === folder || path.startsWith(folder + sep);
 }

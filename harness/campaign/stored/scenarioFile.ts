@@ -14,7 +14,7 @@ import { sessionIn } from '../session/parse.ts';
 import { planSession } from '../session/sessionPlan.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { StoredFailure } from './failures.ts';
-import { originOf, relocated, type Origin } from './origin.ts';
+import { originOf, possiblePrograms, type Origin } from './origin.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
@@ -31,6 +31,8 @@ export interface ScenarioFile {
 export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
   /** The program was found in another place than the one that was stored. */
   readonly hasMoved?: true;
+  /** The options for each program that it could mean, if there are several. `options` are then the stored ones. */
+  readonly candidates?: readonly CampaignOptions[];
 }
 
 /** `folder` is the run's folder, which must exist. */
@@ -69,8 +71,11 @@ export function readScenario(path: string): OpenedScenario {
 }
 
 function withProgramFound({ origin, ...stored }: ScenarioFile, file: string): OpenedScenario {
-  const options = origin && relocated(stored.options, origin, dirname(realpathSync(file)));
-  return options === undefined ? stored : { ...stored, options, hasMoved: true };
+  if (origin === undefined) return stored;
+  const candidates = possiblePrograms(stored.options, origin, realpathSync(file));
+  // With a reference model, only the folder of a test function has moved.
+  if (candidates.length > 1 && selectsProgram(stored.options)) return { ...stored, candidates };
+  return { ...stored, options: candidates[0]!, hasMoved: true };
 }
 
 /** People pass sessions around, so one keeps only the playground's options. Others could build a program or read a file. */

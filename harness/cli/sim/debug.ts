@@ -8,6 +8,7 @@ import { message, phraseIn, type Phrase } from '../../contract/messages/index.ts
 import type { OutputFlags } from '../reporters.ts';
 import { stopOnSignals } from '../stopOnSignals.ts';
 import { clearStatus, print } from '../terminal.ts';
+import { simWords } from './words.ts';
 
 /** Also sets the exit code, from the run without a debugger. One run that does not fail is no pass. */
 export async function runDebugger(node: string, options: SimOptions, output: OutputFlags): Promise<void> {
@@ -19,7 +20,8 @@ export async function runDebugger(node: string, options: SimOptions, output: Out
     throw new UsageError(message('debug.omit', { flag: '--test' }));
   let hasStarted = false;
   const stop = stopOnSignals(clearStatus, (signal) => signal === 'SIGINT' && hasStarted);
-  const onStart = (): void => {
+  const onStart = (program: string | undefined): void => {
+    if (program !== undefined) print(simWords[language].replay.program(program));
     hasStarted = true;
   };
   const running = { ...options, language, signal: stop.signal, onStart };

@@ -106,6 +106,11 @@ export const commandLineMessages = {
     es: ({ stored, workload }) =>
       `este escenario tiene la carga ${stored}, pero el programa tiene ${workload}: indica un programa con la misma carga`,
   }),
+  'cli.replay-which-program': entry<Texts<'commands'>>({
+    en: ({ commands }) => `this scenario could mean more than one program. Name the one to test:${commands}`,
+    es: ({ commands }) =>
+      `este escenario puede referirse a más de un programa. Indica cuál probar:${commands}`,
+  }),
   'cli.replay-lost-program': entry<Texts<'path' | 'flag'>>({
     en: ({ path, flag }) =>
       `this scenario names ${path}, which does not exist: say where it is now with ${flag} PATH`,
