@@ -14,6 +14,11 @@ import type { Symptom } from './symptom.ts';
 /** Text in a single language, or by language code (`en`, `es`). */
 export type Text = string | Readonly<Record<string, string>>;
 
+/** A text. With `after` beside its languages, it is shown only if one of these faults preceded the failure. */
+export type Hint =
+  | Text
+  | { readonly after: readonly string[]; readonly [language: string]: string | readonly string[] };
+
 /** Falls back to English, then to the first available language. */
 export function textIn(text: Text, language: string): string {
   if (typeof text === 'string') return text;
@@ -95,7 +100,7 @@ export interface RubricItem {
   readonly requires?: readonly string[];
   readonly visibility?: Visibility;
   /** Shown to students who lose points here. */
-  readonly hints?: readonly Text[];
+  readonly hints?: readonly Hint[];
 }
 
 export interface RandomRuns {
@@ -266,7 +271,7 @@ export interface ItemGrade extends Coded {
   /** For a `withheld` item, if it is known. */
   readonly cause?: Cause;
   readonly visibility: Visibility;
-  readonly hints?: readonly Text[];
+  readonly hints?: readonly Hint[];
   readonly trials: readonly GradedTrial[];
   /** Violations that were seen during this item, and for which no item takes points. */
   readonly uncharged?: readonly GradedTrial[];

@@ -13,10 +13,12 @@ import {
   type ItemGrade,
   type SubmissionGrade,
   type GradedTrial,
+  type Text,
 } from '../../harness/contract/grading.ts';
 import { isLanguage, type Language } from '../../harness/contract/language.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
+import { bandsOf } from '../data/bands.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
@@ -26,6 +28,7 @@ import { VerdictIcon } from '../panels/validity.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
+import { fittingHints } from './hints.ts';
 import { adviceFor, evidenceLine, whyNative, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
@@ -44,6 +47,7 @@ interface ItemView {
   /** The trial that decided the item. */
   readonly trial: GradedTrial | undefined;
   readonly proof: Proof | undefined;
+  readonly hints: readonly Text[];
 }
 
 export function renderSubmission(page: SubmissionPage): string {
@@ -120,8 +124,11 @@ function shown(
   // Another item's mistake, or a request that was not served, proves nothing against this item.
   const isProof =
     item.status !== 'blocked' && (trial?.isUnavailable !== true || trial.outcome === 'violated');
-  const run = isProof ? evidence.get(trial?.evidence ?? '') : undefined;
-  return { item, trial, proof: run && proofIn(run, number, language) };
+  const run = evidence.get(trial?.evidence ?? '');
+  const proof = run && isProof ? proofIn(run, number, language) : undefined;
+  const failedNs = proof?.found.timeNs ?? Infinity;
+  const faults = run && bandsOf(run.history, failedNs).filter(({ fromNs }) => fromNs <= failedNs);
+  return { item, trial, proof, hints: fittingHints(item.hints ?? [], faults) };
 }
 
 interface Part {
@@ -286,7 +293,7 @@ function Cause({
 }
 
 function Deduction({
-  shown: { item, trial, proof },
+  shown: { item, trial, proof, hints },
   faults,
   words,
   language,
@@ -315,7 +322,7 @@ function Deduction({
         {advice.map(({ label, text }) => (
           <Row key={label} label={label} text={text} />
         ))}
-        {item.hints?.map((hint, at) => (
+        {hints.map((hint, at) => (
           <Row key={at} label={words.hints} text={textIn(hint, language)} />
         ))}
       </dl>
@@ -352,11 +359,14 @@ function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string
   return status === 'withheld' ? text.replace(/^0/, '?') : text;
 }
 
+/** Enough for all the steps of a directed test. */
+const rowLengthMax = 10_000;
+
 function Row({ label, text }: { readonly label: string; readonly text: string }): JSX.Element {
   return (
     <div>
       <dt>{label}</dt>
-      <dd>{visible(text, 1000)}</dd>
+      <dd>{visible(text, rowLengthMax)}</dd>
     </div>
   );
 }

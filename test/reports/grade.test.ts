@@ -52,6 +52,30 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
+  it('leaves out a hint about a fault that did not precede the failure', () => {
+    const calm = syntheticRun({ seed: 3, operations: 400, seconds: 5, faults: false, staleRead: true });
+    const hints = [
+      'hint-always',
+      { en: 'hint-cut', after: ['partition'] },
+      { en: 'hint-kill', after: ['kill'] },
+    ];
+    const hinted = submissionGrade('eva', [itemGrade('reads', 0, { hints, trials: [trial] })]);
+    const shownIfCutAt = (timeNs: number): unknown => {
+      const cut = {
+        index: calm.history.length,
+        timeNs,
+        process: 'nemesis',
+        type: 'info',
+        f: 'start-partition',
+        value: {},
+      } as const;
+      const evidence = new Map([['run-1', { ...calm, history: [...calm.history, cut] }]]);
+      return renderSubmission({ grade: hinted, book, language: 'en', evidence }).match(/hint-\w+/g);
+    };
+    assert.deepEqual(shownIfCutAt(0), ['hint-always', 'hint-cut']);
+    assert.deepEqual(shownIfCutAt(60e9), ['hint-always']);
+  });
+
   it('gives a repeat command for a program that does not start, unless its item is hidden', () => {
     const problem = { kind: 'start', explanation: 'n1 exited' } as const;
     const trials = [

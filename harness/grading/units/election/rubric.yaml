@@ -36,8 +36,11 @@ items:
       - { rule: answered, seconds: 7 }
       - { rule: served, nodes: 3, seconds: 12 }
     hints:
-      - en: The leader copies writes to the followers, and the proxy keeps none. Neither may wait long for a node that is frozen.
-        es: El líder copia las escrituras a los seguidores, y el proxy no guarda ninguna. Ni uno ni otro debe esperar mucho a un nodo congelado.
+      - en: The leader copies writes to the followers, and the proxy keeps none.
+        es: El líder copia las escrituras a los seguidores, y el proxy no guarda ninguna.
+      - en: Neither the leader nor the proxy may wait long for a node that is silent.
+        es: Ni el líder ni el proxy deben esperar mucho a un nodo que calla.
+        after: [partition, pause, kill, slow]
   - id: takes-over
     title:
       en: A new leader takes over, and shows the last write
@@ -50,6 +53,7 @@ items:
     hints:
       - en: Add up the time to notice the silence, to vote, and for the proxy to try each node. Can a node that has voted once vote in the next election? How does a new leader confirm what its predecessor wrote?
         es: Suma el tiempo para notar el silencio, para votar y para que el proxy pruebe cada nodo. ¿Puede un nodo que ya votó votar en la siguiente elección? ¿Cómo confirma un líder nuevo lo que escribió el anterior?
+        after: [partition, pause, kill, slow]
   - id: keeps
     title:
       en: No acknowledged write is lost
@@ -71,8 +75,11 @@ items:
       # 10 s for an election, and 3 s to show a write.
       - { rule: stored, nodes: 1, seconds: 15 }
     hints:
-      - en: Follow the missing write. Which disks had it when it was acknowledged, and why did a node without it get a vote? A longer log need not be a later one.
-        es: Sigue la escritura perdida. ¿En qué discos estaba al confirmarse, y por qué recibió un voto un nodo que no la tenía? Un log más largo no siempre es más reciente.
+      - en: Follow the missing write. Which disks had it when it was acknowledged?
+        es: Sigue la escritura perdida. ¿En qué discos estaba al confirmarse?
+      - en: Can a node that lacks the write get a vote? A longer log need not be a later one.
+        es: ¿Puede recibir un voto un nodo que no tiene la escritura? Un log más largo no siempre es más reciente.
+        after: [partition, pause, kill, slow]
   - id: steps-down
     title:
       en: A replaced leader steps down
@@ -83,6 +90,7 @@ items:
     hints:
       - en: The old leader still believes that it leads. What makes the proxy leave it, and what tells it later that it has been replaced?
         es: El líder antiguo aún cree que lo es. ¿Qué hace que el proxy lo abandone, y qué le indica después que fue reemplazado?
+        after: [partition, pause, slow]
   - id: catches-up
     title:
       en: A node that returns catches up

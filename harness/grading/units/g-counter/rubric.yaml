@@ -34,8 +34,14 @@ items:
       - { rule: own-writes }
       - { rule: monotonic }
     hints:
-      - en: Two isolated nodes count 10 and 100. What must each keep, so that both reach 110 even if an old message arrives? Requests also overlap, and may lack the amount. None should wait for a silent peer.
-        es: Dos nodos aislados cuentan 10 y 100. ¿Qué debe guardar cada uno para que ambos lleguen a 110, aunque reciban un mensaje antiguo? Además, las solicitudes se solapan y pueden no traer la cantidad. Ninguna debe esperar a un nodo que calla.
+      - en: Two isolated nodes count 10 and 100. What must each keep, so that both reach 110 even if an old message arrives?
+        es: Dos nodos aislados cuentan 10 y 100. ¿Qué debe guardar cada uno para que ambos lleguen a 110, aunque reciban un mensaje antiguo?
+        after: [partition, slow]
+      - en: Requests overlap, and may lack the amount.
+        es: Las solicitudes se solapan y pueden no traer la cantidad.
+      - en: No request should wait for a silent peer.
+        es: Ninguna solicitud debe esperar a un nodo que calla.
+        after: [partition, slow]
   - id: once
     title:
       en: A repeated synchronization counts once
@@ -58,5 +64,8 @@ items:
     promises:
       - { rule: delivered, seconds: 12 }
     hints:
+      - en: Follow the missing increment. Which message should have carried it, and what did its receiver do with it?
+        es: Sigue el incremento que falta. ¿Qué mensaje debía llevarlo, y qué hizo con él su destinatario?
       - en: A link may stay cut for long, and no increment may follow. Who sends the missed ones then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otro incremento. ¿Quién envía entonces los perdidos? ¿Lo detiene un nodo que falla?
+        after: [partition]

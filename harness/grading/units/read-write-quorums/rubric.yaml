@@ -31,8 +31,11 @@ items:
       - { rule: refused, of: update, levels: [QUORUM] }
       - { rule: stored }
     hints:
-      - en: What exactly do you count as a confirmation? An isolated node has to refuse in time, however long it has been alone.
-        es: ¿Qué cuentas exactamente como confirmación? Un nodo aislado debe rechazar a tiempo, por mucho que lleve solo.
+      - en: What exactly do you count as a confirmation?
+        es: ¿Qué cuentas exactamente como confirmación?
+      - en: An isolated node has to refuse in time, however long it has been alone.
+        es: Un nodo aislado debe rechazar a tiempo, por mucho que lleve solo.
+        after: [partition]
   - id: reads
     title:
       en: A read returns the newest of R copies
@@ -60,8 +63,11 @@ items:
       - { rule: answered, seconds: 7 }
       - { rule: served, seconds: 12, levels: [QUORUM] }
     hints:
-      - en: This counts only once nodes exchange writes. Which responses count towards a quorum, and how long do you wait for a frozen node?
-        es: Solo cuenta si los nodos intercambian escrituras. ¿Qué respuestas cuentan para el quórum, y cuánto esperas a un nodo congelado?
+      - en: This counts only once nodes exchange writes. Which responses count towards a quorum?
+        es: Solo cuenta si los nodos intercambian escrituras. ¿Qué respuestas cuentan para el quórum?
+      - en: How long do you wait for a silent node?
+        es: ¿Cuánto esperas a un nodo que calla?
+        after: [partition, pause, slow]
   - id: repair
     title:
       en: 'Challenge: read repair'
@@ -106,3 +112,4 @@ items:
     hints:
       - en: When may a node forget a hint? By the time that it is delivered, its key may have a newer value, and another peer may be away.
         es: ¿Cuándo puede un nodo olvidar una escritura pendiente? Cuando la entregue, su clave puede tener un valor más reciente, y puede faltar otro nodo.
+        after: [partition, pause, kill, slow]

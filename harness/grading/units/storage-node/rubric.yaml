@@ -52,6 +52,7 @@ items:
     hints:
       - en: Either follower may be the missing one, and a frozen one never responds. The other must still get the write.
         es: Puede faltar cualquiera de los seguidores, y uno congelado nunca responde. El otro debe recibir la escritura igualmente.
+        after: [partition, pause, kill, slow]
   - id: durable
     title:
       en: The log survives a crash
@@ -65,6 +66,7 @@ items:
     hints:
       - en: A killed node gets no chance to save anything. What is in its file then, and what does it do with that file when it starts?
         es: Un nodo que se cae no tiene ocasión de guardar nada. ¿Qué hay entonces en su archivo, y qué hace con él al arrancar?
+        after: [kill]
   - id: catches-up
     title:
       en: Every follower gets every write, in order and in time

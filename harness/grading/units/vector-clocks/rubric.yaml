@@ -32,8 +32,11 @@ items:
       - { rule: answered, seconds: 7 }
       - { rule: served, nodes: 1 }
     hints:
-      - en: This counts only once nodes exchange writes. What does a client's request wait for while another node is silent?
-        es: Solo cuenta si los nodos intercambian escrituras. ¿A qué espera la solicitud de un cliente mientras otro nodo calla?
+      - en: This counts only once nodes exchange writes.
+        es: Solo cuenta si los nodos intercambian escrituras.
+      - en: What does a client's request wait for while another node is silent?
+        es: ¿A qué espera la solicitud de un cliente mientras otro nodo calla?
+        after: [partition, slow]
   - id: agrees
     title:
       en: A node gets the writes that it missed
@@ -44,8 +47,11 @@ items:
     promises:
       - { rule: delivered, seconds: 12 }
     hints:
+      - en: Follow the missing write. Which message should have carried it, and what did its receiver do with it?
+        es: Sigue la escritura que falta. ¿Qué mensaje debía llevarla, y qué hizo con él su destinatario?
       - en: A link may stay cut for long, and no write may follow. Who sends the missed versions then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otra escritura. ¿Quién envía entonces las versiones perdidas? ¿Lo detiene un nodo que falla?
+        after: [partition]
   - id: keeps
     title:
       en: An older write never replaces a later one
