@@ -43,6 +43,10 @@ export interface Expected {
   readonly bound?: Bound;
   readonly tookMs?: number;
   readonly withinMs?: number;
+  /** The request's consistency level, if the outcome depends on it. Null if it was sent without one. */
+  readonly level?: string | null;
+  /** The number of nodes that it needed, if an option sets that. */
+  readonly quorum?: number;
 }
 
 export interface Responded {
@@ -139,7 +143,17 @@ export function expectedIn(history: Iterable<Op>): Map<number, Recorded> {
   const expected = new Map<number, Recorded>();
   for (const { process, f, value } of history) {
     if (process !== 'nemesis' || f !== eventName) continue;
-    const { op, outcome, since, value: awaited = null, bound, tookMs, withinMs } = fieldsOf(value);
+    const {
+      op,
+      outcome,
+      since,
+      value: awaited = null,
+      bound,
+      tookMs,
+      withinMs,
+      level,
+      quorum,
+    } = fieldsOf(value);
     if (typeof op === 'number' && typeof outcome === 'string')
       expected.set(op, {
         outcome,
@@ -148,6 +162,8 @@ export function expectedIn(history: Iterable<Op>): Map<number, Recorded> {
         ...((bound === 'at-least' || bound === 'at-most') && { bound }),
         ...(typeof tookMs === 'number' && { tookMs }),
         ...(typeof withinMs === 'number' && { withinMs }),
+        ...((typeof level === 'string' || level === null) && { level }),
+        ...(typeof quorum === 'number' && { quorum }),
       });
   }
   return expected;

@@ -25,7 +25,7 @@ import { waitUntil, type Waits } from '../run/waits.ts';
 
 export interface AttemptsOptions extends Pick<
   ScriptOptions,
-  'leadership' | 'hasFixedLeader' | 'timeoutMs' | 'withinMs' | 'conditions'
+  'leadership' | 'hasFixedLeader' | 'timeoutMs' | 'withinMs' | 'conditions' | 'modelOptions'
 > {
   /** Undefined if unknown. */
   readonly pace: Pace | undefined;

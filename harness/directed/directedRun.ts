@@ -60,6 +60,7 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
     timeoutMs,
     withinMs: speedLimitMsOf(test, options),
     conditions: conditionsOf(options),
+    modelOptions: values,
   } as const;
   return new Runner({
     ...options,

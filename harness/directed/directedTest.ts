@@ -88,6 +88,8 @@ export interface OperationStep {
   readonly omits?: string;
   /** Replaces the consistency level that the run's options give the request. */
   readonly level?: string;
+  /** Its consistency level decides what is expected, and so is recorded with that. */
+  readonly dependsOnLevel?: true;
   /** A read of what a storage node has logged. Its read route may show a write only once the leader has confirmed it. */
   readonly isOfLog?: true;
   /**

@@ -8,6 +8,7 @@ import type { NodeResponse } from '../client/client.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import type { WireRequest } from '../contract/wire.ts';
 import { expectedEvent, type Expected } from '../checkers/expectations.ts';
+import type { RunConfig } from '../contract/config.ts';
 import type { Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { BreakpointReport } from '../contract/runtime.ts';
@@ -15,6 +16,7 @@ import { fromFunction, limit } from '../generator/index.ts';
 import type { Completion } from '../generator/interpreter.ts';
 import type { DirectedRun, Next } from '../run/director.ts';
 import type { Waits } from '../run/waits.ts';
+import { requestLevel } from './requestLevel.ts';
 import { RetryingOperation } from './retryingOperation.ts';
 import { playCall } from './call.ts';
 import { Heartbeats } from './heartbeats.ts';
@@ -64,6 +66,8 @@ export interface ScriptOptions {
   /** The limit for an operation that must be served, if speed counts. */
   readonly withinMs: number | undefined;
   readonly conditions: readonly RunCondition[];
+  /** They give a request its consistency level. */
+  readonly modelOptions?: RunConfig['options'];
   readonly warn: (warning: Phrase) => void;
 }
 
@@ -307,7 +311,8 @@ export class Script {
         clients.play(limit(1, op));
         clients.dispatch(port.nowNs);
       },
-      expected: (expected) => this.expect(expected, retrying),
+      expected: (expected) =>
+        this.expect({ ...expected, ...requestLevel(step, this.options.modelOptions) }, retrying),
     });
     const [node] = this.numbered;
     if (interrupt === undefined || node === undefined) {

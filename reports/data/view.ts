@@ -2,6 +2,7 @@
  * The data that all panels share: the run, and values derived from its history. A malformed history still gets a
  * page, with the verdict and the error.
  */
+import { expectedIn, type Expected } from '../../harness/checkers/expectations.ts';
 import { fieldsOf } from '../../harness/base/json.ts';
 import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
@@ -99,6 +100,8 @@ export interface TimedOperation {
   /** Completion time, or the end of the history for an open operation. */
   readonly endNs: number;
   readonly outcome: OperationEnding;
+  /** What a directed test recorded about it. */
+  readonly expected?: Omit<Expected, 'op' | 'outcome'>;
 }
 
 /** Data derived from the history alone. */
@@ -167,10 +170,13 @@ export function historyDataOf(
   let endNs = failedNs;
   for (const op of history) endNs = Math.max(endNs, op.timeNs);
   const { operations, malformed } = paired(history, language);
+  const expectations = expectedIn(history);
   return {
-    operations: operations.map((operation) =>
-      timed(describe ? { ...operation, description: describe(operation) } : operation, endNs),
-    ),
+    operations: operations.map((operation) => {
+      const each = timed(describe ? { ...operation, description: describe(operation) } : operation, endNs);
+      const expected = expectations.get(each.index);
+      return expected === undefined ? each : { ...each, expected };
+    }),
     ...nemesisDataOf(history, endNs, language),
     endNs,
     malformed,

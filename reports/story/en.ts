@@ -7,17 +7,20 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { causesEn } from './causesEn.ts';
 import type { Clause } from './clauses.ts';
+import { awaitedBy, levelOf, reasonOf } from './expectation.ts';
 import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences } from './sentences.ts';
 import type { TestStep } from './steps.ts';
-import type { Divergence, Observation, StaleRead, WrongSum } from './witness.ts';
+import type { Divergence, Observation, StaleRead, WrongOutcome, WrongSum } from './witness.ts';
 
 /** Guarantees whose name is an adjective, and so reads well after "Not". */
 const adjective = /(serializable|linearizable|regular|sequential)$/;
 
 const nodeOf = ({ node }: Observation): string => node ?? 'a node';
-const requestOf = ({ operation }: Observation): string => describeRequest(operation.operation);
-const returned = (read: Observation): string => `${nodeOf(read)} returned ${valueInWords(read.value)}`;
+const requestOf = (request: Observation): string =>
+  describeRequest(request.operation.operation) + levelOf(request, 'en');
+const returned = (read: Observation): string =>
+  `${nodeOf(read)} returned ${valueInWords(read.value)}${levelOf(read, 'en')}`;
 
 function staleRead({ read, newer, isElement, order }: StaleRead): string {
   const result = isElement ? `${nodeOf(read)} did not return ${valueInWords(newer.value)}` : returned(read);
@@ -65,6 +68,32 @@ function divergence({ read, other, missing, extra, difference }: Divergence): st
   return `In the final reads, ${nodeOf(read)} was missing ${someOf(missing)}, which ${nodeOf(other)} returned${reverse}`;
 }
 
+function duration(ms: number): string {
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
+}
+
+function wrongOutcome({ expected, request, seconds }: WrongOutcome): string {
+  const node = nodeOf(request);
+  if (seconds !== undefined)
+    return `${node} was too slow to complete ${requestOf(request)}: it took ${seconds.took} s, limit ${seconds.limit} s`;
+  if (expected === 'success')
+    return `${node} did not complete ${requestOf(request)}${reasonOf(request, ', although', 'en')}`;
+  const reason = reasonOf(request, ':', 'en');
+  if (isRead(request.operation)) return `${returned(request)}, but should have rejected the read${reason}`;
+  return `${node} acknowledged ${requestOf(request)}, which it should have rejected${reason}`;
+}
+
+function notRepaired({ request, update, isErased, peer = 'A node' }: WrongOutcome): string {
+  const awaited = awaitedBy(request);
+  const instead = awaited === undefined ? '' : ` instead of ${valueInWords(awaited)}`;
+  const result = `${returned(request)}${instead}${reasonOf(request, ', although', 'en')}`;
+  if (isErased)
+    return `${peer} missed the write, and still lacked it. To show this, the test erased the data of ${nodeOf(request)} and left it only that peer, and ${result}`;
+  if (update === undefined) return result;
+  const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
+  return `${result}. The read was sent ${delay} after ${nodeOf(update)} had acknowledged ${requestOf(update)}`;
+}
+
 function witness(described: Described): string {
   switch (described.kind) {
     case 'stale':
@@ -82,15 +111,7 @@ function witness(described: Described): string {
         ? `${returned(described.read)}, which was never written`
         : `${returned(described.read)}, but the value written was ${valueInWords(described.written)}`;
     case 'outcome':
-      if (described.seconds !== undefined)
-        return `${nodeOf(described.request)} was too slow to complete ${requestOf(described.request)}: it took ${described.seconds.took} s, limit ${described.seconds.limit} s`;
-      if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} long after a write that it should have had by then`;
-      if (described.expected === 'repair')
-        return `${described.peer ?? 'A node'} missed the write, and still lacked it. To show this, the test erased the data of ${nodeOf(described.request)} and left it only that peer, and ${returned(described.request)}`;
-      return described.expected === 'rejection'
-        ? `${nodeOf(described.request)} acknowledged ${requestOf(described.request)}, which it should have rejected`
-        : `${nodeOf(described.request)} did not complete ${requestOf(described.request)}, although enough nodes were reachable`;
+      return described.expected === 'repair' ? notRepaired(described) : wrongOutcome(described);
   }
 }
 
@@ -105,7 +126,7 @@ function fault({
   const result = isLongList(subject.value) ? `${subject.value.length} elements` : valueInWords(subject.value);
   const read = isBlamed ? 'the read' : `the read of ${result}`;
   const operation = isRead(subject.operation) ? read : requestOf(subject);
-  const gap = gapMs < 1000 ? `${Math.max(1, Math.round(gapMs))} ms` : `${(gapMs / 1000).toFixed(1)} s`;
+  const gap = duration(Math.max(1, gapMs));
   if (when === 'after') return `${node} ${start} ${gap} after ${operation}`;
   if (when === 'before') return `${node} ${restart ?? `${state} until`} ${gap} before ${operation}`;
   return isBlamed ? `${node} ${state}` : `${node} ${state} during ${operation}`;
@@ -145,11 +166,12 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 
 function step(each: TestStep): string {
   if (each.kind === 'omitted') return plural(each.count, 'more step');
+  if (each.kind === 'wait') return `wait ${duration(each.ms)}`;
   if (each.kind === 'operation') {
     const { operation, outcome } = each.observation.operation;
     const text = outcome === 'ok' ? describeOperation(operation, 40) : describeRequest(operation);
     const key = each.otherKey === undefined ? '' : ` on key ${each.otherKey}`;
-    return `${text}${key} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
+    return `${text}${levelOf(each.observation, 'en')}${key} at ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (failed)' : ' (outcome unknown)'}`;
   }
   const { fault: name, cutOff, nodes, peers, erases } = each.band;
   if (erases && each.kind === 'stop') return `restart ${listed(nodes)} with no data`;

@@ -8,10 +8,11 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { LostUpdate } from '../messages/lostUpdate.ts';
 import { causesEs } from './causesEs.ts';
 import type { Clause } from './clauses.ts';
+import { awaitedBy, levelOf, reasonOf } from './expectation.ts';
 import { isLongList, isRead, observationOf } from './observations.ts';
 import type { Described, FaultSentence, Sentences, WitnessName } from './sentences.ts';
 import type { TestStep } from './steps.ts';
-import type { Divergence, Observation, OtherWitness, StaleRead, WrongSum } from './witness.ts';
+import type { Divergence, Observation, OtherWitness, StaleRead, WrongOutcome, WrongSum } from './witness.ts';
 
 const anomalyNames: Readonly<Record<WitnessName, string>> = {
   'stale read': 'lectura obsoleta',
@@ -29,13 +30,16 @@ const anomalyNames: Readonly<Record<WitnessName, string>> = {
 };
 
 const nodeOf = ({ node }: Observation): string => node ?? 'un nodo';
-const returned = (read: Observation): string => `${nodeOf(read)} devolvió ${valueInWords(read.value)}`;
+const returned = (read: Observation): string =>
+  `${nodeOf(read)} devolvió ${valueInWords(read.value)}${levelOf(read, 'es')}`;
 
 function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} y ${words.at(-1)}`;
 }
 
-function requestOf({ operation: { operation } }: Observation): string {
+const requestOf = (request: Observation): string => nameOf(request) + levelOf(request, 'es');
+
+function nameOf({ operation: { operation } }: Observation): string {
   const { f, value } = operation.invocation;
   if (f === 'write' || f === 'put') return `la escritura de ${valueInWords(value)}`;
   return f === 'read' ? 'la lectura' : `la operación ${describeRequest(operation)}`;
@@ -89,6 +93,32 @@ function divergence({ read, other, missing, extra, difference }: Divergence): st
   return `En las lecturas finales, ${nodeOf(read)} no tenía ${someOf(missing)}, que ${nodeOf(other)} sí devolvió${reverse}`;
 }
 
+function duration(ms: number): string {
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1).replace('.', ',')} s`;
+}
+
+function wrongOutcome({ expected, request, seconds }: WrongOutcome): string {
+  const node = nodeOf(request);
+  if (seconds !== undefined)
+    return `${node} completó ${requestOf(request)} demasiado tarde: tardó ${seconds.took} s, límite ${seconds.limit} s`;
+  if (expected === 'success')
+    return `${node} no completó ${requestOf(request)}${reasonOf(request, ', aunque', 'es')}`;
+  const reason = reasonOf(request, ':', 'es');
+  if (isRead(request.operation)) return `${returned(request)}, pero debía rechazar la lectura${reason}`;
+  return `${node} confirmó ${requestOf(request)}, que debía rechazar${reason}`;
+}
+
+function notRepaired({ request, update, isErased, peer = 'Un nodo' }: WrongOutcome): string {
+  const awaited = awaitedBy(request);
+  const instead = awaited === undefined ? '' : ` en vez de ${valueInWords(awaited)}`;
+  const result = `${returned(request)}${instead}${reasonOf(request, ', aunque', 'es')}`;
+  if (isErased)
+    return `${peer} no recibió la escritura, y seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(request)} y lo dejó conectado solo a ese nodo, y ${result}`;
+  if (update === undefined) return result;
+  const delay = duration((request.operation.startNs - update.operation.endNs) / 1e6);
+  return `${result}. La lectura se envió ${delay} después de que ${nodeOf(update)} confirmara ${requestOf(update)}`;
+}
+
 function witness(described: Described): string {
   switch (described.kind) {
     case 'stale':
@@ -106,15 +136,7 @@ function witness(described: Described): string {
         ? `${returned(described.read)}, un valor que nunca se escribió`
         : `${returned(described.read)}, pero el valor escrito era ${valueInWords(described.written)}`;
     case 'outcome':
-      if (described.seconds !== undefined)
-        return `${nodeOf(described.request)} completó ${requestOf(described.request)} demasiado tarde: tardó ${described.seconds.took} s, límite ${described.seconds.limit} s`;
-      if (described.expected === 'repair' && described.isErased !== true)
-        return `${returned(described.request)} mucho después de una escritura que ya debía tener`;
-      if (described.expected === 'repair')
-        return `${described.peer ?? 'Un nodo'} no recibió la escritura, y seguía sin ella. Para mostrarlo, la prueba borró los datos de ${nodeOf(described.request)} y lo dejó conectado solo a ese nodo, y ${returned(described.request)}`;
-      return described.expected === 'rejection'
-        ? `${nodeOf(described.request)} confirmó ${requestOf(described.request)}, que debía rechazar`
-        : `${nodeOf(described.request)} no completó ${requestOf(described.request)}, aunque había suficientes nodos disponibles`;
+      return described.expected === 'repair' ? notRepaired(described) : wrongOutcome(described);
   }
 }
 
@@ -142,10 +164,7 @@ function fault({
     : valueInWords(subject.value);
   const read = isBlamed ? 'la lectura' : `la lectura de ${result}`;
   const operation = isRead(subject.operation) ? read : requestOf(subject);
-  const gap =
-    gapMs < 1000
-      ? `${Math.max(1, Math.round(gapMs))} ms`
-      : `${(gapMs / 1000).toFixed(1).replace('.', ',')} s`;
+  const gap = duration(Math.max(1, gapMs));
   if (when === 'after') return `${node} ${start} ${gap} después de ${operation}`;
   if (when === 'before') return `${node} ${restart ?? `${state} hasta`} ${gap} antes de ${operation}`;
   return isBlamed ? `${node} ${state}` : `${node} ${state} durante ${operation}`;
@@ -189,11 +208,12 @@ function lostUpdate({ key, lost, by }: LostUpdate): string {
 
 function step(each: TestStep): string {
   if (each.kind === 'omitted') return `${each.count} pasos más`;
+  if (each.kind === 'wait') return `esperar ${duration(each.ms)}`;
   if (each.kind === 'operation') {
     const { operation, outcome } = each.observation.operation;
     const text = outcome === 'ok' ? labelOf(operation, 60, 'es') : describeRequest(operation, 'es');
     const key = each.otherKey === undefined ? '' : ` sobre la clave ${each.otherKey}`;
-    return `«${text}»${key} en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
+    return `«${text}»${levelOf(each.observation, 'es')}${key} en ${nodeOf(each.observation)}${outcome === 'ok' ? '' : outcome === 'fail' ? ' (falló)' : ' (resultado desconocido)'}`;
   }
   const { fault: name, cutOff, nodes, peers, erases } = each.band;
   if (erases && each.kind === 'stop') return `reiniciar ${listed(nodes)} sin datos`;

@@ -48,15 +48,20 @@ export function findWitness(proof: Proof, bands: readonly Band[]): Witness {
   const [request] = offending;
   if (expected !== undefined && request) {
     const { seconds } = anomaly;
-    const kills = expected === 'repair' ? bands.filter(({ fault }) => fault === 'kill') : [];
+    const earlier = bands.filter(({ fromNs }) => fromNs <= request.endNs);
+    const kills = expected === 'repair' ? earlier.filter(({ fault }) => fault === 'kill') : [];
     const isErased = kills.some(({ erases }) => erases);
     // After an ordinary crash, the write may be lost everywhere, and not just missing at one node.
     if (kills.length > 0 && !isErased) return genericWitness(proof);
+    const update = proof.ofKey.findLast(
+      (each) => each.outcome === 'ok' && !isRead(each) && isBefore(each, request),
+    );
     return {
       kind: 'outcome',
       expected,
       request: observationOf(request),
       ...(seconds && { seconds }),
+      ...(expected === 'repair' && update && { update: observationOf(update) }),
       ...(isErased && { isErased, peer: outdatedPeerOf(observationOf(request), bands) }),
     };
   }

@@ -1,4 +1,5 @@
 /** The steps of a run that broke a promise, with their times. The run has been shrunk, so all of them are listed. */
+import { fieldsOf } from '../../harness/base/json.ts';
 import { describeEnd } from '../../harness/checkers/expectations.ts';
 import { recordedFaults, type RecordedFault } from '../../harness/checkers/promises/faultTimeline.ts';
 import { requestPhrase, shownValue } from '../../harness/checkers/promises/phrases.ts';
@@ -10,50 +11,70 @@ import { localized, message, phraseIn, type Phrase } from '../../harness/contrac
 import { brokenPromiseIn, requestsIn, type Request } from '../../harness/checkers/promises/record.ts';
 import type { Anomaly } from '../../harness/contract/verdict.ts';
 import { capitalised } from '../data/format.ts';
-import { visible } from '../data/text.ts';
+import { visible, visibleJson } from '../data/text.ts';
+import type { FindMessages, Transit } from '../messages/transit.ts';
+import { callsDuring, type Call } from './calls.ts';
 import { ownNamesOf, withOwnNames } from './names.ts';
 
 interface TimedStep {
   readonly atMs: number;
-  /** Of its event in the history. */
-  readonly index: number;
+  /** Of its event in the history. A call between nodes has none. */
+  readonly index?: number;
   readonly text: Phrase;
 }
 
-/** Shrinking may run out of its budget. The run's own report then has the earlier steps. */
-const stepsMax = 60;
-const lengthMax = 300;
+/** Shrinking may run out of its budget. The run's own report then has the earlier requests. Faults are always listed. */
+const requestsMax = 60;
+const callsMax = 8;
+const bodyLengthMax = 80;
+const lengthMax = 400;
 
 export function explainSearch(
   anomaly: Anomaly,
   history: readonly Op[],
   config: RunConfig,
   language: Language,
+  find?: FindMessages,
 ): Pick<Explanation, 'headline' | 'what' | 'rows'> {
   const what = capitalised(visible(localized(anomaly, language).explanation, 1000));
+  const proof = requestsIn(history).filter(({ operation }) =>
+    anomaly.ops.includes(operation.invocation.index),
+  );
+  const calls = find === undefined ? [] : callsDuring(proof, find);
   return {
     headline: phraseIn(message('promise.headline'), language),
     what: withOwnNames(`${what}.`, ownNamesOf(config)),
-    rows: searchRows(history, config, language),
+    rows: searchRows(history, calls, config, language),
   };
 }
 
-function searchRows(history: readonly Op[], config: RunConfig, language: Language): readonly Row[] {
+function searchRows(
+  history: readonly Op[],
+  calls: readonly Call[],
+  config: RunConfig,
+  language: Language,
+): readonly Row[] {
   const requests = requestsIn(history);
   const endIndex = history.findLast(({ process }) => process !== 'nemesis')?.index ?? 0;
-  const steps = [...requests.map(requestStep), ...recordedFaults(history).flatMap(faultSteps)]
+  const events = [
+    ...requests.slice(-requestsMax).map(requestStep),
+    ...recordedFaults(history).flatMap(faultSteps),
+  ]
     .filter(({ index }) => index <= endIndex)
     .sort((one, other) => one.index - other.index);
+  const steps = [...events, ...calls.slice(0, callsMax).map(callStep)].sort(
+    (one, other) => one.atMs - other.atMs,
+  );
   const culprit = brokenPromiseIn(history)?.op;
   const seconds = new Intl.NumberFormat(language, { minimumFractionDigits: 3, useGrouping: false });
-  const rows = steps
-    .slice(-stepsMax)
-    .map(({ atMs, index, text }): [Phrase, Phrase] => [
-      `${seconds.format(atMs / 1000)} s${index === culprit ? ' ✗' : ''}`,
-      text,
-    ]);
-  if (steps.length > stepsMax)
-    rows.unshift(['…', message('function.more-steps', { count: steps.length - stepsMax })]);
+  const rows = steps.map(({ atMs, index, text }): [Phrase, Phrase] => [
+    `${seconds.format(atMs / 1000)} s${index !== undefined && index === culprit ? ' ✗' : ''}`,
+    text,
+  ]);
+  if (requests.length > requestsMax)
+    rows.unshift(['…', message('function.more-steps', { count: requests.length - requestsMax })]);
+  if (calls.length > callsMax)
+    rows.unshift(['…', message('promise.more-calls', { count: calls.length - callsMax })]);
   const drawn = new Set(config.submission?.manifest.statement?.options?.flatMap((each) => Object.keys(each)));
   const options = [...drawn].map((name) => `${name}=${config.options[name]}`);
   if (options.length > 0) rows.unshift([message('promise.options'), options.join(', ')]);
@@ -63,7 +84,7 @@ function searchRows(history: readonly Op[], config: RunConfig, language: Languag
   }));
 }
 
-function requestStep(request: Request): TimedStep {
+function requestStep(request: Request): Required<TimedStep> {
   const { operation, kind, isOk, start, end } = request;
   const success =
     kind === 'read' ? message('returned', { value: shownValue(request) }) : message('was-acknowledged');
@@ -76,7 +97,26 @@ function requestStep(request: Request): TimedStep {
   return { atMs: start, index: operation.invocation.index, text };
 }
 
-function faultSteps(fault: RecordedFault): readonly TimedStep[] {
+function callStep({ sent, response, start, end }: Call): TimedStep {
+  const text = message('promise.call', {
+    from: sent.from,
+    to: sent.to,
+    sent: contentOf(sent),
+    response: response === undefined ? null : contentOf(response),
+    ms: (response ?? sent).arrivalsNs.length > 0 ? Math.round(end - start) : null,
+  });
+  return { atMs: start, text };
+}
+
+/** As in `POST /sync {"n":1}`. */
+function contentOf(transit: Transit): string {
+  const { type, body } = fieldsOf(transit.message);
+  if (typeof type !== 'string') return visibleJson(transit.message, bodyLengthMax);
+  const name = visible(type, bodyLengthMax);
+  return body === undefined ? name : `${name} ${visibleJson(body, bodyLengthMax)}`;
+}
+
+function faultSteps(fault: RecordedFault): readonly Required<TimedStep>[] {
   return [
     { atMs: fault.start, index: fault.startIndex, text: faultText(fault, false) },
     { atMs: fault.end, index: fault.endIndex, text: faultText(fault, true) },

@@ -8,12 +8,17 @@ import { observationsOf, type Observation, type Witness } from './witness.ts';
 export type TestStep =
   | { readonly kind: 'operation'; readonly observation: Observation; readonly otherKey?: string }
   | { readonly kind: 'start' | 'stop'; readonly band: Band }
+  | { readonly kind: 'wait'; readonly ms: number }
   | { readonly kind: 'omitted'; readonly count: number };
 
-/** Enough for two outages, and for the faults that then show what a node holds. */
-const stepsMax = 24;
-/** More faults than this would crowd out the operations. */
-const faultsMax = 4;
+type TimedStep = readonly [timeNs: number, step: TestStep];
+
+/** Before so many last steps, operations are only counted. Faults are always listed. */
+const detailedMax = 60;
+/** A longer series of updates only fills a log or a queue. */
+const seriesMax = 12;
+/** A pause of this length may let a program's timers fire. */
+const waitMsMin = 3000;
 
 /** The operations on the witness's key, the faults up to the witness, and the operations on other keys that may matter. */
 export function stepsTo(
@@ -34,25 +39,40 @@ export function stepsTo(
   );
   const earlier = bands.filter(({ fromNs }) => fromNs < endNs);
   const overlapping = earlier.filter(({ toNs }) => toNs > (onKey[0]?.startNs ?? Infinity));
-  // In a test with rounds, each has a key and faults of its own. In others, an earlier fault may have done the damage.
-  const hasRounds = breakpoints.length > 0 || earlier.length > faultsMax;
-  const faults = hasRounds && overlapping.length > 0 ? overlapping : earlier;
+  // Each round of a sweep has a key and faults of its own. In other tests, any earlier fault may have done the damage.
+  const faults = breakpoints.length > 0 && overlapping.length > 0 ? overlapping : earlier;
   const hidden = faults.flatMap((band) => otherUpdatesDuring(band, witness, onKey, operations, endNs));
   const links =
     witness.kind === 'stale' && witness.order === 'causal' ? otherKeysSince(onKey, operations, endNs) : [];
-  const timed: (readonly [number, TestStep])[] = [
+  const timed: TimedStep[] = [
     ...faults.map((band) => [band.fromNs, { kind: 'start', band }] as const),
     ...faults.filter(({ toNs }) => toNs < endNs).map((band) => [band.toNs, { kind: 'stop', band }] as const),
     ...[...new Set([...hidden, ...links])].map((each) => [each.startNs, stepOnOtherKey(each)] as const),
     ...shown.map((each) => [each.startNs, { kind: 'operation', observation: observationOf(each) }] as const),
   ];
-  const steps = withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step));
-  return withoutMiddle(withShortSeries(steps), stepsMax);
+  const kept = new Set(withoutPolls(timed.sort(([a], [b]) => a - b).map(([, step]) => step)));
+  const steps = withShortSeries(withWaits(timed.filter(([, step]) => kept.has(step))));
+  return [...withOperationsCounted(steps.slice(0, -detailedMax)), ...steps.slice(-detailedMax)];
+}
+
+function withWaits(timed: readonly TimedStep[]): readonly TestStep[] {
+  const steps: TestStep[] = [];
+  let idleSinceNs = timed[0]?.[0] ?? 0;
+  for (const [timeNs, step] of timed) {
+    const ms = (timeNs - idleSinceNs) / 1e6;
+    if (ms >= waitMsMin) steps.push({ kind: 'wait', ms });
+    steps.push(step);
+    idleSinceNs = Math.max(
+      idleSinceNs,
+      step.kind === 'operation' ? step.observation.operation.endNs : timeNs,
+    );
+  }
+  return steps;
 }
 
 /**
  * The acknowledged updates of other keys during a fault. If the witness's key was updated meanwhile, any of them may have displaced
- * that update or held it up. If the key was not used, the first shows what a fault that has ended was for.
+ * that update or held it up. If the key was not used, they may have left damage that outlasted the fault.
  */
 function otherUpdatesDuring(
   { fromNs, toNs }: Band,
@@ -69,32 +89,41 @@ function otherUpdatesDuring(
   );
   // A read is stale whether or not the update would have arrived later.
   if (witness.kind !== 'stale' && !own.every(isRead)) return updates;
-  return own.length === 0 && toNs < endNs ? updates.slice(0, 1) : [];
+  return own.length === 0 && toNs < endNs ? updates : [];
 }
 
 /** Of a long series of updates of other keys, keeps the first and the last, and counts the rest. */
 function withShortSeries(steps: readonly TestStep[]): readonly TestStep[] {
+  return seriesOf(steps, isOtherUpdate).flatMap((series) =>
+    series.length > seriesMax ? [series[0]!, counted(series.slice(1, -1)), series.at(-1)!] : series,
+  );
+}
+
+/** Counts the steps between two changes of the faults. A single step is never replaced by its count. */
+function withOperationsCounted(steps: readonly TestStep[]): readonly TestStep[] {
+  return seriesOf(steps, (step) => !('band' in step)).flatMap((series) =>
+    series.length > 1 ? [counted(series)] : series,
+  );
+}
+
+/** Groups consecutive steps that belong to a series. Any other step is a group of its own. */
+function seriesOf(steps: readonly TestStep[], belongs: (step: TestStep) => boolean): readonly TestStep[][] {
   const series: TestStep[][] = [];
   for (const step of steps) {
     const last = series.at(-1);
-    if (last !== undefined && isOtherUpdate(last[0]!) && isOtherUpdate(step)) last.push(step);
+    if (last !== undefined && belongs(last[0]!) && belongs(step)) last.push(step);
     else series.push([step]);
   }
-  return series.flatMap((each) => withoutMiddle(each, 2));
+  return series;
 }
 
 function isOtherUpdate(step: TestStep): boolean {
   return step.kind === 'operation' && step.otherKey !== undefined && !isRead(step.observation.operation);
 }
 
-/** `kept` is even. A single step is never replaced by its count. */
-function withoutMiddle(steps: readonly TestStep[], kept: number): readonly TestStep[] {
-  if (steps.length <= kept + 1) return steps;
-  const half = kept / 2;
-  const count = steps
-    .slice(half, -half)
-    .reduce((sum, step) => sum + (step.kind === 'omitted' ? step.count : 1), 0);
-  return [...steps.slice(0, half), { kind: 'omitted', count }, ...steps.slice(-half)];
+function counted(steps: readonly TestStep[]): TestStep {
+  const count = steps.reduce((sum, step) => sum + (step.kind === 'omitted' ? step.count : 1), 0);
+  return { kind: 'omitted', count };
 }
 
 /** A causal chain may lead through any of these. */

@@ -79,6 +79,8 @@ export interface WrongOutcome {
   readonly request: Observation;
   /** Set if it did succeed, but too late. */
   readonly seconds?: { readonly took: number; readonly limit: number };
+  /** For a repair: the last update of the key that was acknowledged before the read. */
+  readonly update?: Observation;
   /** For a repair: the node was read after it had lost its data, to show what its peer has. */
   readonly isErased?: true;
   /** That peer, if the faults identify it. */

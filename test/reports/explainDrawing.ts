@@ -1,5 +1,6 @@
 /** Explains a violation in a drawn history, under given faults and settings. */
 import assert from 'node:assert/strict';
+import { expectedEvent, type Expected } from '../../harness/checkers/expectations.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Explanation } from '../../harness/contract/explanation.ts';
@@ -35,6 +36,8 @@ export interface Scenario {
   readonly minimal?: readonly number[];
   /** The error of the last completion. */
   readonly error?: string;
+  /** What a directed test recorded. */
+  readonly expected?: Expected;
   /** What every node printed. */
   readonly output?: string;
 }
@@ -62,6 +65,16 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
     timeNs: 100 * op.timeNs,
     ...(error !== undefined && at === drawn.length - 1 && { error }),
   }));
+  if (scenario.expected !== undefined) {
+    const { index, timeNs } = history.at(-1)!;
+    history.push({
+      index: index + 1,
+      timeNs,
+      process: 'nemesis',
+      type: 'info',
+      ...expectedEvent(scenario.expected),
+    });
+  }
   const view = { ...viewOf({ ...run, history }), bands };
   const eventsAt = (positions?: readonly number[]): number[] =>
     view.operations.filter((_, at) => positions?.includes(at) ?? true).map(({ index }) => index);

@@ -561,7 +561,7 @@ describe('the explanation of other anomalies', () => {
       'minority-write',
     ]);
     assert.deepEqual(brief(drawing, { kind: 'unanswered', bands: [band('pause', 'n3', 0, 9)] }), [
-      'n1 did not complete write 1, although enough nodes were reachable. n3 was paused.',
+      'n1 did not complete write 1. n3 was paused.',
       'waits-for-all',
     ]);
     assert.equal(explain(drawing, { kind: 'unanswered' }).cause, undefined);

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { message } from '../../harness/contract/messages/index.ts';
+import { requestLevel } from '../../harness/directed/requestLevel.ts';
 import type { Band } from '../../reports/data/bands.ts';
 import { es } from '../../reports/story/es.ts';
 import { band, explain, type Scenario } from './explainDrawing.ts';
@@ -37,5 +39,78 @@ describe('the explanation of a write that was not handed off', () => {
       'restart n3 with no data',
       'read → null at n3',
     ]);
+  });
+});
+
+describe('the explanation of an unmet expectation', () => {
+  const config = { test: 'any' };
+  const write = 'p0@n1  |- x: write 1 -|';
+  const missed = `
+    p0@n1  |- x: write 1 -|
+    p1@n3                    |- x: read -> null -|
+  `;
+
+  it("gives the test's reason and the true delay, whatever is erased later", () => {
+    const expected = { op: 2, outcome: 'repair', value: 1, since: message('only-follower').text } as const;
+    const bands: Band[] = [{ ...band('kill', 'n3', 30, 31), erases: true }];
+    const scenario = { kind: 'not-repaired', proof: [1], expected, bands };
+    assert.match(
+      explain(missed, scenario).what,
+      /^n3 returned null instead of 1, although .* no other follower .* sent 300 ms after n1 had acknowledged write 1\./,
+    );
+    assert.match(
+      explain(missed, { ...scenario, language: es }).what,
+      /ningún otro seguidor .* 300 ms después/,
+    );
+  });
+
+  it('does not claim that enough nodes were reachable for a refusal that never came', () => {
+    const expected = { op: 0, outcome: 'answer', since: message('must-respond').text } as const;
+    assert.equal(
+      explain(write, { kind: 'unanswered', expected }).what,
+      'n1 did not complete write 1, although it had to respond in time.',
+    );
+  });
+
+  for (const [level, step, shown] of [
+    ['ALL', {}, 'level ALL'],
+    ['QUORUM', {}, 'level QUORUM, w=3'],
+    ['ONE', { omits: 'level' }, 'default level, w=3'],
+  ] as const)
+    it(`names the ${shown} in its first sentence and in its step`, () => {
+      const recorded = requestLevel(
+        { ask: 'write', at: 1, dependsOnLevel: true, ...step },
+        { level, r: 1, w: 3 },
+      );
+      const expected = {
+        op: 0,
+        outcome: 'refusal',
+        since: message('too-few-nodes').text,
+        ...recorded,
+      } as const;
+      const { what, rows } = explain(write, { kind: 'not-refused', expected, config });
+      for (const text of [what, rows[0]!.text]) assert.ok(text.includes(`write 1 (${shown})`), text);
+    });
+
+  it('lists every earlier fault, however many there are', () => {
+    for (const count of [1, 5, 50]) {
+      const earlier = Array.from({ length: count }, (_, at) =>
+        band('pause', 'n2', at / 100, (at + 0.5) / 100),
+      );
+      const bands = [...earlier, band('partition', 'n2', 0.6, 9)];
+      const { rows } = explain(missed, { kind: 'not-repaired', proof: [1], bands, config });
+      assert.equal(rows[0]!.text.match(/pause n2; resume n2/g)?.length, count);
+    }
+  });
+
+  it('lists the updates and the wait during an earlier fault', () => {
+    const drawing = `p0@n1  |- y: write 1 -|  |- y: write 2 -|${' '.repeat(60)}|- x: read -> null -|`;
+    const { rows } = explain(drawing, {
+      kind: 'not-repaired',
+      proof: [2],
+      bands: [band('pause', 'n2', 0, 9)],
+      config,
+    });
+    assert.match(rows[0]!.text, /write 1 on key y at n1; write 2 on key y at n1; wait [\d.]+ s; resume n2/);
   });
 });

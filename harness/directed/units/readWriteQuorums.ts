@@ -5,8 +5,13 @@ import { majority, slow } from '../tests/singleCopy.ts';
 import { marginMs, outageSteps, readsWithin, type Entry, type Look } from './outages.ts';
 import { after, heal, holds, inTime, isolate, nodes, rejoin, unjudged } from './steps.ts';
 
-const served = { expect: 'answer', since: message('enough-nodes') } as const;
-const refused = { expect: 'refusal', since: message('too-few-nodes'), ...inTime } as const;
+const served = { expect: 'answer', since: message('enough-nodes'), dependsOnLevel: true } as const;
+const refused = {
+  expect: 'refusal',
+  since: message('too-few-nodes'),
+  dependsOnLevel: true,
+  ...inTime,
+} as const;
 const byDefault = { omits: 'level' } as const;
 
 function write(at: number, key: string, value: number): OperationStep {

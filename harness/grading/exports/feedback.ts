@@ -35,9 +35,10 @@ export function itemFeedback(item: ItemGrade, language: string): string {
   const words = gradeWords(language);
   const why =
     item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);
-  // A function's rows are its steps, and suggest no fix.
-  const isOfFunction = isFunction(decidingTrial(item.trials, item.status === 'withheld')?.name);
-  const advice = isOfFunction ? undefined : adviceFor(item, language).at(-1);
+  const trial = decidingTrial(item.trials, item.status === 'withheld');
+  // The rows of a function or a search are its steps, and suggest no fix.
+  const hasOnlySteps = isFunction(trial?.name) || trial?.brokenPromise !== undefined;
+  const advice = hasOnlySteps ? undefined : adviceFor(item, language).at(-1);
   return [
     item.status === 'withheld' ? words.withheld(item.max) : words.of(item.points, item.max),
     asSentence(why.replace(/\.$/, '')),
