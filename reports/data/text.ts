@@ -104,3 +104,6 @@ function jsonText(value: Json): string {
 function isHighSurrogate(unit: number): boolean {
   return unit >= 0xd800 && unit <= 0xdbff;
 }
+
+/** For a row of an explanation. It is enough for all the steps of a directed test. */
+export const rowLengthMax = 10_000;

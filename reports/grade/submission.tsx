@@ -20,7 +20,7 @@ import { localized } from '../../harness/contract/messages/index.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
 import { bandsOf } from '../data/bands.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
-import { paragraphs, visible } from '../data/text.ts';
+import { paragraphs, rowLengthMax, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { PageLanguage } from '../page/language.ts';
 import { Panel } from '../page/panel.tsx';
@@ -358,9 +358,6 @@ function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string
   const text = words.of(points, max);
   return status === 'withheld' ? text.replace(/^0/, '?') : text;
 }
-
-/** Enough for all the steps of a directed test. */
-const rowLengthMax = 10_000;
 
 function Row({ label, text }: { readonly label: string; readonly text: string }): JSX.Element {
   return (

@@ -1,7 +1,7 @@
 /** The rows under a violation: the likely cause, the fix, the situation, the faults, and what the guarantee requires. */
 import type { JSX } from 'preact';
 import { rowsOf, type Explanation } from '../../harness/contract/explanation.ts';
-import { visible } from '../data/text.ts';
+import { rowLengthMax, visible } from '../data/text.ts';
 
 export function Advice({
   explanation,
@@ -14,7 +14,7 @@ export function Advice({
       {[...rowsOf(explanation), ...(definition ? [definition] : [])].map(({ label, text }) => (
         <div key={label}>
           <dt>{label}</dt>
-          <dd>{visible(text, 600)}</dd>
+          <dd>{visible(text, rowLengthMax)}</dd>
         </div>
       ))}
     </dl>

@@ -1,6 +1,6 @@
 /** The scenario.json of a simulated run, which `sim --replay` reads back. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import { functionNamed } from '../../contract/functionName.ts';
 import { message } from '../../contract/messages/index.ts';
