@@ -64,8 +64,8 @@ items:
     promises:
       - { rule: delivered, seconds: 12 }
     hints:
-      - en: Follow the missing increment. Which message should have carried it, and what did its receiver do with it?
-        es: Sigue el incremento que falta. ¿Qué mensaje debía llevarlo, y qué hizo con él su destinatario?
+      - en: Follow the missing increment. Which message should have carried it? Was that message sent, and was it applied?
+        es: Sigue el incremento que falta. ¿Qué mensaje debía llevarlo? ¿Se envió ese mensaje, y se aplicó?
       - en: A link may stay cut for long, and no increment may follow. Who sends the missed ones then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otro incremento. ¿Quién envía entonces los perdidos? ¿Lo detiene un nodo que falla?
         after: [partition]

@@ -47,8 +47,8 @@ items:
     promises:
       - { rule: delivered, seconds: 12 }
     hints:
-      - en: Follow the missing write. Which message should have carried it, and what did its receiver do with it?
-        es: Sigue la escritura que falta. ¿Qué mensaje debía llevarla, y qué hizo con él su destinatario?
+      - en: Follow the missing write. Which message should have carried it? Was that message sent, and was it applied?
+        es: Sigue la escritura que falta. ¿Qué mensaje debía llevarla? ¿Se envió ese mensaje, y se aplicó?
       - en: A link may stay cut for long, and no write may follow. Who sends the missed versions then, and does one failed peer stop it?
         es: Un enlace puede seguir cortado mucho tiempo, y quizá no llegue otra escritura. ¿Quién envía entonces las versiones perdidas? ¿Lo detiene un nodo que falla?
         after: [partition]
