@@ -14,6 +14,7 @@ import {
   isBetweenNodes,
   isQuery,
   isResponse,
+  isUndecoded,
   mayBeUndecoded,
   mayCarry,
   mayCarryUndetected,
@@ -43,7 +44,7 @@ export interface Journey {
   readonly copiedTo: readonly string[];
   /** Whether the reader received the key and the value together, in a format that is not understood. */
   readonly isSpelledToReader: boolean;
-  /** Whether all messages that reached the reader until the read ended are logged as text, and lack the value. */
+  /** Whether all messages until the read ended are logged as text, and those that reached the reader lack the value. */
   readonly isUnseenByReader: boolean;
   /** How many nodes at most had it when the write ended, its own included. Undefined if the log cannot tell. */
   readonly copiesMax: number | undefined;
@@ -119,7 +120,11 @@ export function journeyOf(subject: LostValue, sources: Sources): Journey | undef
     receipts: reached.map((node) => ({ node, timeNs: Math.min(...before(node)) })),
     copiedTo: reached.filter((node) => sent.some((each) => each.to === node && isCopyOf(write, each))),
     isSpelledToReader: hiddenAtReader?.some((each) => spellsOut(each, subject)) === true,
-    isUnseenByReader: isCovered && hiddenAtReader?.length === 0 && !arrivals.has(read.node),
+    isUnseenByReader:
+      isCovered &&
+      hiding?.some(isUndecoded) === false &&
+      hiddenAtReader?.length === 0 &&
+      !arrivals.has(read.node),
     copiesMax: isComplete ? receiversDuring(write, [...sent, ...hiding]) + 1 : undefined,
     isNeverSent: isCovered && isLegible && toReader.length === 0,
     deliveries: before(read.node).filter((atNs) => atNs > startedNs && atNs !== writer.startNs).length,

@@ -8,7 +8,7 @@ export const causesEn: Sentences['causes'] = {
   },
   'type-changed': {
     cause: 'a value was written as one type and read back as another',
-    fix: 'check that JSON values are stored and returned unchanged; 1 and "1" are different values',
+    fix: 'check that JSON values are stored and returned unchanged; the number 1 is not the string "1"',
   },
   'reads-find-nothing': {
     cause: 'no read ever returned a value',

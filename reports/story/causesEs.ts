@@ -8,7 +8,7 @@ export const causesEs: Sentences['causes'] = {
   },
   'type-changed': {
     cause: 'un valor se escribió con un tipo y se leyó con otro',
-    fix: 'comprueba que los valores JSON se guardan y se devuelven sin cambios; 1 y "1" son valores distintos',
+    fix: 'comprueba que los valores JSON se guardan y se devuelven sin cambios; el número 1 no es la cadena "1"',
   },
   'reads-find-nothing': {
     cause: 'ninguna lectura devolvió un valor',

@@ -30,6 +30,7 @@ const forgets = [
   'followers-forget',
 ];
 const forgetsPart = ['commit-not-journaled', 'applied-vector-not-journaled', 'snapshot-loses-keys'];
+const electsTwo = ['votes-twice', 'vote-not-persisted', 'term-not-persisted', 'promise-not-persisted'];
 const acknowledgesEarly = ['ack-before-commit', 'ack-before-replication', 'acknowledges-at-once'];
 const miscounts = ['majority-off-by-one', 'counts-same-follower-twice'];
 const shrinksQuorums = [
@@ -87,9 +88,12 @@ const labels: Readonly<Partial<Record<Cause, Labels>>> = {
       'followers-forget',
       'truncates-always',
     ],
-    vague: [...miscounts, ...mixesLogs, 'match-from-last', 'promise-not-persisted', 'log-not-persisted'],
+    vague: [...miscounts, ...mixesLogs, 'match-from-last', ...electsTwo, 'log-not-persisted'],
   },
-  'deposed-leader': { exact: [...readsUnconfirmed, ...overrunsLease], vague: [...miscounts, 'no-fencing'] },
+  'deposed-leader': {
+    exact: [...readsUnconfirmed, ...overrunsLease],
+    vague: [...miscounts, ...electsTwo, 'no-fencing'],
+  },
   'local-read': {
     exact: [...readsUnconfirmed, ...shrinksQuorums, 'follower-read-without-index', 'reads-locally'],
     // With r=1, a read that does not wait for its write-back consults no other node.

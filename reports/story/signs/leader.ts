@@ -1,6 +1,6 @@
 /** Signs of who led during a stale read or a lost write. */
 import { fieldsOf } from '../../../harness/base/json.ts';
-import { isolationOf, isRead, observationOf } from '../observations.ts';
+import { isBefore, isolationOf, isRead, observationOf } from '../observations.ts';
 import { faultNearWrite, hits } from '../relevantFault.ts';
 import type { Observation } from '../witness.ts';
 import type { NodeState } from '../../../harness/contract/trace.ts';
@@ -112,10 +112,14 @@ function successorInStates(violation: Stale): string | undefined {
 /** Whether another node took over as leader, and answered without the value, never received it, or lost it for all. */
 export function successorLackedIt(violation: Stale): boolean {
   const { witness, loss, successor } = violation;
+  // An older write that was still being retried may have been applied again, on top of the newer one.
+  const mayBeRepeated =
+    witness.overwritten !== undefined && !isBefore(witness.overwritten.operation, witness.newer.operation);
   const lackedIt = (node: string | undefined): boolean => {
     if (node === undefined) return false;
-    if (node === witness.read.node) return true;
     if (isTraced(violation) && !holdersOf(violation).includes(node)) return true;
+    if (mayBeRepeated) return false;
+    if (node === witness.read.node) return true;
     return loss.isGone && !loss.isReadLater && !loss.holders.includes(node);
   };
   return lackedIt(successorInStates(violation)) || (isRaft(violation) && lackedIt(successor));

@@ -9,7 +9,7 @@ import { writesOf } from '../registers.ts';
 import { crashesBetween, skewDuring } from '../relevantFault.ts';
 import type { Loss, Observation, StaleRead } from '../witness.ts';
 import type { Case } from './case.ts';
-import { isTraced, readerHadIt, wasForgotten } from './missing.ts';
+import { holdersOf, isTraced, readerHadIt, wasForgotten } from './missing.ts';
 import { followsFault, hasLeader, isQuorumStore } from './run.ts';
 import { copiesNeeded } from './settings.ts';
 
@@ -116,12 +116,13 @@ export function isLate(violation: Stale): boolean {
   return isSafe && (isProxy || !loss.holders.includes(read.node ?? ''));
 }
 
-/** Whether the messages show that the value had not reached the reader, not even in a reply. */
+/** Whether the messages show that the value had reached neither the reader nor a node that answered it. */
 export function consultedNoCopy(violation: Stale): boolean {
   const { journey, wasSent, wasOlderSent } = violation;
   if (journey === undefined || readerHadIt(violation)) return false;
   // A follower need not apply at once what arrives during the read.
   if (hasLeader(violation) && isTraced(violation)) return true;
+  if (journey.answered.some((node) => holdersOf(violation).includes(node))) return false;
   const areValuesVisible = isTraced(violation) || wasSent === true || wasOlderSent === true;
   return areValuesVisible && journey.isUnseenByReader;
 }
