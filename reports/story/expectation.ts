@@ -9,7 +9,7 @@ import type { Observation } from './witness.ts';
 export function levelOf({ operation: { expected, operation } }: Observation, language: Language): string {
   if (expected?.level === undefined) return '';
   const level = expected.level && visible(expected.level, 20);
-  const parts = [phraseIn(message('request-level', { level }), language)];
+  const parts = [phraseIn(message('promise.request-level', { level }), language)];
   if (expected.quorum !== undefined)
     parts.push(`${operation.invocation.f === 'read' ? 'r' : 'w'}=${expected.quorum}`);
   return ` (${parts.join(', ')})`;

@@ -46,10 +46,6 @@ export const circumstanceMessages = {
     en: () => 'its client had seen that write',
     es: () => 'su cliente había visto esa escritura',
   }),
-  'request-level': entry<{ level: string | null }>({
-    en: ({ level }) => (level === null ? 'default level' : `level ${level}`),
-    es: ({ level }) => (level === null ? 'nivel por defecto' : `nivel ${level}`),
-  }),
   'too-few-nodes': entry({
     en: () => 'it reached fewer nodes than its level needs',
     es: () => 'llegaba a menos nodos de los que exige su nivel',

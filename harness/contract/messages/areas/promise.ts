@@ -118,6 +118,10 @@ export const promiseMessages = {
     en: ({ write }) => `returned the same clock as the ${write}`,
     es: ({ write }) => `devolvió el mismo reloj que la ${write}`,
   }),
+  'promise.request-level': entry<{ level: string | null }>({
+    en: ({ level }) => (level === null ? 'default level' : `level ${level}`),
+    es: ({ level }) => (level === null ? 'nivel por defecto' : `nivel ${level}`),
+  }),
   'promise.step': entry<Texts<'request' | 'client' | 'end'> & { ms: number }>({
     en: ({ request, client, end, ms }) => `client ${client}: ${request} ${end} after ${ms} ms`,
     es: ({ request, client, end, ms }) => `cliente ${client}: ${request} ${end} tras ${ms} ms`,
