@@ -1,19 +1,20 @@
 /**
  * Contexts that a client takes from responses and returns in later requests (see ApiContext in profile.ts). They
  * belong to a process, so a new process starts with none. Keys retire, so only the most recently used are kept.
- * Forgetting a context is always sound for the service, since a new client has none either. But the checker that
- * infers which context a client sent (harness/checkers/objects/onlyConcurrent.ts) assumes that workloads never return
- * to an evicted key; test/workloads/contexts.test.ts verifies this.
+ * Forgetting a context is always sound for the service, since a new client has none either. Checkers allow for it
+ * (harness/checkers/objects/contextSources.ts).
  */
 import type { Json } from '../base/json.ts';
 import { contextsIn } from './profile.ts';
 import type { Fields } from './template.ts';
-import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { Action } from '../contract/action.ts';
+import { contextKeysMax, type ApiProfile } from '../contract/apiProfile.ts';
 
-/**
- * With 32, a `deletion` client returned to an evicted key about once in 6,000 operations; above 60, none ever did.
- */
-export const keysMax = 128;
+/** Whether the response to a successful update leaves its client with the context that it had for the key. */
+export function isWriteWithoutContext(profile: ApiProfile, { kind }: Action, body: Json = null): boolean {
+  if (kind !== 'write' && kind !== 'delete' && kind !== 'cas') return false;
+  return !Object.keys(contextsIn(profile, body)).some((name) => profile.contexts?.[name]?.scope === 'key');
+}
 
 export class Contexts {
   private readonly profile: ApiProfile;
@@ -47,7 +48,7 @@ export class Contexts {
     this.byKey.delete(key);
     this.byKey.set(key, keyContexts);
     const [oldest] = this.byKey.keys();
-    if (this.byKey.size > keysMax && oldest !== undefined) this.byKey.delete(oldest);
+    if (this.byKey.size > contextKeysMax && oldest !== undefined) this.byKey.delete(oldest);
   }
 
   private reset(process: number): void {

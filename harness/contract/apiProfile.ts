@@ -73,3 +73,9 @@ export interface ApiProfile {
    */
   readonly ready?: { readonly method: 'GET'; readonly path: string };
 }
+
+/**
+ * A client keeps the contexts of this many keys, the most recently used. Checkers rely on no older context, in stored runs
+ * either, so a higher limit would have to be recorded with the run.
+ */
+export const contextKeysMax = 128;

@@ -73,6 +73,8 @@ export interface RunObservations {
   readonly viewChanged?: boolean;
   /** The operations of a user's test that threw `Rejected`. A history does not tell that from `NotApplied`. */
   readonly rejectedKinds?: readonly string[];
+  /** Set if a store with siblings acknowledged a write without a context. The client then kept its older one. */
+  readonly writesLackContext?: true;
   readonly leader?: LeaderObservations;
 }
 

@@ -95,7 +95,10 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     isBrief = false,
     depth = isBrief ? briefDepth : fullDepth,
   } = input;
-  const { history, spec, plan: asked } = input.question ?? claimQuestion(input);
+  const { history: given, spec, plan: asked } = input.question ?? claimQuestion(input);
+  const history = input.observed?.writesLackContext
+    ? given.readAs({ ...given.reading, writesLackContext: true })
+    : given;
   const plan = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
   const outcome = runChecks(history, plan, { ...depth, budget });
   const { valid, levels, deciding } = outcome;

@@ -14,7 +14,7 @@
 import type { ConvergenceTiming } from '../contract/claim.ts';
 import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
-import type { LastResponses, RunObservations } from '../contract/evidence.ts';
+import type { RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
 import { rosterOf } from '../contract/roster.ts';
@@ -43,6 +43,7 @@ import { catchUpMs } from './progress/catchUp.ts';
 import { canCutFollower } from './progress/missedWrite.ts';
 import { ProgressCheck } from './progress/progressCheck.ts';
 import { probeOf, Recovery } from './recovery.ts';
+import { ResponseFacts } from './responseFacts.ts';
 import { RouteCheck } from './routeCheck.ts';
 import { timingsDefault, type RunnerOptions, type RunTimings } from './runnerOptions.ts';
 import { checksFinalState, sessionsFor, settlingFor } from './sessions.ts';
@@ -72,10 +73,6 @@ export class Runner implements Run {
   private readonly faults: FaultInjection;
   private readonly recovery: Recovery;
   private readonly routeCheck: RouteCheck;
-  private readonly lastResponses: Record<keyof LastResponses, Record<string, number>> = {
-    toClient: {},
-    toProbe: {},
-  };
   /** If set, drives the main phase instead of the generator and the schedule. */
   private readonly director: Director | undefined;
   private readonly situations: SituationPlayer | undefined;
@@ -83,7 +80,7 @@ export class Runner implements Run {
   private readonly requests: BackgroundRequests;
   private readonly warnings: Phrase[] = [];
   private readonly history: Op[] = [];
-  private readonly rejectedKinds = new Set<string>();
+  private readonly responses: ResponseFacts;
   private readonly overtime: Overtime | undefined;
   private followUps: FollowUps | undefined;
   private viewChanged: boolean | undefined;
@@ -107,6 +104,7 @@ export class Runner implements Run {
     this.settling = settlingFor(claim, config.guarantee);
     this.entranceEvent = this.settling && entranceEventOf(roster, model.leaderless === true);
     this.requests = requests;
+    this.responses = new ResponseFacts(profile, claim?.siblings === true);
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
     this.firstWrite = this.progress.observing(firstWrite);
@@ -174,7 +172,7 @@ export class Runner implements Run {
       profile,
       probe: probeOf(workload, serviceOf(profile)),
       requests: this.requests,
-      onResponse: (node) => (this.lastResponses.toProbe[node] = this.history.length),
+      onResponse: (node) => (this.responses.lastResponses.toProbe[node] = this.history.length),
       attemptTimeoutMs: this.timings.attemptTimeoutMs,
       stretch: stretchOf(paceOf(config)),
     });
@@ -193,10 +191,7 @@ export class Runner implements Run {
 
   private onResponse(response: NodeResponse): void {
     if (this.isInEpilogue) return;
-    const { toClient, toProbe } = this.lastResponses;
-    const latest = this.clients.isRecorded ? toClient : toProbe;
-    latest[response.node] = this.history.length;
-    if (response.isRejected && response.action.kind === 'call') this.rejectedKinds.add(response.action.f);
+    this.responses.add(response, this.clients.isRecorded ? 'toClient' : 'toProbe', this.history.length);
     this.routeCheck.onResponse(response);
     this.director?.onResponse?.(response);
   }
@@ -252,10 +247,9 @@ export class Runner implements Run {
     const { port, viewChanged } = this;
     return {
       ordered: port.ordered.counts,
-      lastResponses: this.lastResponses,
+      ...this.responses.observed,
       leader: this.faults.leaderWatch.observed,
       ...(viewChanged !== undefined && { viewChanged }),
-      ...(this.rejectedKinds.size > 0 && { rejectedKinds: [...this.rejectedKinds] }),
     };
   }
 
@@ -470,7 +464,7 @@ export class Runner implements Run {
       concurrency: config.concurrency,
       progress: this.progress,
       stalls: this.options.stalls,
-      rejectedKinds: this.rejectedKinds,
+      rejectedKinds: this.responses.rejectedKinds,
       isDirected: this.director !== undefined,
       catchUpMs: this.catchUpMs,
       levels:

@@ -1,9 +1,6 @@
-/**
- * Workloads that check causal contexts must not return to a key after its context was evicted
- * (harness/client/contexts.ts).
- */
+/** A write is not checked against a context that may have been evicted, so by default no workload returns to such a key. */
 import assert from 'node:assert/strict';
-import { keysMax } from '../../harness/client/contexts.ts';
+import { contextKeysMax } from '../../harness/contract/apiProfile.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import { workloads } from '../../workloads/index.ts';
 import { runWorkload } from './atomicStore.ts';
@@ -32,7 +29,7 @@ describe('clients that send causal contexts', () => {
         const { history } = runWorkload(workload, options);
         assert(history.length > 2 * operationsLeast, `${history.length} events`);
         const most = othersMax(history);
-        assert(most < keysMax / 2, `after ${most} others, with ${concurrency} clients`);
+        assert(most < contextKeysMax / 2, `after ${most} others, with ${concurrency} clients`);
       }
     });
 });

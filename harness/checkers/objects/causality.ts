@@ -5,16 +5,16 @@
  *
  * If responses contain siblings, a write replaces only the values in its client's context, which comes from the
  * client's latest response for that key. Causality then passes only from a response to the process's next access to
- * the same key, and only if the same node serves both.
+ * the same key, and only if the same node serves both and the client still has the context.
  */
 import { GrowableArray } from '../../history/columns/growing.ts';
 import type { History } from '../../history/columns/history.ts';
-import { never } from '../../history/columns/operations.ts';
 import { mismatchAccess, noValue, type Accesses } from '../accesses.ts';
 import type { Budget } from '../checker.ts';
 import { Writers } from '../writers.ts';
 import { siblingsIn } from './siblings.ts';
 import { mayWriteToAnyReplica } from './behindProxy.ts';
+import { contextSources, noSource } from './contextSources.ts';
 import { nodeOf } from './rows.ts';
 
 const none = -1;
@@ -44,7 +44,7 @@ export class Causality {
     this.linkReaders(initial);
     // Behind a proxy, the same node is not the same replica.
     if (mayWriteToAnyReplica(history)) return;
-    if (hasSiblings(history, accesses)) this.linkContexts(history);
+    if (history.reading.writesLackContext || hasSiblings(history, accesses)) this.linkContexts();
     else this.linkProcesses(history);
   }
 
@@ -94,17 +94,9 @@ export class Causality {
     }
   }
 
-  private linkContexts(history: History): void {
-    const { length, session, key, keyCount, row, end } = this.accesses;
-    const newest = new Map<number, number>();
-    for (let at = 0; at < length; at++) {
-      const client = (session[at] ?? 0) * keyCount + (key[at] ?? 0);
-      const before = newest.get(client);
-      const isSameNode =
-        before !== undefined && nodeOf(history, row[before] ?? 0) === nodeOf(history, row[at] ?? 0);
-      if (isSameNode) this.next[before] = at;
-      if (end[at] !== never) newest.set(client, at);
-    }
+  private linkContexts(): void {
+    for (const [at, source] of contextSources(this.accesses).entries())
+      if (source !== noSource) this.next[source] = at;
   }
 
   private linkReaders(initial: number): void {

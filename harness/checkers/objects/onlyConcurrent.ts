@@ -4,8 +4,8 @@
  * that then accepted its write, the two must never appear as siblings at any node.
  *
  * The node must be the same, because a node that has not received a value may be unable to replace it. The check is
- * sound only if clients send the context of their latest response for the key with each write, which a `siblings`
- * claim asserts. It covers only values with a single writer, since other values cannot be traced to one write.
+ * made only for a `siblings` claim, under which writes carry a context, and only while the client is sure to have kept it.
+ * It covers only values with a single writer, since other values cannot be traced to one write.
  */
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { never } from '../../history/columns/operations.ts';
@@ -20,7 +20,7 @@ import { Writers, noWriter } from '../writers.ts';
 import { siblingIds } from './responseNames.ts';
 import type { Findings } from './findings.ts';
 import { objectChecker, type Stats } from './objectChecker.ts';
-import { nodeOf } from './rows.ts';
+import { contextSources, noSource } from './contextSources.ts';
 
 /** Checks registers. O(n), plus O(s²) for each distinct response with s siblings. */
 export function onlyConcurrent(spec: SequentialSpec): Checker {
@@ -34,13 +34,11 @@ export function onlyConcurrent(spec: SequentialSpec): Checker {
   );
 }
 
-/** No access. */
-const none = -1;
 function check(accesses: Accesses | undefined, findings: Findings, budget: Budget): Stats | Phrase {
   if (!accesses) return notAccesses;
-  const { history, length, row, kind, key, keyCount, seen } = accesses;
+  const { history, length, row, kind, key, keyCount, seen, end } = accesses;
   const writers = new Writers(accesses);
-  const contexts = contextsOf(accesses);
+  const contexts = contextSources(accesses);
   const checked = new Set<number>();
   /** Pairs of a write and a value that it replaced. */
   const reported = new Set<string>();
@@ -69,8 +67,8 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
     const siblings = new Set(values);
     for (const value of values) {
       const write = writers.onlyOf(key[read] ?? 0, value);
-      const source = contexts[write] ?? none;
-      if (source === none) continue;
+      const source = kind[write] === writeAccess && end[write] !== never ? contexts[write]! : noSource;
+      if (source === noSource) continue;
       const known = valuesOf(accesses, source);
       if (!budget.spend(known.length)) return budgetUsedUp;
       for (const older of known)
@@ -78,22 +76,6 @@ function check(accesses: Accesses | undefined, findings: Findings, budget: Budge
     }
   }
   return { answersWithSiblings: readsWithSiblings, replaced: findings.count('replaced-sibling') };
-}
-
-/** By write: its process's last completed access to the key, if the same node served both; else `none`. */
-function contextsOf({ history, length, kind, key, keyCount, session, end, row }: Accesses): Int32Array {
-  const contexts = new Int32Array(length).fill(none);
-  const newest = new Map<number, number>();
-  for (let at = 0; at < length; at++) {
-    // An operation without a response gave its process no context.
-    if (end[at] === never) continue;
-    const place = (session[at] ?? 0) * keyCount + (key[at] ?? 0);
-    const source = newest.get(place) ?? none;
-    newest.set(place, at);
-    if (kind[at] !== writeAccess || source === none) continue;
-    if (nodeOf(history, row[at] ?? 0) === nodeOf(history, row[source] ?? 0)) contexts[at] = source;
-  }
-  return contexts;
 }
 
 /** The value that an access wrote, or else the values that it read. */

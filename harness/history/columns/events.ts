@@ -27,6 +27,12 @@ export interface Reading {
   readonly ownWrites?: 'seen' | 'unseen';
 }
 
+/** Adds what only a run can know about its clients. */
+export interface RunReading extends Reading {
+  /** See `RunObservations`. */
+  readonly writesLackContext?: true;
+}
+
 export const defaultReading: Reading = { nilRead: 'value', failedCas: 'drop' };
 
 /** How a send or poll of one log relates to the Kafka transaction that it was split from. */

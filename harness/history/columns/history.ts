@@ -10,7 +10,14 @@ import type { NodeId } from '../../base/ids.ts';
 import { findingEvents, type Op, type OpList, type Operation, type Process } from '../../contract/event.ts';
 import { Errors } from './errors.ts';
 import { EventColumns } from './eventColumns.ts';
-import { nemesisProcess, opTypes, defaultReading, type Events, type Reading } from './events.ts';
+import {
+  nemesisProcess,
+  opTypes,
+  defaultReading,
+  type Events,
+  type Reading,
+  type RunReading,
+} from './events.ts';
 import { Names, noName, Values } from './interner.ts';
 import { noEvent, pair, type Operations } from './operations.ts';
 import { opViewsOf } from './opViews.ts';
@@ -19,7 +26,7 @@ import { Processes } from './processes.ts';
 /** An immutable history. Sub-histories keep the original event indices. */
 export class History {
   readonly events: Events;
-  readonly reading: Reading;
+  readonly reading: RunReading;
   private paired: Operations | undefined;
   private healedAt: number | undefined;
 
@@ -106,11 +113,12 @@ export class History {
   }
 
   /** The same events, with their responses interpreted differently. */
-  readAs(reading: Reading): History {
-    const { nilRead, failedCas, ownWrites = 'seen' } = this.reading;
+  readAs(reading: RunReading): History {
+    const { nilRead, failedCas, ownWrites = 'seen', writesLackContext } = this.reading;
     const isSame =
       reading.nilRead === nilRead &&
       reading.failedCas === failedCas &&
+      reading.writesLackContext === writesLackContext &&
       (reading.ownWrites ?? 'seen') === ownWrites;
     return isSame ? this : new History(this.events, reading);
   }

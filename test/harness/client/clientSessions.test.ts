@@ -1,7 +1,7 @@
 /** Node choice and client state: sticky sessions, pinned operations and contexts. */
 import assert from 'node:assert/strict';
 import type { ClientOperation } from '../../../harness/client/client.ts';
-import { keysMax } from '../../../harness/client/contexts.ts';
+import { contextKeysMax } from '../../../harness/contract/apiProfile.ts';
 import type { WireOutcome } from '../../../harness/contract/runtime.ts';
 import type { Json } from '../../../harness/base/json.ts';
 import {
@@ -147,7 +147,7 @@ describe('contexts', () => {
     bench.play(read, [response(404, { error: 'deleted', vector_clock: { 2: 1 } })]);
     bench.play(put('k'), [holding({})]);
     assert.deepEqual(bodyOf(bench), { key: 'k', value: 1, vector_clock: { 2: 1 } });
-    for (let at = 0; at < keysMax; at++) bench.play(put(`k${at}`), [holding({ vector_clock: {} })]);
+    for (let at = 0; at < contextKeysMax; at++) bench.play(put(`k${at}`), [holding({ vector_clock: {} })]);
     bench.play(put('k'), [holding({})]);
     assert.deepEqual(bodyOf(bench), { key: 'k', value: 1 });
   });
