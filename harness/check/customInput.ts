@@ -53,7 +53,7 @@ export function customInputOf(recording: Recording, options: InputOptions): Cust
     config,
     guarantee === 'strongest' ? undefined : guarantee,
   );
-  return { ...common, spec, plan, history: config === undefined ? inTermsOf(spec, history) : history };
+  return { ...common, spec, plan, ...(config === undefined && inTermsOf({ spec }, history)) };
 }
 
 const noChecks: CheckPlan = {

@@ -73,7 +73,8 @@ interface Evaluation {
 type PlanOf = (input: CheckInput) => CheckPlan;
 
 const asPlanned: PlanOf = ({ plan }) => plan;
-const withEvidence: PlanOf = ({ plan, history, spec }) => requiringEvidence(plan, history, spec);
+const withEvidence: PlanOf = ({ plan, history, spec, unclear }) =>
+  requiringEvidence(unclear === undefined ? plan : inconclusive(plan, unclear), history, spec);
 
 export function evaluate(given: CheckInput, effort: Effort): CheckedFile {
   const startedMs = performance.now();

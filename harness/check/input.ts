@@ -11,6 +11,7 @@ import { onlyFinalReads } from '../history/formats/finalReads.ts';
 import { HistoryFileError } from '../history/historyWriter.ts';
 import { normalizeOutputs } from '../history/normalizeOutputs.ts';
 import { counterIn, normalizeNames, renamed } from '../history/operationNames.ts';
+import { readResults, type ReadResults } from '../history/unclearResults.ts';
 import { counter } from '../specs/counter.ts';
 import { specs, whyNotInitial } from '../specs/index.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
@@ -31,6 +32,8 @@ export interface CheckInput {
   readonly spec: SequentialSpec;
   /** The recorded history, translated to the spec's operations and values. */
   readonly history: History;
+  /** Why the history cannot pass: some results could not be read, and count as unknown outcomes. */
+  readonly unclear?: Phrase | undefined;
   readonly plan: CheckPlan;
   readonly warnings: readonly Phrase[];
 }
@@ -52,14 +55,18 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
   const isEventual = ['convergence', 'no-lost-writes', undefined].includes(options.guarantee);
   const final = spec === counter && isEventual ? onlyFinalReads(translated) : undefined;
   const relevant = readingAsNull(final ?? translated, spec, nulls);
-  const canonical = run ? relevant : normalizeOutputs(relevant, spec);
+  const read: ReadResults = run ? { history: relevant } : readResults(relevant, spec, initial);
+  const canonical = run ? relevant : normalizeOutputs(read.history, spec);
   const history = run ? relevant : withElementsOfRows(canonical, spec);
   // In a run, a response that the workload's spec does not expect is the program's doing, and the file is sound.
   const mismatch =
     (spec.name === run?.workload.spec ? undefined : mismatchOf(history, spec)) ??
     (recording.repeatsArguments && !run ? changedWrite(history, spec) : undefined);
   if (mismatch) throw new HistoryFileError(file, recording.lineOf(mismatch.index), mismatch.problem);
-  const caveat = name === undefined ? inferenceCaveat(history, spec, initial) : undefined;
+  // An unclear result may be what shows that the spec is the wrong one.
+  const withAllResults =
+    read.unclear === undefined ? history : withElementsOfRows(normalizeOutputs(relevant, spec), spec);
+  const caveat = name === undefined ? inferenceCaveat(withAllResults, spec, initial) : undefined;
   if (caveat !== undefined) {
     const matching = specsWith(operationNames(history)).map((one) => one.name);
     throw new UsageError(
@@ -75,7 +82,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
     recording.hasWallClocks && !plan.levels.some(comparesTimes) && readBeforeWritten(history, spec) >= 0;
   const usesUntimedDefault = recording.isTimeless && (options.guarantee ?? 'strongest') === 'strongest';
   const notes = [
-    given !== undefined && shapeMismatch(history, spec, initial),
+    given !== undefined && shapeMismatch(withAllResults, spec, initial),
     history !== canonical && message('check.whole-rows'),
     final
       ? finalReadsNote
@@ -87,6 +94,7 @@ export function checkInputOf(recording: Recording, options: InputOptions): Check
     options,
     spec,
     history: isAlias ? readingAsNull(history, spec, [initial]) : history,
+    unclear: read.unclear,
     plan: isSkewed ? untimedPlan(subject, plan.levels) : plan,
     warnings: [...recording.warnings, ...notes.flatMap((note) => (note ? [phrase`${path}: ${note}`] : []))],
   };

@@ -12,20 +12,15 @@ import { noName, nullId } from './columns/interner.ts';
 import { okOutcome } from './columns/operations.ts';
 import { valueOfCell } from './tables/cells.ts';
 import { joinedParts } from './parts.ts';
+import { booleanOf } from './resultWords.ts';
 
 /** Normalizes a response, or returns it unchanged. `isElement` tests whether a value was ever added to an object. */
 type Normalizer = (response: Json, isElement: (value: Json) => boolean) => Json;
 
-const yes = /^(?:true|yes|ok|success(?:ful)?|succeeded|done|granted|acquired|obtained|released)$/i;
-const no =
-  /^(?:false|no|fail(?:ed|ure)?|denied|refused|rejected|busy|unavailable|conflict|mismatch|sold ?out|out of stock|(?:insufficient|not enough)\b.*)$/i;
 const emptiness = /^(?:(?:\w+ )?(?:is )?empty|nil|none|null|nothing|undefined)$/i;
 
 const identity: Normalizer = (value) => value;
-const asBoolean: Normalizer = (response) => {
-  if (typeof response !== 'string') return response;
-  return yes.test(response) || (no.test(response) ? false : response);
-};
+const asBoolean: Normalizer = (response) => booleanOf(response) ?? response;
 /** Redis and C return 1 and 0. */
 const asMembership: Normalizer = (response, isElement) =>
   response === 1 || response === 0 ? response === 1 : asBoolean(response, isElement);
@@ -130,10 +125,10 @@ function withOwners(history: History): History {
   const value = Int32Array.from(events.value);
   for (const [row, id] of operations.output.entries()) {
     const response = asBoolean(events.values.get(id), () => false);
-    if (operations.outcome[row] !== okOutcome || response === false || isObject(response)) continue;
+    if (operations.outcome[row] !== okOutcome || isObject(response)) continue;
     const named = events.values.get(operations.input[row] ?? nullId);
     const owner = named ?? events.processes.processOf(operations.process[row] ?? 0);
-    value[operations.completion[row] ?? 0] = events.values.idOf({ owner });
+    value[operations.completion[row] ?? 0] = events.values.idOf(response === false ? false : { owner });
   }
   return new History({ ...events, value }, history.reading);
 }

@@ -33,6 +33,7 @@ export function lotOf(value: Json): Lot | undefined {
 /** The units that a read returned, as a number or in the field `cantidad`. Undefined for anything else. */
 export function unitsRead(response: Json): number | undefined {
   if (response === null) return 0;
+  if (typeof response === 'object' && !('cantidad' in response)) return undefined;
   return typeof response === 'boolean' || typeof response === 'string' ? undefined : lotOf(response)?.units;
 }
 

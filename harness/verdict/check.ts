@@ -7,7 +7,7 @@ import type { Budget, UserChecker } from '../checkers/checker.ts';
 import { inEnglish } from '../contract/messages/index.ts';
 import type { Effort, CheckOutcome } from './runChecks.ts';
 import { checkerOf, defaultLevels, type Subject } from './levels.ts';
-import { recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
+import { inconclusive, recordedCheckPlan, type CheckPlan } from './checkPlan.ts';
 import { conflictWarnings } from '../checkers/objects/writeConflicts.ts';
 import { outcomesOf, type Outcomes } from '../checkers/stats.ts';
 import type { LevelsFound } from './strongest.ts';
@@ -20,6 +20,7 @@ import { historyOf, type HistoryInput } from '../history/eventInput.ts';
 import { jsonOf } from '../history/givenValue.ts';
 import { partitioned } from '../history/partitioned.ts';
 import { withKeysOfCas } from '../history/casKeys.ts';
+import { readResults, type ReadResults } from '../history/unclearResults.ts';
 import { normalizeOutputs } from '../history/normalizeOutputs.ts';
 import { normalizeNames } from '../history/operationNames.ts';
 import { MalformedHistory } from '../contract/event.ts';
@@ -88,7 +89,7 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
   validateCheckers(options.checkers);
   const recorded = historyOf(input, readingOf(options));
   const keyed = specs.includes(subject.spec) ? withKeysOfCas(recorded) : recorded;
-  const history = inTermsOf(subject.spec, partitioned(keyed, subject.spec));
+  const { history, unclear } = inTermsOf(subject, partitioned(keyed, subject.spec));
   validateHistory(history, subject.spec);
   const plan = recordedCheckPlan(subject, levels, options.checkers);
   rejectDuplicateNames(plan, options.checkers);
@@ -97,14 +98,15 @@ export function requestOf(input: HistoryInput, options: CheckOptions): Request {
     subject,
     reading: readingOf(options),
     history,
-    plan,
+    plan: unclear === undefined ? plan : inconclusive(plan, unclear),
     effort: { budget: budgetOf(options), strongest },
   };
 }
 
 /** Translates another tool's names and responses to those of the spec. */
-export function inTermsOf(spec: SequentialSpec, history: History): History {
-  return withElementsOfRows(normalizeOutputs(normalizeNames(history, [spec]), spec), spec);
+export function inTermsOf({ spec, initial }: Subject, history: History): ReadResults {
+  const read = readResults(normalizeNames(history, [spec]), spec, initial);
+  return { ...read, history: withElementsOfRows(normalizeOutputs(read.history, spec), spec) };
 }
 
 export function resultOf(

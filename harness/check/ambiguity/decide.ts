@@ -43,6 +43,8 @@ export function decide(input: CheckInput, effort: Effort): CheckedFile {
   if (config !== undefined) return judgeFolder(input, config, effort);
   const result = evaluate(input, effort);
   const { valid: judged, gaps, milliseconds } = result.row;
+  if (input.unclear !== undefined && judged !== false)
+    return withoutVerdict(input, input.unclear, milliseconds);
   // Operations may seem to have failed only because the file was read in the wrong way.
   const valid = judged === 'unknown' && gaps !== undefined ? verdictOf(input, effort) : judged;
   if (valid === 'unknown') return result;

@@ -74,7 +74,13 @@ function uncertaintyExplainer(input: CheckInput): (row: number, at: number) => P
         error: elideMiddle(error),
         at,
       });
-    if (isOk && result === falseId && given !== falseId && infallible.test(f))
+    if (
+      isOk &&
+      result === falseId &&
+      given !== falseId &&
+      infallible.test(f) &&
+      spec.name !== 'bounded-counter'
+    )
       return message('check.false-result', { returned: returned() });
     if (!isOk || !isLock || f !== 'acquire') return undefined;
     const response = events.values.get(result);

@@ -13,6 +13,7 @@ import { flagIn, typeOf } from '../tables/statuses.ts';
 import { isObserver } from '../tables/cells.ts';
 import { isTransaction, transactionF } from './transactions.ts';
 import { namesParts, partNames, wholeValue } from '../parts.ts';
+import { leavesOf, refusableOperations, reportsFailure } from '../resultWords.ts';
 import { isHarmless, type Unchecked } from './unchecked.ts';
 
 export const example = '{"process":3,"type":"invoke","f":"read","key":"k1","value":null}';
@@ -26,7 +27,9 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, reject: Rej
   rejectLargeProcess(event, reject);
   const problems = schemaProblems('history', event);
   if (problems.length > 0)
-    reject(`invalid event: ${problems.join('; ')}; found ${shown}. Example of a valid event: ${example}`);
+    reject(
+      `invalid event: ${problems.join('; ')}; found ${shown}. Example of a valid event: ${example}${columnsAdvice(found)}`,
+    );
   const op = event as Op;
   if (op.index !== builder.length)
     reject(
@@ -50,6 +53,26 @@ export function appendEvent(builder: HistoryBuilder, found: unknown, reject: Rej
   }
 }
 
+/** Suggests `--columns` if a required field is missing, and the event has another field that could stand for it. */
+function columnsAdvice(found: unknown): string {
+  const names = Object.keys(fieldsOf(found));
+  const missing = Object.entries(requiredRoles).filter(([field]) => !names.includes(field));
+  if (missing.length === 0 || names.every((name) => eventFields.has(name))) return '';
+  const columns = missing.map(([, role]) => `${role}=NAME`).join();
+  return `. If the file uses other field names, pass --columns ${columns}`;
+}
+
+/** The required fields of an event, with their names in `--columns`. */
+const requiredRoles: Readonly<Record<string, Role>> = { process: 'process', type: 'event', f: 'f' };
+
+/** The field that reports a refusal or an error beside `value`, which then only repeats the argument. */
+function failureField(event: JsonObject): string | undefined {
+  const { output } = rolesIn(event);
+  const result = output === undefined ? undefined : event[output];
+  if (result === false) return refusableOperations.includes(keyText(event['f'] ?? null)) ? output : undefined;
+  return isObject(result) && leavesOf(result).some(reportsFailure) ? output : undefined;
+}
+
 /** Normalizes the recognized fields to the schema's form. Non-objects are returned unchanged. */
 export function normalizeEvent(found: unknown, position: number): unknown {
   if (!isObject(found)) return found;
@@ -60,8 +83,9 @@ export function normalizeEvent(found: unknown, position: number): unknown {
     return (name === undefined ? undefined : found[name]) ?? null;
   };
   const key = keyIn(found);
-  const { value = fieldFor('value', 'output') } = found;
   const isOk = typeOf(type) === 'ok';
+  const valueField = (isOk ? failureField(found) : undefined) ?? 'value';
+  const { [valueField]: value = fieldFor('value', 'output') } = found;
   const isUnknown = isOk && flagIn(fieldFor('unknown')) === true;
   const swapped = isOk && f === 'cas' ? flagIn(fieldFor('swapped')) : undefined;
   return {
@@ -130,7 +154,14 @@ export function countIgnoredFields(found: unknown, unchecked: Unchecked, line: n
   const others = Object.keys(event).filter((name) => !eventFields.has(name));
   if (others.length === 0 || typeOf(event['type']) !== 'ok') return;
   const { key, value, output, unknown, swapped } = rolesIn(event);
-  const used = [key, value ?? output, unknown, swapped, ...partNames(keyText(event['f'] ?? null), others)];
+  const used = [
+    key,
+    value ?? output,
+    failureField(event),
+    unknown,
+    swapped,
+    ...partNames(keyText(event['f'] ?? null), others),
+  ];
   for (const name of others) if (!used.includes(name)) unchecked.addField(name, event[name] ?? null, line);
 }
 

@@ -36,6 +36,7 @@ export function readEventRows(mapped: MappedTable): HistoryRead {
     const cell = (role: Role): Json => table.cell(columns[role], row);
     const reject = (problem: string): never => table.reject(row, problem);
     const fields = table.fields(row);
+    if (columns.f === undefined) reject('no column names the operation; choose one with --columns f=NAME');
     const f = operations[keyText(cell('f'))] ?? '';
     // Next to a value, a result of `ok` is a status.
     const isStatus =

@@ -64,6 +64,25 @@ export const checkMessages = {
     en: ({ f, value, at }) => `${f} returned ${value} (op ${at})`,
     es: ({ f, value, at }) => `${f} devolvió ${value} (op. ${at})`,
   }),
+  'check.unclear-result': entry<Texts<'returned' | 'advice'>>({
+    en: ({ returned, advice }) => `${returned}, and it is unclear what that means; ${advice}`,
+    es: ({ returned, advice }) => `${returned}, y no queda claro qué significa; ${advice}`,
+  }),
+  'check.record-boolean': entry({
+    en: () => 'record true or false instead, or record the operation as info if its outcome is unknown',
+    es: () =>
+      'registra true o false en su lugar, o registra la operación como info si se desconoce el resultado',
+  }),
+  'check.record-outcome': entry({
+    en: () => 'if it failed, record it as fail, or as info if the outcome is unknown',
+    es: () => 'si falló, regístralo como fail, o como info si se desconoce el resultado',
+  }),
+  'check.record-bare-value': entry({
+    en: () =>
+      'record only the value, or null if there was none. If it is an error, record it as fail or info',
+    es: () =>
+      'registra solo el valor, o null si no había ninguno. Si es un error, regístralo como fail o info',
+  }),
   'check.suspect-value': entry<Texts<'returned' | 'advice'>>({
     en: ({ returned, advice }) => `${returned}, which was never written; ${advice}`,
     es: ({ returned, advice }) => `${returned}, que nunca se escribió; ${advice}`,

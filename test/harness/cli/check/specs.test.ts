@@ -317,7 +317,7 @@ describe('npm run check infers the spec', () => {
     ];
     const path = fileIn(folder(), 'a.edn', edn(steps));
     const { exitCode, stderr } = await check(path, '--spec', 'register');
-    assert.equal(exitCode, 1);
+    assert.equal(exitCode, 2);
     assert.match(stderr, /read returned {value: 5, version: 1}, but the values passed to write look like 5/);
     assert.deepEqual(await specAndVerdict(steps, '--spec', 'versioned-register'), [
       'versioned-register',
