@@ -17,6 +17,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'what the system claims': 'la que promete el sistema',
   'links; netns for databases': 'links; netns para bases de datos',
   '{}; 1 with --test': '{}; 1 con --test',
+  "those that the system claims to survive of {}; in a reference model's situations, of {}":
+    'los que el sistema promete tolerar de {}; en las situaciones de un modelo de referencia, de {}',
   'only if needed': 'solo si hace falta',
   '{}; {} for your Python or compiled servers, and defineReplicas':
     '{}; {} para tus servidores en Python o compilados, y para defineReplicas',

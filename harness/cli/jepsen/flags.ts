@@ -6,7 +6,7 @@ import {
   type Concurrency,
   type RunSettings,
 } from '../../contract/runOptions.ts';
-import { faultsDefault } from '../../faults/index.ts';
+import { faultsDefault, usualFaults } from '../../faults/index.ts';
 import { runDefaults } from '../../results/repro.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { modelFlags } from '../modelFlags.ts';
@@ -37,7 +37,9 @@ export function addRunFlags(command: Command): Command {
       ...modelFlags(),
       flag('system'),
       flag('test'),
-      flag('faults', { byDefault: faultsDefault.join(',') }),
+      flag('faults', {
+        byDefault: `those that the system claims to survive of ${faultsDefault.join()}; in a reference model's situations, of ${usualFaults(true).join()}`,
+      }),
       flag('time-limit', { byDefault: `${timeLimitSeconds}s` }),
       flag('seed'),
       flag('seeds', { help: 'try n seeds, and stop at the first violation' }),
