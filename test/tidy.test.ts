@@ -84,6 +84,7 @@ const mayImport: Record<string, readonly string[]> = {
       'contract',
       'text',
       'specs',
+      'latency',
       'faults',
       'history',
       'checkers',

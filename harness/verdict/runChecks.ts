@@ -160,7 +160,9 @@ export function unknownReasons({ valid, plan, checkers, deciding }: CheckOutcome
   const gaps = valid === false ? [] : (plan.gaps ?? []);
   const own = deciding.flatMap((name) => {
     const verdict = checkers.get(name);
-    if (verdict?.valid !== 'unknown' || gaps.some(({ text }) => text === verdict.reason)) return [];
+    if (verdict?.valid !== 'unknown') return [];
+    // A gap may repeat the reason, followed by advice.
+    if (gaps.some(({ text }) => verdict.reason !== undefined && text.startsWith(verdict.reason))) return [];
     const reason = verdict.reason === undefined ? message('no-reason') : phraseOf(verdict, verdict.reason);
     return [phrase`${name}: ${reason}`];
   });

@@ -23,8 +23,6 @@ export interface PlannedProtocol {
   paths(options: OptionValues, nodes: number): Paths | null;
   /** The options worth trying besides those that the user has `given`. */
   variants?(given: OptionValues, nodes: number, mustBeLinearizable: boolean): readonly OptionValues[];
-  /** Lower limits for the options that are times, in multiples of the longest round trip between two nodes. */
-  readonly timeouts?: Readonly<Record<string, number>>;
   /** The options that make n1 the first leader. */
   readonly firstLeads?: OptionValues;
 }
@@ -89,7 +87,6 @@ const quorum: PlannedProtocol = {
     const repairs = [{}, { readRepair: 'off' }, oneRoundOptions];
     return repairs.flatMap((repair) => sizes.map((size) => Object.assign({}, size, repair)));
   },
-  timeouts: { requestTimeoutMs: 4 },
 };
 
 const raft: PlannedProtocol = {
@@ -99,7 +96,6 @@ const raft: PlannedProtocol = {
     if (reads === 'follower') return { read: local, write };
     return { read: reads === 'read-index' ? write : atLeader(1), write };
   },
-  timeouts: { heartbeatMs: 2, electionTimeoutMs: 8 },
   firstLeads: { firstLeader: 'n1' },
 };
 
@@ -111,7 +107,6 @@ const leaderFollower: PlannedProtocol = {
     if (reads === 'any') return { read: local, write };
     return { read: atLeader(failover === 'none' ? 1 : majorityOf(nodes)), write };
   },
-  timeouts: { heartbeatInterval: 2, heartbeatTimeout: 8 },
   firstLeads: {},
 };
 

@@ -3,6 +3,7 @@ import type { NetworkLatency } from '../../contract/latency.ts';
 import type { OptionValues, System } from '../../contract/system.ts';
 import { roundTripMs } from '../../latency/networks.ts';
 import { levelOptions, protocols } from './protocols.ts';
+import { lengthenedTimeouts, timeoutNames } from '../../latency/timeouts.ts';
 import { regionsOption } from '../../targets/modelOptions.ts';
 
 /** Tells the nodes their regions, if the `given` options make them matter. */
@@ -21,13 +22,10 @@ export function hasRegionalLevel(options: OptionValues): boolean {
  * user has `given` one of them, all are left alone, because they depend on each other.
  */
 export function tunedOptions(model: System, given: OptionValues, network: NetworkLatency): OptionValues {
-  const { timeouts = {}, firstLeads = {} } = protocols.get(model.name) ?? {};
-  if (Object.keys(timeouts).some((name) => name in given)) return firstLeads;
+  const { firstLeads = {} } = protocols.get(model.name) ?? {};
+  if (timeoutNames(model.name).some((name) => name in given)) return firstLeads;
   const { places } = network;
   const longestMs = Math.max(...places.flatMap((from) => places.map((to) => roundTripMs(network, from, to))));
-  const lengthened = model.options.flatMap((option) => {
-    const ms = Math.round((timeouts[option.name] ?? 0) * longestMs);
-    return ms > Number(option.default) ? [[option.name, ms] as const] : [];
-  });
-  return { ...firstLeads, ...Object.fromEntries(lengthened) };
+  const defaults = Object.fromEntries(model.options.map((option) => [option.name, option.default]));
+  return { ...firstLeads, ...lengthenedTimeouts(model.name, defaults, longestMs) };
 }

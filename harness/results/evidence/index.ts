@@ -15,6 +15,7 @@ import { okOutcome } from '../../history/columns/operations.ts';
 import type { SequentialSpec } from '../../specs/spec.ts';
 import { inconclusive, type CheckPlan } from '../../verdict/checkPlan.ts';
 import { implies } from '../../verdict/levels.ts';
+import { withAdvice } from './advice.ts';
 import { injectedFaults, witnessesOfFault } from './faults.ts';
 import { unmet } from './ledger.ts';
 import { faultEventsOf } from './nemesisEvents.ts';
@@ -43,7 +44,8 @@ export function requiringEvidence(
   const needed = neededIn(scene);
   const ledger = ledgerOf(scene, needed);
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
-  const gaps = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
+  const found = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
+  const gaps = run === undefined ? found : withAdvice(found, run.config);
   if (run?.workload?.isTestFunction)
     return { ...plan, always: doubtedAfterBypass(plan.always, scene), gaps, ledger };
   // If nothing at all succeeded, every checker says so itself.

@@ -120,7 +120,7 @@ describe('a run that could inject none of its faults', () => {
     const { valid, reasons, faults } = resultsWith(correct, noTarget, failed);
     assert.equal(valid, 'unknown');
     assert.deepEqual(reasons, [
-      'none of the scheduled faults could be injected (clock: no leader is known; clock: n1 ignores it)',
+      'none of the scheduled faults could be injected (clock: no leader is known; clock: n1 ignores it). Try other --faults',
     ]);
     assert.deepEqual([faults['clock']?.injected, faults['clock']?.unavailable], [0, 2]);
   });

@@ -63,12 +63,15 @@ export const gapMessages = {
     es: ({ nodes, error }) => `; error en ${nodes}: ${error}`,
   }),
   'no-fault-due': entry<Texts<'faults'>>({
-    en: ({ faults }) => `no fault was injected: the run ended before any ${faults} fault was due`,
-    es: ({ faults }) => `no se inyectó ningún fallo: la ejecución terminó antes del primero (${faults})`,
+    en: ({ faults }) =>
+      `no fault was injected: the run ended before any ${faults} fault was due. Try a longer --time-limit`,
+    es: ({ faults }) =>
+      `no se inyectó ningún fallo: la ejecución terminó antes del primero (${faults}). Prueba un --time-limit más largo`,
   }),
   'no-fault-injectable': entry<Texts<'error'>>({
-    en: ({ error }) => `none of the scheduled faults could be injected (${error})`,
-    es: ({ error }) => `no se pudo inyectar ninguno de los fallos previstos (${error})`,
+    en: ({ error }) => `none of the scheduled faults could be injected (${error}). Try other --faults`,
+    es: ({ error }) =>
+      `no se pudo inyectar ninguno de los fallos previstos (${error}). Prueba otros con --faults`,
   }),
   'no-final': entry<Texts<'name'>>({
     en: ({ name }) => `no final ${name} succeeded`,
@@ -138,8 +141,10 @@ export const gapMessages = {
       'no se probó el relevo del líder: la partición del líder no cortó nada. Ejecuta con --faults kill o --faults pause',
   }),
   'leader-not-removed': entry({
-    en: () => 'failover was not tested: the leader never changed, and no fault could be held on it',
-    es: () => 'no se probó el relevo del líder: nunca cambió, y ningún fallo pudo mantenerlo apartado',
+    en: () =>
+      'failover was not tested: the leader never changed, and no fault could be held on it. Try a longer --time-limit, or --faults kill',
+    es: () =>
+      'no se probó el relevo del líder: nunca cambió, y ningún fallo pudo mantenerlo apartado. Prueba un --time-limit más largo, o --faults kill',
   }),
   'write-order-open': entry({
     en: () =>
@@ -287,6 +292,31 @@ export const gapMessages = {
   'no-fault-effective': entry({
     en: () => 'none of the injected faults took effect',
     es: () => 'ninguno de los fallos inyectados tuvo efecto',
+  }),
+  'advice.longer-timeouts': entry<{ ms: number; flags: string }>({
+    en: ({ ms, flags }) => `A round trip between nodes takes about ${ms} ms, so try ${flags}`,
+    es: ({ ms, flags }) => `La ida y vuelta entre nodos tarda unos ${ms} ms, así que prueba ${flags}`,
+  }),
+  'advice.lower-latency': entry<{ ms: number; timeoutMs: number }>({
+    en: ({ ms, timeoutMs }) =>
+      `A round trip between nodes takes about ${ms} ms, and clients wait ${timeoutMs} ms, so try a lower --latency`,
+    es: ({ ms, timeoutMs }) =>
+      `La ida y vuelta entre nodos tarda unos ${ms} ms y los clientes esperan ${timeoutMs} ms, así que prueba un valor menor de --latency`,
+  }),
+  'advice.check-timeouts': entry<{ ms: number }>({
+    en: ({ ms }) =>
+      `A round trip between nodes takes about ${ms} ms. Check that the system's timeouts allow for several, or try a lower --latency`,
+    es: ({ ms }) =>
+      `La ida y vuelta entre nodos tarda unos ${ms} ms. Comprueba que los tiempos de espera del sistema permiten varias, o prueba un valor menor de --latency`,
+  }),
+  'advice.longer-run': entry<{ seconds: number }>({
+    en: ({ seconds }) => `The run was short for these settings, so try --time-limit ${seconds}`,
+    es: ({ seconds }) =>
+      `La ejecución fue corta para esta configuración, así que prueba --time-limit ${seconds}`,
+  }),
+  'advice.calmer-run': entry({
+    en: () => 'Try a longer --time-limit or --fault-interval, or fewer --faults',
+    es: () => 'Prueba un --time-limit o un --fault-interval más largo, o menos fallos en --faults',
   }),
   'no-transaction': entry<Texts<'role' | 'cause'>>({
     en: ({ role, cause }) => `too little to check: no transaction that ${role}s ever succeeded${cause}`,

@@ -41,7 +41,7 @@ describe('a run that was asked for faults', () => {
   it('cannot pass if it ended before any was due, unless it is part of a campaign', () => {
     const steps = [write(1), heal, read(1)];
     assert.deepEqual(gapsIn(steps, { config }), [
-      'no fault was injected: the run ended before any partition or kill fault was due',
+      'no fault was injected: the run ended before any partition or kill fault was due. Try a longer --time-limit',
     ]);
     assert.deepEqual(gapsIn(steps, { config, inCampaign: true }), []);
   });

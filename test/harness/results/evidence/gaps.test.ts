@@ -58,11 +58,18 @@ describe('the gap in faults', () => {
     [
       [
         'names the faults',
-        { ...gap, text: 'no fault was injected: the run ended before any kill or pause fault was due' },
+        {
+          ...gap,
+          text: 'no fault was injected: the run ended before any kill or pause fault was due. Try a longer --time-limit',
+        },
       ],
       [
         'gives three distinct reasons',
-        { ...gap, error, text: `none of the scheduled faults could be injected (${error})` },
+        {
+          ...gap,
+          error,
+          text: `none of the scheduled faults could be injected (${error}). Try other --faults`,
+        },
         ...['a', 'a', 'b', 'c', 'd'].map(skipped),
       ],
     ],

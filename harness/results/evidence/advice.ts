@@ -1,0 +1,88 @@
+/** Compares a run's settings with what a verdict needs, to say what to change after a gap. */
+import { nodeIds } from '../../base/ids.ts';
+import { createPrng } from '../../base/prng.ts';
+import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
+import { message, phrase, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import type { Gap, GapCode } from '../../contract/results.ts';
+import { legsBetween, networkNamed } from '../../latency/networks.ts';
+import { sampleUs } from '../../latency/sample.ts';
+import { lengthenedTimeouts, timeoutNames } from '../../latency/timeouts.ts';
+import { timingsDefault } from '../../run/runnerOptions.ts';
+
+/** The gaps that failed operations leave. The others have causes of their own, and name them. */
+const ofFailures: readonly GapCode[] = ['no-success', 'no-final', 'no-read', 'no-write', 'no-response'];
+
+/** With fewer operations, all those of one kind can fail by chance. */
+const operationsMin = 100;
+/** A run needs room for an election at its start, and for another after each fault. */
+const timeoutsPerRunMin = 10;
+/** A request may take this many round trips between nodes. */
+const roundTripsPerRequest = 2;
+
+/** Adds advice to the first gap, which becomes the headline. */
+export function withAdvice(gaps: readonly Gap[], config: RunConfig): readonly Gap[] {
+  const [first, ...others] = gaps;
+  if (first === undefined || !ofFailures.includes(first.code) || config.test !== undefined) return gaps;
+  const advice = testsReferenceModel(config) ? adviceForModel(config, first) : adviceForProgram(config);
+  if (advice === undefined) return gaps;
+  return [withCoded({ ...first, text: phrase`${phraseOf(first, first.text)}. ${advice}` }), ...others];
+}
+
+/** The timeouts of a reference model are known, so the advice can give values. */
+function adviceForModel(config: RunConfig, { code }: Gap): Phrase | undefined {
+  const { model, options, timeLimitSeconds } = config;
+  const ms = longestRoundTripMs(config);
+  if (roundTripsPerRequest * ms >= timingsDefault.attemptTimeoutMs)
+    return message('advice.lower-latency', { ms, timeoutMs: timingsDefault.attemptTimeoutMs });
+  const lengthened = lengthenedTimeouts(model, options, ms);
+  const timeoutMs = Math.max(
+    0,
+    ...timeoutNames(model).map((name) => Number(lengthened[name] ?? options[name] ?? 0)),
+  );
+  const seconds = Math.max(Math.ceil((timeoutsPerRunMin * timeoutMs) / 1000), secondsForRate(config));
+  const flags = Object.entries(lengthened).map(([name, value]) => `--set ${name}=${value}`);
+  if (flags.length > 0) {
+    if (seconds > timeLimitSeconds) flags.push(`--time-limit ${seconds}`);
+    return message('advice.longer-timeouts', { ms, flags: flags.join(' ') });
+  }
+  // The other gaps are about the end of the run, after the faults were healed.
+  if (code !== 'no-success') return undefined;
+  if (seconds > timeLimitSeconds)
+    return message('advice.longer-run', { seconds: Math.max(seconds, 2 * timeLimitSeconds) });
+  return config.faults.length > 0 ? message('advice.calmer-run') : undefined;
+}
+
+/** The error that the gap quotes is the better lead, unless the network was slow. */
+function adviceForProgram(config: RunConfig): Phrase | undefined {
+  const ms = longestRoundTripMs(config);
+  return ms >= slowRoundTripMs ? message('advice.check-timeouts', { ms }) : undefined;
+}
+
+/** Election timeouts commonly start at 150 ms, and must span several round trips. */
+const slowRoundTripMs = 50;
+
+function secondsForRate({ rate }: RunConfig): number {
+  return rate === null ? 0 : Math.ceil(operationsMin / rate);
+}
+
+const samples = 101;
+
+/** The median round trip of the slowest link under `--latency`, or 0 without it. */
+function longestRoundTripMs({ latency, nodes }: RunConfig): number {
+  if (latency === undefined) return 0;
+  const network = networkNamed(latency);
+  const prng = createPrng(latency);
+  // A single node may have a proxy in front of it.
+  const ids = nodeIds(Math.max(2, nodes));
+  const mediansUs = ids.flatMap((from, at) =>
+    ids.slice(at + 1).map((to) => {
+      const { write, other } = legsBetween(network, from, to);
+      const tripsUs = Float64Array.from(
+        { length: samples },
+        () => sampleUs(write, prng) + sampleUs(other, prng),
+      );
+      return tripsUs.sort()[(samples - 1) / 2]!;
+    }),
+  );
+  return Math.round(Math.max(...mediansUs) / 1000);
+}
