@@ -86,6 +86,14 @@ function claimQuestion({ history, workload, claim, config }: CheckRunInput): Que
   return { history: History.of(history), spec: specOfWorkload(workload), plan };
 }
 
+/** Tells the checkers what the run observed about its clients' contexts. */
+function questionOf(input: CheckRunInput): Question {
+  const question = input.question ?? claimQuestion(input);
+  if (!input.observed?.writesLackContext) return question;
+  const { history } = question;
+  return { ...question, history: history.readAs({ ...history.reading, writesLackContext: true }) };
+}
+
 export function judgeHistory(input: CheckRunInput): Judgement {
   const {
     config,
@@ -95,10 +103,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
     isBrief = false,
     depth = isBrief ? briefDepth : fullDepth,
   } = input;
-  const { history: given, spec, plan: asked } = input.question ?? claimQuestion(input);
-  const history = input.observed?.writesLackContext
-    ? given.readAs({ ...given.reading, writesLackContext: true })
-    : given;
+  const { history, spec, plan: asked } = questionOf(input);
   const plan = requiringEvidence(settlingWriteOrder(asked, input), history, spec, input);
   const outcome = runChecks(history, plan, { ...depth, budget });
   const { valid, levels, deciding } = outcome;

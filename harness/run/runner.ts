@@ -96,14 +96,13 @@ export class Runner implements Run {
     const { fronts, all, entrances, roles } = roster;
     const { port } = this;
     const send = port.send.bind(port);
-    const requests = new BackgroundRequests(send);
+    const requests = (this.requests = new BackgroundRequests(send));
     const claim = model.claim?.(config.options);
     this.options = options;
     this.config = config;
     this.timings = { ...timingsDefault, ...options.timings };
     this.settling = settlingFor(claim, config.guarantee);
     this.entranceEvent = this.settling && entranceEventOf(roster, model.leaderless === true);
-    this.requests = requests;
     this.responses = new ResponseFacts(profile, claim?.siblings === true);
     this.progress = new ProgressCheck({ ...options, port, requests, profile, timings: this.timings });
     const firstWrite = firstWriteOf({ ...options, profile, entrances, timings: this.timings });
