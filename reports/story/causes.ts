@@ -95,7 +95,6 @@ const staleRules: readonly Rule<stale.Stale>[] = [
     evidence: [run.isSingleCopy, stale.readerWasIsolated, leader.readerLedMinority],
     vetoes: [inHistory(stale.readerForgotOwnValue)],
   },
-  { cause: 'deposed-leader', evidence: [leader.readerWasReplaced], vetoes: [stale.isFinal] },
   {
     cause: 'local-read',
     evidence: [run.isSingleCopy, stale.readerWasIsolated],
@@ -111,6 +110,7 @@ const staleRules: readonly Rule<stale.Stale>[] = [
       anyOf(run.hasLeader, stale.consultedNoCopy, stale.isLate),
     ],
   },
+  { cause: 'deposed-leader', evidence: [leader.readerWasReplaced], vetoes: [stale.isFinal] },
   { cause: 'no-total-order', evidence: [run.isQuorumStore, stale.isTie], vetoes: [stale.followsCrash] },
   {
     cause: 'wall-clock',
@@ -164,6 +164,7 @@ const staleRules: readonly Rule<stale.Stale>[] = [
       stale.consultedNoCopy,
       allOf(
         run.hasLeader,
+        leader.rivalHadEnded,
         anyOf(stale.foundNothingYet, stale.readerCaughtUp, leader.readerFollowedOneLeader),
       ),
     ),

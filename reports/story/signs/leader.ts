@@ -109,16 +109,18 @@ function successorInStates(violation: Stale): string | undefined {
   return predecessor === undefined || predecessor === successor ? undefined : successor;
 }
 
+/** An older write that was still in progress may have been retried, and applied again on top of the newer one. */
+export function rivalHadEnded({ witness: { overwritten, newer } }: Stale): boolean {
+  return overwritten === undefined || isBefore(overwritten.operation, newer.operation);
+}
+
 /** Whether another node took over as leader, and answered without the value, never received it, or lost it for all. */
 export function successorLackedIt(violation: Stale): boolean {
   const { witness, loss, successor } = violation;
-  // An older write that was still being retried may have been applied again, on top of the newer one.
-  const mayBeRepeated =
-    witness.overwritten !== undefined && !isBefore(witness.overwritten.operation, witness.newer.operation);
   const lackedIt = (node: string | undefined): boolean => {
     if (node === undefined) return false;
     if (isTraced(violation) && !holdersOf(violation).includes(node)) return true;
-    if (mayBeRepeated) return false;
+    if (!rivalHadEnded(violation)) return false;
     if (node === witness.read.node) return true;
     return loss.isGone && !loss.isReadLater && !loss.holders.includes(node);
   };

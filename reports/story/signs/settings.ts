@@ -54,6 +54,8 @@ export const mayMissMajority: Sign<Case> = quorumsWhere(
 export function copiesNeeded(violation: Case): number | undefined {
   const { architecture, config, bands } = violation.context;
   if (config === undefined || bands.some(({ fault }) => fault === 'membership')) return undefined;
+  // With learners, a majority of the voters is enough.
+  if (Number(config.options?.['voters']) > 0) return undefined;
   const needsMajority = architecture === 'raft' || option('ack', 'majority')(violation);
   if (needsMajority) return Math.floor(config.nodes / 2) + 1;
   // The steps of a directed test may choose their own levels.
