@@ -200,12 +200,12 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
   {
     ...unsyncedWrite,
     evidence: [diverged.readerCrashedWithIt, ...unsyncedWrite.evidence],
-    vetoes: [diverged.logsMayConflict],
+    vetoes: [diverged.logsMayConflict, diverged.replicaWasDown],
   },
   {
     ...volatileState,
     evidence: [diverged.readerCrashedWithIt, ...volatileState.evidence],
-    vetoes: [diverged.logsMayConflict],
+    vetoes: [diverged.logsMayConflict, diverged.replicaWasDown],
   },
   {
     cause: 'no-retransmission',
@@ -216,7 +216,7 @@ const divergenceRules: readonly Rule<diverged.Diverged>[] = [
   {
     cause: 'no-total-order',
     evidence: [diverged.hasTwoWinners, diverged.bothSawBoth],
-    vetoes: [diverged.followsCrash, diverged.logsMayConflict],
+    vetoes: [diverged.followsCrash, diverged.replicaWasDown, diverged.logsMayConflict],
   },
   // A leader may skip a follower even without a fault, as when it stops sending once a quorum has replied.
   {

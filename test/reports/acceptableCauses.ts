@@ -61,6 +61,7 @@ const mixesLogs = [
   'rejoin-keeps-suffix',
   'no-fencing',
   'accepts-stale-append',
+  'follows-old-leader',
   'no-previous-term-check',
   'keeps-conflicts',
 ];

@@ -1,7 +1,7 @@
 /** Signs in final reads that differ. */
-import type { Band } from '../../data/bands.ts';
+import { activeIn, type Band } from '../../data/bands.ts';
 import type { Journey } from '../../messages/journey.ts';
-import { crashesBetween, faultNearWrite, hits } from '../relevantFault.ts';
+import { crashesBetween, faultNearWrite, hits, isCrash } from '../relevantFault.ts';
 import { suspectsOf } from '../suspects.ts';
 import type { Divergence } from '../witness.ts';
 import type { Case } from './case.ts';
@@ -19,6 +19,14 @@ export function logsMayConflict(violation: Diverged): boolean {
 export function readerCrashedWithIt(violation: Diverged): boolean {
   const { witness, loss } = violation;
   return readerHadIt(violation) && loss?.crashes.some((band) => hits(band, witness.read.node)) === true;
+}
+
+/** A replica that was down during the write may since have seen it only in replies, which it need not store. */
+export function replicaWasDown(violation: Diverged): boolean {
+  const { write, read } = violation.witness;
+  if (write === undefined || !isQuorumStore(violation)) return false;
+  const faults = activeIn(violation.context.bands, write.operation.startNs, write.operation.endNs);
+  return faults.some((band) => isCrash(band) && hits(band, read.node));
 }
 
 export function followsCrash({ witness: { write, read }, context }: Diverged): boolean {
