@@ -3,8 +3,7 @@ import type { Explanation } from '../contract/explanation.ts';
 import { withCoded, type Coded } from '../contract/messages/index.ts';
 import type { Results } from '../contract/results.ts';
 import type { KeyLine } from '../contract/source.ts';
-import type { Validity } from '../contract/verdict.ts';
-import { Tally, validityOf, type Summary } from './trials/tally.ts';
+import { Tally, type Summary } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { simReproLine, type CampaignOptions } from './campaign.ts';
 import { kindsOf, type FailureKind } from './kinds.ts';
@@ -97,7 +96,6 @@ export interface SimShard {
 
 /** The output of `sim --json`, plus `valid` and `firstUnknown`. */
 export interface SimResult extends Omit<Summary, 'failures'> {
-  readonly valid: Validity;
   /** In seed order. */
   readonly failures: readonly SimFailure[];
   /** The same failures by kind. Absent if there is none. */
@@ -126,7 +124,6 @@ export function simResultOf(summary: Summary, seedsPerMinute: number, options: C
     ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
     : undefined;
   return {
-    valid: validityOf(summary),
     ...summary,
     failures,
     ...(kinds.length > 0 && { kinds }),

@@ -65,13 +65,27 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const tally = new Tally();
   const stalls = new ProvenStalls();
   const trials = shards.flatMap((shard) => shard.trials).sort((one, other) => one.seed - other.seed);
-  for (const trial of trials) tally.add(stalls.settle(trial));
+  for (const trial of trials) tally.add(withOutcome(stalls.settle(trial)));
   if (tally.seeds < first.seeds.count)
     throw new UsageError(
       `${first.seeds.count - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
     );
   const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
   return withCaveat(simResultOf(tally.summary(), seedsPerMinute, flags), fallback);
+}
+
+/** A trial in a shard. Earlier releases recorded flags in place of its outcome. */
+type StoredTrial = Omit<Trial, 'outcome'> & Partial<Pick<Trial, 'outcome'>> & { readonly seemsOutage?: true };
+
+function withOutcome(trial: StoredTrial): Trial {
+  return { ...trial, outcome: trial.outcome ?? outcomeOfFlags(trial) };
+}
+
+function outcomeOfFlags({ kind, seemsOutage, unknown, vacuous }: StoredTrial): Trial['outcome'] {
+  if (kind !== null) return 'failed';
+  if (seemsOutage === true) return 'unserved';
+  if (unknown !== null) return 'undecided';
+  return vacuous ? 'vacuous' : 'passed';
 }
 
 /** A refusal in one shard moves the whole campaign to the native guest. Throws UsageError if a shard did not run there. */

@@ -17,7 +17,7 @@ export function shapeOf({ isLeftBehind }: InternalFailure): StallShape {
 export function unproven({ seed, profile, operations, hash, probes, virtualMs }: Trial): Trial {
   const counts = { seed, profile, operations, hash, probes, ...(virtualMs !== undefined && { virtualMs }) };
   const verdict = { kind: null, explanation: '', unknown: message('seemed-to-stall'), vacuous: false };
-  return withCoded({ ...counts, ...verdict, seemsStalled: true });
+  return withCoded({ ...counts, ...verdict, outcome: 'stuck', seemsStalled: true });
 }
 
 export class ProvenStalls {

@@ -256,12 +256,13 @@ export class Workers {
         seed,
         profile,
         hash: report.kind,
+        outcome: 'undecided',
         kind: null,
         explanation: '',
         unknown,
       });
     }
-    return report && { ...report, ...emptyTrial, seed, profile, hash: report.kind };
+    return report && { ...report, ...emptyTrial, outcome: 'failed', seed, profile, hash: report.kind };
   }
 }
 

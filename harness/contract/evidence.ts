@@ -23,6 +23,8 @@ export type Witness =
   | 'end'
   | 'restart'
   | 'response'
+  | 'stayed-up'
+  | 'service'
   | 'recovery-write'
   | 'situation'
   | 'fault'

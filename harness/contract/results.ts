@@ -115,11 +115,11 @@ export interface InternalFailure extends Coded {
 /**
  * The kinds of evidence that a pass can lack.
  * - `no-fault`: faults were requested, and none was injected, one did nothing, or a host ended them early.
- * - `no-success`: a kind of operation never succeeded.
+ * - `no-success`: a kind of operation never succeeded, or next to no read or write did before the run's last steps.
  * - `no-final`: the final operations did not succeed.
  * - `no-read`: a node gave no usable answer to reads, or a replica none to the final ones.
  * - `no-write`: no write succeeded after the faults were healed.
- * - `no-response`: a node never responded.
+ * - `no-response`: a node never responded, or exited by itself.
  * - `no-situation`: the situation of a directed test did not arise, or no fault lasted until a failover, through no
  *   fault of the program.
  * - `no-failover`: it did not arise, because the program never replaced its leader.
@@ -231,6 +231,8 @@ export interface Results extends Coded {
   /** How a test function ended, unless the run ended first. */
   readonly testEnding?: TestEnding;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
+  /** The successes that count as service: none in overtime or final reads. Absent for a directed test, and in older results. */
+  readonly served?: number;
   /** How many of the `fail` operations are a cas that found another value. Absent if none is, and in older results. */
   readonly mismatches?: number;
   readonly figures?: RunMetrics;

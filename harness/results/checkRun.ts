@@ -32,6 +32,7 @@ import { tookEffect } from './evidence/faults.ts';
 import { requiringEvidence, type RunFacts } from './evidence/index.ts';
 import { linkWarnings } from './evidence/links.ts';
 import { rejectionWarnings } from './evidence/rejections.ts';
+import { servedIn } from './evidence/service.ts';
 import { silenceWarnings } from './evidence/silentNodes.ts';
 import { metricsOf, isUnchanged } from './headlines.ts';
 import { settlingWriteOrder } from './openWriteOrder.ts';
@@ -122,6 +123,7 @@ export function judgeHistory(input: CheckRunInput): Judgement {
         ? deciding.flatMap((name) => reasonOf(name, checkers.get(name)))
         : unknownReasons(outcome),
     gaps: plan.gaps,
+    ...(plan.ledger.service && { served: servedIn(plan.ledger) }),
     ...(input.inCampaign && { ledger: plan.ledger }),
     model: config.model,
     ...describeTarget(config).resultFields,

@@ -6,7 +6,7 @@ import { trialOf } from '../../campaign/trials/trial.ts';
 import { planTrial } from '../../campaign/trials/trialPlan.ts';
 import { longEffort } from '../plan/effort.ts';
 import { combined, settledBy, type LevelVerdict } from '../verdicts.ts';
-import { Tally, validityOf } from '../../campaign/trials/tally.ts';
+import { Tally } from '../../campaign/trials/tally.ts';
 import { phraseOf, withCoded } from '../../contract/messages/index.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
 
@@ -54,5 +54,5 @@ async function checkSeeds(
   }
   const summary = tally.summary();
   const why = summary.firstUnknown?.reason ?? summary.gaps[0]?.text;
-  return { valid: validityOf(summary), runs: seeds, ...(why !== undefined && { why }) };
+  return { valid: summary.valid, runs: seeds, ...(why !== undefined && { why }) };
 }

@@ -2,8 +2,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
-import { distinct, message, phrasesOf, withCoded } from '../../contract/messages/index.ts';
-import { stoppedGaps } from '../../results/evidence/campaign.ts';
+import { message } from '../../contract/messages/index.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import {
   originalSchedulePath,
@@ -13,15 +12,14 @@ import {
 } from '../stored/scenarioFile.ts';
 import { withCaveat } from '../fallback.ts';
 import { isRepeatable, storeFirstFinding, storeRun, warn, type FindingOptions } from '../findings.ts';
-import { perMinute, simResultOf, withRepro, summaryOf, type SimResult } from '../result.ts';
-import { gaveUpIn } from '../trials/gaveUp.ts';
+import { perMinute, simResultOf, withRepro, type SimResult } from '../result.ts';
 import { planScenario } from '../trials/scenario.ts';
-import type { Summary } from '../trials/tally.ts';
 import { Workers } from '../workers.ts';
 import { failureInResults, reportedRun, reportOn, type ReportedRun } from './outcome.ts';
 import { replayPlayground } from './playground.ts';
 import { programPathOf, replayCommand, withReplacement, type Replacement } from './replacement.ts';
-import { retry, runUntilFound, type Stage } from './retries.ts';
+import { retry, runUntilFound } from './retries.ts';
+import { replaySummary } from './summary.ts';
 
 export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
   /** Replay only the scenario, even if it passes. */
@@ -95,7 +93,7 @@ async function replayFailure(
   const retries = needsRetries ? await retry(scenario, { workers, expected }) : [];
   const stages = [exact, ...retries].filter(({ trials }) => trials.length > 0);
   const isStopped = options.signal?.aborted === true;
-  const summary = combined(exact, stages, isStopped, scenario.hasFinalReads);
+  const summary = replaySummary(stages, isStopped, scenario.hasFinalReads);
   const judged = simResultOf(summary, speed, workers.options);
   const program = otherProgramOf(stored, workers);
   const repro = replayCommand(path, options);
@@ -126,46 +124,4 @@ async function storeFailure(
       ? await storeRun(recorded, form, workers, options).catch(warn(message('run-not-stored'), options))
       : undefined;
   return withRepro({ ...result, failures: [{ ...result.failures[0]!, ...stored }] }, repro);
-}
-
-/**
- * A crash needs no reads, so shrinking drops them, and its scenario has nothing to check once the crash is fixed. The first other
- * timing has the same steps, followed by the final reads.
- */
-function holdsWithFinalReads(stages: readonly Stage[]): boolean {
-  const first = stages.find(({ what }) => what === 'timings')?.trials[0];
-  return first?.kind === null && first.unknown === null && !first.vacuous;
-}
-
-/** The totals and the hash are those of the scenario, so that they can be compared. The verdict is that of all runs. */
-export function combined(
-  exact: Stage,
-  stages: readonly Stage[],
-  isStopped: boolean,
-  hasFinalReads = true,
-): Summary {
-  const own = summaryOf(exact.trials);
-  const trials = stages.flatMap((stage) => stage.trials);
-  const decidesItself = hasFinalReads || !holdsWithFinalReads(stages);
-  // A changed timing may miss the situation that a verdict needs, through no fault of the program.
-  const deciding = stages.flatMap((stage) =>
-    stage.trials.filter(
-      ({ isAbandoned }) =>
-        isAbandoned === true || (stage === exact && decidesItself) || stage.what === 'seed',
-    ),
-  );
-  const { firstUnknown } = summaryOf(deciding);
-  // The other runs can supply the evidence that a few steps lack.
-  const all = summaryOf(trials);
-  const gaps = own.gaps.length === 0 ? [] : all.gaps;
-  const failing = reportedRun(stages);
-  return withCoded({
-    ...own,
-    caveats: distinct([...phrasesOf(own, own.caveats), ...gaveUpIn(trials)]),
-    failures: failing === undefined ? [] : [failing.trial],
-    unknown: firstUnknown === null ? 0 : 1,
-    firstUnknown,
-    notInjected: own.notInjected.filter((fault) => all.notInjected.includes(fault)),
-    gaps: isStopped ? stoppedGaps(message('replay-stopped')) : gaps,
-  });
 }

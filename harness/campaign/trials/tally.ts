@@ -12,19 +12,22 @@ import {
 } from '../../contract/messages/index.ts';
 import { TraceHash } from '../../simulator/traceHash.ts';
 import { GaveUpTally, isGaveUp } from './gaveUp.ts';
-import { areOutagesRare } from './outage.ts';
 import type { Trial } from './trial.ts';
 import type { Gap } from '../../contract/results.ts';
 import type { Validity } from '../../contract/verdict.ts';
 import { unionOf, type Checked } from '../../results/checked.ts';
-import { CampaignEvidence } from '../../results/evidence/campaign.ts';
+import { notInjectedIn } from '../../results/evidence/campaign.ts';
 import { combinedFailover } from '../../results/evidence/failover.ts';
+import { countOf, isUnknown, isVacuous, noRuns, verdictOfRuns, withRun } from '../../results/manyRuns.ts';
 import type { FailoverReport } from '../../contract/failover.ts';
 import type { NeverRan } from '../../contract/source.ts';
 import { StatementTally } from '../../simulator/statements.ts';
 
 export interface Summary extends Coded {
+  readonly valid: Validity;
   readonly seeds: number;
+  /** Seeds that were checked, and did not fail. */
+  readonly passed: number;
   /** In seed order. */
   readonly failures: readonly Trial[];
   /** Seeds with an unknown verdict. */
@@ -65,23 +68,22 @@ export interface Summary extends Coded {
 export class Tally {
   private readonly hashes = new Map<number, string>();
   private readonly failures: Trial[] = [];
-  private readonly unknown: Trial[] = [];
   private readonly probes = new Map<string, number>();
-  private readonly evidence = new CampaignEvidence();
   private readonly caveats = new Map<string, Phrase>();
   private readonly gaveUp = new GaveUpTally();
   private readonly invariants = new Set<string>();
   private readonly statements = new StatementTally();
   private failover: FailoverReport | undefined;
   private checked: Checked | undefined;
-  private vacuous = 0;
+  private totals = noRuns;
+  private firstUnknown: Trial | undefined;
   private firstVacuous: Trial | undefined;
   private operations = 0;
   private virtualMs = 0;
 
   add(trial: Trial): void {
     this.hashes.set(trial.seed, trial.hash);
-    this.evidence.add(trial.seemsOutage ? { ...trial, vacuous: true } : trial);
+    this.totals = withRun(this.totals, trial);
     for (const text of trial.caveats ?? []) {
       const caveat = phraseOf(trial, text);
       if (isGaveUp(caveat)) this.gaveUp.add(trial.seed, caveat);
@@ -93,12 +95,9 @@ export class Tally {
     if (trial.checked) this.checked = unionOf(this.checked, trial.checked);
     this.operations += trial.operations;
     this.virtualMs += trial.virtualMs ?? 0;
-    if (trial.kind !== null) this.failures.push(trial);
-    else if (trial.unknown !== null) this.unknown.push(trial);
-    else if (trial.vacuous) {
-      this.vacuous++;
-      if (trial.seed < (this.firstVacuous?.seed ?? Infinity)) this.firstVacuous = trial;
-    }
+    if (trial.outcome === 'failed') this.failures.push(trial);
+    if (isUnknown(trial.outcome)) this.firstUnknown = earlierOf(this.firstUnknown, trial);
+    if (isVacuous(trial.outcome)) this.firstVacuous = earlierOf(this.firstVacuous, trial);
     for (const [name, count] of Object.entries(trial.probes))
       this.probes.set(name, (this.probes.get(name) ?? 0) + count);
   }
@@ -113,31 +112,31 @@ export class Tally {
 
   summary(): Summary {
     const bySeed = (a: Trial, b: Trial): number => a.seed - b.seed;
-    const outages = this.rareOutages().sort(bySeed);
-    const unknown = outages.length === 0 ? this.unknown : this.unknown.filter((trial) => !trial.seemsOutage);
-    const [first] = unknown.sort(bySeed);
+    const { totals, firstUnknown: first } = this;
+    const { valid, gaps } = verdictOfRuns(totals);
     const neverRan = this.failures.length === 0 ? this.statements.neverRan() : [];
     return withCoded({
+      valid,
       seeds: this.hashes.size,
+      passed: totals.counts.passed,
       failures: this.failures.sort(bySeed),
-      unknown: unknown.length,
-      vacuous: this.vacuous + outages.length,
+      unknown: countOf(totals, isUnknown),
+      vacuous: countOf(totals, isVacuous),
       operations: this.operations,
       ...(this.virtualMs > 0 && { virtualMs: this.virtualMs }),
       hash: combined(this.hashes),
       probes: Object.fromEntries([...this.probes].sort(([a], [b]) => (a < b ? -1 : 1))),
-      notInjected: this.evidence.notInjected,
+      notInjected: notInjectedIn(totals.evidence),
       ...(this.failover && { failover: this.failover }),
       caveats: [
         ...[...this.caveats.keys()].sort().map((caveat) => this.caveats.get(caveat)!),
         ...this.gaveUp.caveats,
         ...vacuousCaveats(this.firstVacuous),
-        ...vacuousCaveats(outages[0]),
       ],
       ...(this.checked && { checked: this.checked }),
       ...(this.invariants.size > 0 && { invariants: [...this.invariants].sort() }),
       ...(neverRan.length > 0 && { neverRan }),
-      gaps: this.evidence.gaps,
+      gaps,
       firstUnknown:
         first === undefined
           ? null
@@ -148,24 +147,16 @@ export class Tally {
             }),
     });
   }
+}
 
-  /** The seeds without a verdict that count as vacuous instead. */
-  private rareOutages(): Trial[] {
-    const outages = this.unknown.filter(({ seemsOutage }) => seemsOutage);
-    const passes = this.seeds - this.failures.length - this.unknown.length - this.vacuous;
-    return areOutagesRare(outages.length, passes) ? outages : [];
-  }
+function earlierOf(known: Trial | undefined, trial: Trial): Trial {
+  return known !== undefined && known.seed <= trial.seed ? known : trial;
 }
 
 function vacuousCaveats(trial: Trial | undefined): readonly Phrase[] {
   const why = trial?.whyVacuous ?? trial?.unknown;
   if (trial === undefined || !why) return [];
   return [message('seed-vacuous', { seed: trial.seed, why: phraseOf(trial, why) })];
-}
-
-export function validityOf({ failures, unknown, gaps }: Summary): Validity {
-  if (failures.length > 0) return false;
-  return unknown > 0 || gaps.length > 0 ? 'unknown' : true;
 }
 
 function combined(hashes: ReadonlyMap<number, string>): string {

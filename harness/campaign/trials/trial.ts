@@ -30,12 +30,13 @@ import { simulate, type RunSetup, type Simulated, type SimulationSetup } from '.
 import type { Trace } from '../../simulator/trace.ts';
 import { deadlineMsOf, runnerOf } from '../../engine/planned.ts';
 import { replaySession } from '../session/sessionRun.ts';
-import { isSilentOnlyInOutage } from './outage.ts';
+import { outcomeOfRun } from './outcome.ts';
 import { isScripted, planTrial, type Campaign, type SimPlan, type TrialPlan } from './trialPlan.ts';
 import { hiddenReplicaWarnings, leaderAimOf, unknownLeaderWarnings } from '../../faults/faultReports.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
+import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
 import { decidingVerdicts, standingOf } from '../../results/standing.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
@@ -57,10 +58,12 @@ export interface Finding extends Coded {
   readonly crash?: Crash;
 }
 
-/** The outcome of one seed. */
+/** The result of one seed. */
 export interface Trial extends Coded {
   readonly seed: number;
   readonly profile: string;
+  /** What it counts as. The fields below describe it. */
+  readonly outcome: RunOutcome;
   /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
   readonly kind: string | null;
   /** A sentence or two about the violation; empty if there is none. */
@@ -71,15 +74,13 @@ export interface Trial extends Coded {
   readonly others?: readonly Finding[];
   /** Why there is no verdict; null if there is one. */
   readonly unknown: string | null;
-  /** There was nothing to check: some kind of operation never succeeded. */
+  /** There was too little to check. */
   readonly vacuous: boolean;
   readonly whyVacuous?: string;
   /** The run was stopped early, for the reason in `unknown`. */
   readonly isAbandoned?: true;
   /** The reason in `unknown` is a stall that was not waited out. */
   readonly seemsStalled?: true;
-  /** The reason in `unknown` is a silence that the faults may explain (outage.ts). */
-  readonly seemsOutage?: true;
   readonly suspicion?: Suspicion;
   readonly operations: number;
   /** How long it ran after its nodes were ready. Only for the native guest, which can be slower than real time. */
@@ -175,6 +176,10 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
   const faults = seedFaults(plan, history, results.ledger);
+  const outcome = outcomeOfRun(results, simulated, {
+    hasFault: faults.injected.length > 0,
+    isGenerated: plan.actions !== undefined,
+  });
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
@@ -187,38 +192,23 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(results.failover && { failover: results.failover }),
     ...(caveats.length > 0 && { caveats }),
     ...(sampled && { invariants: sampled.invariants }),
+    outcome,
     kind: null,
     explanation: '',
     unknown: null,
     vacuous: false,
-    ...findingOf(plan, results, simulated, faults),
+    ...findingOf(outcome, results, simulated),
   });
 }
 
 /** The fields that depend on the verdict. */
-function findingOf(
-  plan: TrialPlan,
-  results: Results,
-  simulated: Simulated,
-  faults: SeedFaults,
-): Partial<Trial> {
+function findingOf(outcome: RunOutcome, results: Results, simulated: Simulated): Partial<Trial> {
+  if (outcome === 'passed') return { checked: checkedIn(results) };
+  if (outcome === 'failed') return violationOf(results, simulated);
   const reasons = phrasesOf(results, results.reasons);
-  switch (standingOf(results)) {
-    case 'held':
-      return { checked: checkedIn(results) };
-    case 'violated':
-      return violationOf(results, simulated);
-    case 'vacuous':
-      return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
-    case 'abandoned':
-      return withCoded({ unknown: reasons[0]!, isAbandoned: true });
-    default:
-      // A generated run may lack any evidence by chance. Its search needs that only of some run.
-      if (plan.actions !== undefined) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
-      if (faults.injected.length > 0 && isSilentOnlyInOutage(results.gaps ?? [], simulated))
-        return withCoded({ unknown: joined(reasons, '; '), seemsOutage: true });
-      return withCoded({ unknown: joined(reasons, '; ') });
-  }
+  if (isVacuous(outcome)) return withCoded({ vacuous: true, whyVacuous: reasons[0]! });
+  if (standingOf(results) === 'abandoned') return withCoded({ unknown: reasons[0]!, isAbandoned: true });
+  return withCoded({ unknown: joined(reasons, '; ') });
 }
 
 /** A failure inside the cluster comes first, as in the verdict. */

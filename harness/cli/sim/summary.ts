@@ -90,6 +90,7 @@ export function campaignSummary(given: SimResult, language: Language = 'en'): st
     words.campaign.seeds(seeds),
     sharedWords[language].operations(operations),
     words.speed(seedsPerMinute),
+    words.campaign.checked(result.passed + failures.length),
     ...(unknown > 0 ? [words.unknown(unknown)] : []),
     ...(vacuous > 0 ? [words.campaign.vacuous(vacuous)] : []),
   ];
@@ -217,11 +218,11 @@ export function whyUnknown(
 
 function headline(result: SimResult, language: Language): string {
   const words = simWords[language];
-  const { valid, failures, seeds, vacuous } = result;
+  const { valid, failures, seeds, passed } = result;
   if (valid === 'unknown')
     return marked(valid, `${words.campaign.unknown}: ${whyUnknown(result, language)[0]}`);
   if (result.replay) return marked(valid, replayHeadline(result.replay, language));
   return valid
-    ? marked(valid, words.campaign.passed(seeds - vacuous))
+    ? marked(valid, words.campaign.passed(passed))
     : marked(valid, words.campaign.failed(failures.length, seeds));
 }

@@ -1,61 +1,77 @@
-/**
- * Maps the simulated runs of one trial to its outcome. `sim` is unknown if any seed is. A mark must not hang on one seed
- * of many, so a few without a verdict are set aside, and the others must pass as a campaign of their own.
- */
+/** Turns the verdict of a trial's simulated runs (results/manyRuns.ts) into what the grader does next. */
 import { textIn } from '../../contract/grading.ts';
 import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
-import { stallKind } from '../../contract/results.ts';
-import { Tally } from '../../campaign/trials/tally.ts';
+import { isUnknown, totalsOf, verdictOfRuns, type CountedRun } from '../../results/manyRuns.ts';
 import type { SimFinding } from '../simulation/tasks.ts';
 
-type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial' | 'coded'>;
+type Finding = Pick<SimFinding, 'outcome' | 'why' | 'cutShort' | 'trial' | 'coded' | 'isUnresponsive'>;
 
 export type ListVerdict =
   | { readonly kind: 'held' }
   /** `at` is the index of the run that costs the points. */
   | { readonly kind: 'failed'; readonly at: number }
-  /** The simulator cannot tell, so the trial is left to real processes. `at` is the index of a run that shows why. */
-  | { readonly kind: 'undecided'; readonly why: Phrase; readonly at?: number };
+  /** The simulator cannot tell, so the trial is left to real processes. */
+  | {
+      readonly kind: 'undecided';
+      readonly why: Phrase;
+      /** The index of a run that shows why. */
+      readonly at?: number;
+      /** The program failed in a way that the simulator might have caused. One real run can confirm that, but not refute it. */
+      readonly isSuspect?: true;
+    };
 
+/** A mark must not hang on one seed of many, so seeds without a verdict are set aside below this share. */
+const setAsideShare = 1 / 3;
 /** A list is given up once this many seeds were cut short. Such a seed can take minutes. */
 const cutShortMax = 3;
 
-/** The verdict, if the runs so far make the remaining ones needless. */
-export function earlyVerdictOf(findings: readonly Finding[]): ListVerdict | undefined {
-  const violated = findings.findIndex(
-    ({ outcome, trial }) => outcome === 'violated' || trial.kind === stallKind,
-  );
-  if (violated >= 0) return { kind: 'failed', at: violated };
-  const cutShort = findings.filter((finding) => finding.cutShort !== undefined);
-  return cutShort.length >= cutShortMax ? undecidedBy(cutShort[0]!, findings) : undefined;
+/** Whether the seeds so far make the remaining ones needless. */
+export function isListDecided(findings: readonly Finding[]): boolean {
+  return isGivenUp(findings) || findings.some((finding) => countedRunOf(finding).outcome === 'failed');
 }
 
-/** There must be at least one finding. A directed test is no list: it is a single run, which needs no tally. */
-export function verdictOfRuns(findings: readonly Finding[], isList: boolean): ListVerdict {
-  const early = earlyVerdictOf(findings);
-  if (early !== undefined) return early;
-  const held = findings.filter(({ outcome }) => outcome === 'held');
-  // A correct program may be slow to recover in one seed of many, but not in every third.
-  const areTooMany = (others: readonly Finding[]): boolean =>
-    others.length > 0 && 2 * others.length >= held.length;
-  const stuck = findings.filter(({ outcome }) => outcome === 'vacuous');
-  if (areTooMany(stuck)) return { kind: 'failed', at: findings.indexOf(stuck[0]!) };
-  const unknown = findings.filter(({ outcome, trial }) => outcome === 'undecided' && !trial.vacuous);
-  if (areTooMany(unknown)) return undecidedBy(unknown[0]!, findings);
-  if (held.length === 0) return undecidedBy(findings[0]!, findings);
-  if (!isList) return { kind: 'held' };
-  const tally = new Tally();
-  // A seed that is set aside still says which faults were wanted.
-  for (const { outcome, trial } of findings) tally.add({ ...trial, vacuous: outcome !== 'held' });
-  const [gap] = tally.summary().gaps;
-  return gap === undefined ? { kind: 'held' } : { kind: 'undecided', why: phraseOf(gap, gap.text) };
+export function verdictOfList(findings: readonly Finding[]): ListVerdict {
+  const runs = findings.map(countedRunOf);
+  const crashed = findings.findIndex(({ trial }) => trial.kind === 'crash');
+  const share = crashed >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
+  const { valid, hasStoppedServing, hasTooManyUnknown, gaps } = verdictOfRuns(totalsOf(runs), share);
+  if (valid === true) return { kind: 'held' };
+  if (valid === false) return { kind: 'failed', at: runs.findIndex(({ outcome }) => outcome === 'failed') };
+  if (hasStoppedServing) {
+    const at = runs.findIndex(({ outcome }) => outcome === 'stuck' || outcome === 'unserved');
+    const hasWorked = findings.some(({ isUnresponsive }) => isUnresponsive !== true);
+    return hasWorked ? { kind: 'failed', at } : { ...undecidedBy(findings, at), isSuspect: true };
+  }
+  if (crashed >= 0) return { ...undecidedBy(findings, crashed), isSuspect: true };
+  const unknown = runs.findIndex(({ outcome }) => isUnknown(outcome));
+  if (hasTooManyUnknown) return undecidedBy(findings, unknown);
+  if (!runs.some(({ outcome }) => outcome === 'passed')) return undecidedBy(findings, 0);
+  return { kind: 'undecided', why: phraseOf(gaps[0]!, gaps[0]!.text) };
 }
 
-function undecidedBy(finding: Finding, findings: readonly Finding[]): ListVerdict {
+/** A directed test is a single run, whose own outcome decides. */
+export function verdictOfTest(finding: Finding): ListVerdict {
+  const { outcome } = finding;
+  if (outcome === 'held') return { kind: 'held' };
+  if (outcome === 'violated' || outcome === 'vacuous') return { kind: 'failed', at: 0 };
+  return undecidedBy([finding], 0);
+}
+
+/** A crash or an endless loop fails `sim`. It costs points only once real processes have confirmed it. */
+function countedRunOf({ trial, cutShort }: Finding): CountedRun {
+  return cutShort === undefined ? trial : { ...trial, outcome: 'undecided' };
+}
+
+function isGivenUp(findings: readonly Finding[]): boolean {
+  return findings.filter(({ cutShort }) => cutShort !== undefined).length >= cutShortMax;
+}
+
+function undecidedBy(findings: readonly Finding[], at: number): ListVerdict & { kind: 'undecided' } {
+  const finding = findings[at]!;
   const { cutShort, why = '' } = finding;
   return {
     kind: 'undecided',
     why: cutShort ?? message('simulated-undecided', { why: phraseOf(finding, textIn(why, 'en')) }),
-    at: findings.indexOf(finding),
+    at,
   };
 }

@@ -1,9 +1,13 @@
 /** Says when the runs of a search have decided it. */
-import { message, type Phrase } from '../../contract/messages/index.ts';
+import { message, phraseOf, type Phrase } from '../../contract/messages/index.ts';
+import { totalsOf, verdictOfRuns } from '../../results/manyRuns.ts';
 import { searchCallsPerRun } from './cost.ts';
 import type { SimFinding } from './tasks.ts';
 
-export type SearchFinding = Pick<SimFinding, 'outcome' | 'brokenPromise' | 'calls' | 'storm' | 'cutShort'>;
+export type SearchFinding = Pick<
+  SimFinding,
+  'outcome' | 'brokenPromise' | 'calls' | 'storm' | 'cutShort' | 'trial'
+>;
 
 export type SearchEnd =
   | { readonly kind: 'held' }
@@ -25,11 +29,10 @@ export function searchEnd(findings: readonly SearchFinding[], planned: number): 
     const isSpent = findings.reduce((sum, { calls }) => sum + calls, 0) > limit;
     return isSpent ? { kind: 'cut-short', why: message('promise.too-costly', { limit }) } : undefined;
   }
+  const { valid, gaps } = verdictOfRuns(totalsOf(findings.map(({ trial }) => trial)));
+  if (valid === true) return { kind: 'held' };
   const [why] = findings.flatMap(({ cutShort }) => cutShort ?? []);
   if (why !== undefined) return { kind: 'cut-short', why };
-  const outcomes = findings.map((finding) => finding.outcome);
-  if (outcomes.includes('violated')) return { kind: 'cut-short', why: message('promise.other-failure') };
-  return outcomes.includes('held')
-    ? { kind: 'held' }
-    : { kind: 'cut-short', why: message('promise.no-evidence') };
+  const [gap] = valid === 'unknown' ? gaps : [];
+  return { kind: 'cut-short', why: gap ? phraseOf(gap, gap.text) : message('promise.other-failure') };
 }

@@ -7,6 +7,7 @@ import { inEveryLanguage, phraseOf, type Coded, type Phrase } from '../../contra
 import { stallKind, type Gap, type Results } from '../../contract/results.ts';
 import { History } from '../../history/columns/history.ts';
 import { markGaps } from '../../results/evidence/marks.ts';
+import { lacksService } from '../../results/evidence/service.ts';
 import { showsUpdate } from '../../results/evidence/updates.ts';
 import { isOnlyUnavailable } from '../../results/unavailability.ts';
 import { testsAvailability } from '../../directed/directedTest.ts';
@@ -77,6 +78,8 @@ export interface SimulatedFinding extends TrialFinding {
   readonly cutShort?: Phrase;
   /** A node answered a request that the test needs with an error. Unlike silence, that is the program's own decision. */
   readonly isRefused?: true;
+  /** A node or a kind of operation never worked, even without faults. If that is so in every seed, the simulator may be the cause. */
+  readonly isUnresponsive?: true;
 }
 
 /** For a run in virtual time: the directed test `test`, or else one seed of a list. */
@@ -108,10 +111,11 @@ export function simulatedOutcomeOf(
       isUnavailable: true,
     };
   if (standing === 'violated') return { outcome: 'violated', why };
-  // A seed is too short to be held to the minimum of a real run. It counts against a program that did not recover.
-  return standing === 'stuck'
-    ? { outcome: 'vacuous', why, isUnavailable: true }
-    : { outcome: 'undecided', why };
+  // A seed is too short to be held to the minimum of a real run. It counts against a program that stopped serving.
+  if (standing === 'stuck') return { outcome: 'vacuous', why, isUnavailable: true };
+  if (standing !== 'unresponsive' && !lacksService(results.ledger ?? {}))
+    return { outcome: 'undecided', why };
+  return { outcome: 'vacuous', why, ...(standing === 'unresponsive' && { isUnresponsive: true }) };
 }
 
 /** Whether the last attempt at a step that had to succeed was answered with an error. */

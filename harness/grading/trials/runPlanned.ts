@@ -68,6 +68,8 @@ export async function runPlanned(
     if (result === undefined) return undefined;
     if ('whyNot' in result) notSimulated = result;
     else if (couldNotRun(result)) notRun = result;
+    else if (result.outcome === 'held' && notSimulated?.isSuspect === true)
+      return [result, unconfirmed(trial, notSimulated, context)];
     else if (result.outcome === 'held' && trial.needsBoth === true)
       passed.push(withReason(result, notSimulated));
     else if (runtime === 'sim' || !isUnresponsive(result, trial))
@@ -270,6 +272,12 @@ function couldNotRun({ outcome, evidence, cause }: GradedTrial): boolean {
 
 function withReason(trial: GradedTrial, notSimulated: NotSimulated | undefined): GradedTrial {
   return notSimulated === undefined ? trial : withCoded({ ...trial, whyNotSimulated: notSimulated.whyNot });
+}
+
+/** A real run tries one timing, so its pass does not outweigh a failure in one of many seeds. */
+function unconfirmed(trial: PlannedTrial, failure: NotSimulated, context: ItemContext): GradedTrial {
+  const whyNot = message('failed-only-simulated', { why: failure.whyNot });
+  return undecided(trial, { ...failure, whyNot }, context);
 }
 
 /** For a rubric that allows only the simulator. */

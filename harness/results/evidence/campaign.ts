@@ -1,6 +1,6 @@
 /**
  * The evidence that a campaign of simulated runs needs. A single seed may be unlucky: it may have no fault, or no
- * successful write. What a pass requires is therefore required of all seeds together.
+ * change of leader. Such evidence is therefore required of all seeds together.
  */
 import type { RunConfig } from '../../contract/config.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
@@ -72,71 +72,62 @@ function withCurrentNames(stored: Ledger & { readonly 'view-changed'?: readonly 
   return views === undefined ? ledger : { ...ledger, 'update-seen': views };
 }
 
-interface SeedEvidence {
-  readonly vacuous: boolean;
-  readonly faults?: SeedFaults;
-  readonly ledger?: Ledger;
+/** What any number of seeds asked for, and what they observed. */
+export interface CampaignEvidence {
+  readonly requested: ReadonlySet<string>;
+  readonly planned: ReadonlySet<string>;
+  /** The number of seeds in which each fault was due. */
+  readonly due: ReadonlyMap<string, number>;
+  readonly injected: ReadonlySet<string>;
+  readonly ledger: Ledger;
 }
 
-/** Collects the evidence of seeds, in any order and in constant space. */
-export class CampaignEvidence {
-  private readonly requested = new Set<string>();
-  private readonly planned = new Set<string>();
-  /** The number of seeds in which each fault was due. */
-  private readonly due = new Map<string, number>();
-  private readonly injected = new Set<string>();
-  private pooled: Ledger = {};
-  private hasSeed = false;
-  /** Whether some seed was not vacuous, and whether one of those had a fault. */
-  private hasCheckedSeed = false;
-  private hasCheckedFault = false;
+export function evidenceOfSeed(faults?: SeedFaults, ledger: Ledger = {}): CampaignEvidence {
+  return {
+    requested: new Set(faults?.requested),
+    planned: new Set(faults?.planned),
+    due: new Map(faults?.due.map((fault) => [fault, 1])),
+    injected: new Set(faults?.injected),
+    ledger: withCurrentNames(ledger),
+  };
+}
 
-  add({ vacuous, faults, ledger = {} }: SeedEvidence): void {
-    this.pooled = sumOf(this.pooled, withCurrentNames(ledger));
-    this.hasSeed = true;
-    if (!vacuous) this.hasCheckedSeed = true;
-    if (!vacuous && faults?.injected.length !== 0) this.hasCheckedFault = true;
-    for (const fault of faults?.requested ?? []) this.requested.add(fault);
-    for (const fault of faults?.planned ?? []) this.planned.add(fault);
-    for (const fault of faults?.due ?? []) this.due.set(fault, (this.due.get(fault) ?? 0) + 1);
-    for (const fault of faults?.injected ?? []) this.injected.add(fault);
-  }
+/** Commutative and associative, so seeds may arrive in any order. */
+export function sumOfEvidence(one: CampaignEvidence, other: CampaignEvidence): CampaignEvidence {
+  const due = new Map(one.due);
+  for (const [fault, seeds] of other.due) due.set(fault, (due.get(fault) ?? 0) + seeds);
+  return {
+    requested: new Set([...one.requested, ...other.requested]),
+    planned: new Set([...one.planned, ...other.planned]),
+    due,
+    injected: new Set([...one.injected, ...other.injected]),
+    ledger: sumOf(one.ledger, other.ledger),
+  };
+}
 
-  /** The faults that were asked for and never injected, whether or not a pass requires them. */
-  get notInjected(): readonly string[] {
-    return [...this.requested].filter((fault) => !this.injected.has(fault)).sort();
-  }
+/** The faults that were asked for and never injected, whether or not a pass requires them. */
+export function notInjectedIn({ requested, injected }: CampaignEvidence): readonly string[] {
+  return [...requested].filter((fault) => !injected.has(fault)).sort();
+}
 
-  /** What is missing for a pass. */
-  get gaps(): readonly Gap[] {
-    if (!this.hasSeed) return stoppedGaps(message('no-seed-ended'));
-    const pooled = witnesses.filter((witness) => witness in this.pooled);
-    const needs = (['success', 'fault', ...pooled] as const).map(needOf);
-    return unmet(needs, {
-      ...this.pooled,
-      success: seenUnless(this.successGap),
-      fault: seenUnless(this.faultGap),
-    });
-  }
+/** The faults and witnesses that are missing for a pass. */
+export function pooledGaps(evidence: CampaignEvidence): readonly Gap[] {
+  const pooled = witnesses.filter((witness) => witness in evidence.ledger);
+  const needs = (['fault', ...pooled] as const).map(needOf);
+  return unmet(needs, { ...evidence.ledger, fault: seenUnless(faultGap(evidence)) });
+}
 
-  /** Seeds that happened to have no fault cannot make up for the others. */
-  private get successGap(): Gap | undefined {
-    if (this.injected.size > 0 ? this.hasCheckedFault : this.hasCheckedSeed) return undefined;
-    const text = this.hasCheckedSeed ? message('only-calm-seeds') : message('every-seed-vacuous');
-    return withCoded({ code: 'no-success', text });
+function faultGap(evidence: CampaignEvidence): Gap | undefined {
+  const { planned, due, injected } = evidence;
+  const notInjected = notInjectedIn(evidence);
+  const missed = notInjected.filter((fault) =>
+    injected.size === 0 ? planned.has(fault) : (due.get(fault) ?? 0) >= seedsPerFaultMin,
+  );
+  if (missed.length > 0) {
+    const text = message('no-seed-injected', { faults: missed.join(', ') });
+    return withCoded({ code: 'no-fault', text, faults: missed });
   }
-
-  private get faultGap(): Gap | undefined {
-    const { notInjected, planned, due, injected } = this;
-    const missed = notInjected.filter((fault) =>
-      injected.size === 0 ? planned.has(fault) : (due.get(fault) ?? 0) >= seedsPerFaultMin,
-    );
-    if (missed.length > 0) {
-      const text = message('no-seed-injected', { faults: missed.join(', ') });
-      return withCoded({ code: 'no-fault', text, faults: missed });
-    }
-    if (injected.size > 0 || notInjected.length === 0) return undefined;
-    const text = message('no-fault-claimed', { faults: notInjected.join(', ') });
-    return withCoded({ code: 'no-fault', text, faults: notInjected });
-  }
+  if (injected.size > 0 || notInjected.length === 0) return undefined;
+  const text = message('no-fault-claimed', { faults: notInjected.join(', ') });
+  return withCoded({ code: 'no-fault', text, faults: notInjected });
 }

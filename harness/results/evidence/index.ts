@@ -102,7 +102,10 @@ function gapsIn(scene: Scene, needed: readonly Witness[]): readonly Gap[] {
   const isLeftToCampaign = (witness: Witness): boolean =>
     scene.run?.inCampaign === true && observers[witness].isPooled === true;
   const own = witnesses.filter((witness) => needed.includes(witness) && !isLeftToCampaign(witness));
-  return unmet(own.map(needOf), ledgerOf(scene, own));
+  const ledger = ledgerOf(scene, own);
+  const specific = unmet(own.filter((witness) => witness !== 'service').map(needOf), ledger);
+  // Any other gap of the program says better what it did not serve.
+  return specific.some(({ owner }) => owner === 'program') ? specific : unmet(own.map(needOf), ledger);
 }
 
 /**

@@ -4,7 +4,7 @@ import { message, withCoded } from '../../contract/messages/index.ts';
 import type { Gap, Ledger, Results } from '../../contract/results.ts';
 import { unmet } from './ledger.ts';
 
-/** A random run with fewer successes earns nothing. A correct program exceeds this even on a busy machine. */
+/** A random run with fewer successes before its final reads earns nothing. A correct program exceeds this even on a busy machine. */
 const successesMin = 20;
 
 interface MarkedRun {
@@ -23,14 +23,14 @@ export function markGaps(results: Results, { isRandom, hasFaults, sawWritten }: 
   return unmet(needs, ledgerOf(results, sawWritten === true));
 }
 
-function ledgerOf({ operations: { ok }, faults }: Results, sawWritten: boolean): Ledger {
+function ledgerOf({ served = 0, faults }: Results, sawWritten: boolean): Ledger {
   const injected = Object.values(faults).filter((fault) => fault.injected > 0);
   const effective = injected.filter((fault) => fault.effective);
-  const tooFew: Gap = withCoded({ code: 'no-success', text: message('few-successes', { count: ok }) });
+  const tooFew: Gap = withCoded({ code: 'no-success', text: message('few-successes', { count: served }) });
   const unread: Gap = withCoded({ code: 'no-success', text: message('no-written-value') });
   const idle: Gap = withCoded({ code: 'no-fault', text: message('no-fault-effective') });
   return {
-    success: [{ seen: ok, due: 1, otherwise: tooFew }],
+    success: [{ seen: served, due: 1, otherwise: tooFew }],
     'update-seen': [{ seen: Number(sawWritten), due: 1, otherwise: unread }],
     'fault-met-clients': [{ seen: effective.length, due: injected.length, otherwise: idle }],
   };

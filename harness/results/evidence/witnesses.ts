@@ -4,6 +4,7 @@ import { withCoded } from '../../contract/messages/index.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import { claimsToSurvive } from '../../faults/survival.ts';
 import { diskGap } from './disks.ts';
+import { exitGap } from './exits.ts';
 import { failoverDueMin, failoverSightings } from './failover.ts';
 import { effectSightings, faultGap, idleFaults, injectedFaults } from './faults.ts';
 import { finalGap } from './finals.ts';
@@ -13,6 +14,7 @@ import { memberSightings } from './members.ts';
 import { replicaGap, usableReads } from './reads.ts';
 import { restartGap } from './restarts.ts';
 import type { RunScene, Scene } from './scene.ts';
+import { serviceSightings } from './service.ts';
 import { silenceGap } from './silentNodes.ts';
 import { situationGap } from './situation.ts';
 import { kindGap, roleGap, stats } from './successes.ts';
@@ -32,7 +34,9 @@ export const observers: Readonly<Record<Witness, Observer>> = {
   restart: onceInRun(({ history, events }) => restartGap(history, events)),
   'member-changed': inRun(memberSightings),
   response: onceInRun(({ history, events, run }) => silenceGap(history, events, run.observed?.lastResponses)),
+  'stayed-up': onceInRun(exitGap),
   success: { observe: (scene) => seenUnless(successGap(scene)) },
+  service: inRun(serviceSightings),
   'update-seen': { observe: updateSightings, isPooled: true },
   'final-read': onceInRun(({ history, events, spec }) => finalGap(history, events, spec)),
   // A lagging replica may word a missing key in a way of its own.
@@ -69,6 +73,10 @@ export function witnessesOfRun({ run, events }: Scene): readonly Witness[] {
   if (!run.inCampaign) needed.push('fault');
   const mustRecover = [...injectedFaults(events)].every((fault) => claimsToSurvive(run, fault));
   if (mustRecover) needed.push('restart', 'recovery-write');
+  // The steps of a directed test say what must be served.
+  if (run.config.test !== undefined) return needed;
+  needed.push('service');
+  if (mustRecover) needed.push('stayed-up');
   return needed;
 }
 

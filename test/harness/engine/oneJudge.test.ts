@@ -9,9 +9,9 @@ import { resultsOf } from '../../../harness/engine/results.ts';
 import { campaignOf, type CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { writeRunFolder } from '../../../harness/campaign/failureFolder.ts';
 import { recordSeed } from '../../../harness/campaign/trials/scenario.ts';
-import { Tally, validityOf } from '../../../harness/campaign/trials/tally.ts';
+import { Tally } from '../../../harness/campaign/trials/tally.ts';
 import { simulatePlan, trialOf } from '../../../harness/campaign/trials/trial.ts';
-import { verdictOfRuns } from '../../../harness/grading/scoring/seedList.ts';
+import { verdictOfList } from '../../../harness/grading/scoring/seedList.ts';
 import { findingOf } from '../../../harness/grading/simulation/tasks.ts';
 import { outcomeOf } from '../../../harness/grading/trials/outcome.ts';
 import { liveResults } from '../../../harness/playground/verdict.ts';
@@ -59,10 +59,10 @@ describe('every command', () => {
       isDisturbed: false,
     });
     const finding = findingOf(seedPlan(more), run);
-    const { kind } = verdictOfRuns([finding], true);
+    const { kind } = verdictOfList([finding]);
     return {
       jepsenAndLibrary: results.valid,
-      sim: validityOf(tally.summary()),
+      sim: tally.summary().valid,
       simFolder: readResults(folder)?.valid,
       check: rows[0]?.valid,
       gradeOnProcesses: validityOfOutcome(graded.outcome),

@@ -1,7 +1,7 @@
 /** How the results of seeds add up to the verdict of a campaign. */
 import assert from 'node:assert/strict';
 import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
-import { Tally, validityOf, type Summary } from '../../../harness/campaign/trials/tally.ts';
+import { Tally, type Summary } from '../../../harness/campaign/trials/tally.ts';
 import { trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
 import type { Simulated } from '../../../harness/simulator/simulation.ts';
@@ -50,7 +50,8 @@ describe('the verdict of a campaign', () => {
     ['one seed was vacuous', [correct, noWrite], /^true$/],
     ['one seed had no fault', [correct, noFault], /^true$/],
     ['no seed ended', [], /^unknown no-end: .* stopped before any seed had ended$/],
-    ['every seed was vacuous', [noWrite, noWrite], /^unknown no-success: in every seed, .* succeeded$/],
+    ['every seed was vacuous', [noWrite, noWrite], /^unknown no-success: .* half .* 0 of 2/],
+    ['most seeds were vacuous', [correct, noWrite, noWrite], /^unknown no-success: .* half .* 1 of 3/],
     [
       'every seed with a fault was vacuous',
       [noWrite, noFault],
@@ -71,12 +72,12 @@ describe('the verdict of a campaign', () => {
     it(`is right if ${name}`, () => {
       const summary = summaryOf(all, options);
       const gaps = summary.gaps.map(({ code, text }) => `${code}: ${text}`);
-      assert.match([validityOf(summary), ...gaps].join(' '), expected);
+      assert.match([summary.valid, ...gaps].join(' '), expected);
     });
 
   it('accepts the seeds of older shards, which do not list their faults', () => {
     const old = trialsOf([noFault]).map(({ faults: _, ...trial }) => trial);
-    assert.equal(validityOf(tallyOf(old).summary()), true);
+    assert.equal(tallyOf(old).summary().valid, true);
   });
 
   it('expects only the faults of a profile that were scheduled, and never a message fault', () => {
@@ -163,10 +164,7 @@ describe('a seed with a silent node', () => {
   }
 
   const rows = [
-    ['is vacuous if it is a rare outage', 20, [outage()], [0, 1]],
-    ['is unknown among fewer passes', 19, [outage()], [1, 0]],
-    ['needs as many passes for each outage', 39, [outage(), outage()], [2, 0]],
-    ['takes no other seed for a pass', 19, [outage(), noWrite, stuck, stale], [2, 1]],
+    ['is vacuous if it is an outage', 1, [outage()], [0, 1]],
     ['excuses no other seed', 20, [outage(), stuck], [1, 1]],
     ['is unknown without a fault', 20, [outage([write(1, { error: '500' }), heal, read(null)])], [1, 0]],
     ['is unknown if the others worked', 20, [outage([...working, partition, heal, read(1)])], [1, 0]],
@@ -186,17 +184,19 @@ describe('a seed with a silent node', () => {
       assert.deepEqual([unknown, vacuous], expected);
     });
 
+  it('needs as many passes as there are seeds with nothing to check', () => {
+    assert.equal(summaryAmong(3, [outage(), outage(), noWrite]).valid, true);
+    assert.equal(summaryAmong(2, [outage(), outage(), noWrite]).valid, 'unknown');
+  });
+
   it('is named if the campaign passes', () => {
     const summary = summaryAmong(40, [outage(), outage()]);
-    assert.equal(validityOf(summary), true);
+    assert.equal(summary.valid, true);
     assert.match(summary.caveats.join('\n'), /seed 1 had nothing to check: n2 never responded/);
   });
 
   it('is no evidence that a fault was survived', () => {
     const summary = summaryAmong(20, [outage()], noFault);
-    assert.deepEqual(
-      [validityOf(summary), ...summary.gaps.map(({ code }) => code)],
-      ['unknown', 'no-success'],
-    );
+    assert.deepEqual([summary.valid, ...summary.gaps.map(({ code }) => code)], ['unknown', 'no-success']);
   });
 });

@@ -9,7 +9,15 @@ const passed = { profile: '', kind: null, explanation: '', unknown: null, vacuou
 function summaryOf(...seeds: readonly Partial<Trial>[]): Summary {
   const tally = new Tally();
   for (const [at, fields] of seeds.entries())
-    tally.add({ ...passed, seed: at + 1, operations: 1, hash: '0', probes: {}, ...fields });
+    tally.add({
+      ...passed,
+      outcome: 'passed',
+      seed: at + 1,
+      operations: 1,
+      hash: '0',
+      probes: {},
+      ...fields,
+    });
   return tally.summary();
 }
 
@@ -41,7 +49,7 @@ describe("a campaign's summary", () => {
     });
 
   it('does not say what never ran if a failure ended a seed early', () => {
-    assert.equal(summaryOf(ran('100'), { kind: 'crash' }).neverRan, undefined);
+    assert.equal(summaryOf(ran('100'), { outcome: 'failed', kind: 'crash' }).neverRan, undefined);
   });
 
   it('has one caveat for all seeds in which a check gave up in the same way', () => {
@@ -51,7 +59,7 @@ describe("a campaign's summary", () => {
   });
 
   it('counts a vacuous seed that gives no reason, without a caveat', () => {
-    const { vacuous, caveats } = summaryOf({}, { vacuous: true });
+    const { vacuous, caveats } = summaryOf({}, { outcome: 'vacuous' });
     assert.deepEqual([vacuous, caveats], [1, []]);
   });
 });

@@ -14,6 +14,22 @@ export const gapMessages = {
     en: () => 'in every seed, some kind of operation never succeeded',
     es: () => 'en todas las semillas hubo un tipo de operación que nunca tuvo éxito',
   }),
+  'few-seeds-checked': entry<Texts<'checked' | 'runs'>>({
+    en: ({ checked, runs }) => `a pass needs half of the runs checked, and ${checked} of ${runs} could be`,
+    es: ({ checked, runs }) =>
+      `para aprobar hay que comprobar la mitad de las ejecuciones, y fue posible en ${checked} de ${runs}`,
+  }),
+  'hardly-served': entry<Texts<'kinds' | 'successes' | 'attempts' | 'cause'>>({
+    en: ({ kinds, successes, attempts, cause }) =>
+      `too little to check: ${successes} of ${attempts} attempts to ${kinds} succeeded within the time limit${cause}`,
+    es: ({ kinds, successes, attempts, cause }) =>
+      `datos insuficientes: ${successes} de ${attempts} intentos de ${kinds} tuvieron éxito dentro del límite de tiempo${cause}`,
+  }),
+  'node-died': entry<Texts<'node' | 'error'>>({
+    en: ({ node, error }) => `${node} stopped by itself, so look at the end of its log: ${error}`,
+    es: ({ node, error }) =>
+      `${node} se detuvo por sí solo, así que revisa el final de su registro: ${error}`,
+  }),
   'no-seed-injected': entry<Texts<'faults'>>({
     en: ({ faults }) =>
       `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`,

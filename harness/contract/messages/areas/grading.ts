@@ -6,6 +6,11 @@ export const gradingMessages = {
     en: () => "the grading machine's temporary folder is full",
     es: () => 'la carpeta temporal de la máquina de evaluación está llena',
   }),
+  'failed-only-simulated': entry<Texts<'why'>>({
+    en: ({ why }) => `the program failed in the simulator, but not in a run on real processes: ${why}`,
+    es: ({ why }) =>
+      `el programa falló en el simulador, pero no en una ejecución con procesos reales: ${why}`,
+  }),
   'simulated-undecided': entry<Texts<'why'>>({
     en: ({ why }) => `a simulated run had no verdict: ${why}`,
     es: ({ why }) => `una ejecución simulada no tuvo veredicto: ${why}`,

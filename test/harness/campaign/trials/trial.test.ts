@@ -180,6 +180,7 @@ describe('the tally', () => {
   const trial = (seed: number, more: Partial<Trial> = {}): Trial => ({
     seed,
     profile: 'swarm',
+    outcome: 'passed',
     kind: null,
     explanation: '',
     unknown: null,
@@ -198,9 +199,9 @@ describe('the tally', () => {
   it('gives the same summary for trials in any order', () => {
     const trials = [
       trial(1),
-      trial(2, { kind: 'crash' }),
-      trial(3, { vacuous: true }),
-      trial(4, { unknown: 'why' }),
+      trial(2, { outcome: 'failed', kind: 'crash' }),
+      trial(3, { outcome: 'vacuous', vacuous: true }),
+      trial(4, { outcome: 'undecided', unknown: 'why' }),
     ];
     assert.deepEqual(sum([...trials].reverse()), sum(trials));
     const { failures, unknown, vacuous, operations, probes, firstUnknown } = sum(trials);
@@ -211,7 +212,9 @@ describe('the tally', () => {
   });
 
   it('gives the reason of the first seed that had nothing to check', () => {
-    const vacuous = [7, 3].map((seed) => trial(seed, { vacuous: true, whyVacuous: `no write in ${seed}` }));
+    const vacuous = [7, 3].map((seed) =>
+      trial(seed, { outcome: 'vacuous', vacuous: true, whyVacuous: `no write in ${seed}` }),
+    );
     assert.deepEqual(sum(vacuous).caveats, ['seed 3 had nothing to check: no write in 3']);
   });
 

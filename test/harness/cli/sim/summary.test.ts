@@ -9,6 +9,8 @@ describe('the summary of a campaign', () => {
     failures: [],
     unknown: 0,
     vacuous: 0,
+    passed: 1,
+    valid: true,
     operations: 1331,
     hash: 'a1',
     probes: {},
@@ -23,11 +25,12 @@ describe('the summary of a campaign', () => {
     stripVTControlCharacters(campaignSummary(simResultOf({ ...summary, ...more }, 29, flags)));
 
   it('starts with the overall verdict, followed by the failures', () => {
-    const clean = '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min\nhash a1\n';
+    const clean =
+      '✓ no violation found in 1 seed\n  1 seed, 1,331 operations, 29 seeds/min, 1 checked\nhash a1\n';
     assert.equal(textOf({}), clean);
     const failure = { seed: 7, profile: 'crash', kind: 'linearizable', explanation: 'a read was stale' };
     assert.match(
-      textOf({ seeds: 9, failures: [failure] }),
+      textOf({ valid: false, seeds: 9, failures: [failure] }),
       /^✗ 1 of 9 seeds failed\n {2}seed 7 \(crash\): linearizable\n {4}a read was stale\n {4}npm run sim .* --seed 7 /,
     );
   });
@@ -64,11 +67,20 @@ describe('the summary of a campaign', () => {
 
   it('counts unknown and vacuous seeds last, and only if there are any', () => {
     assert.match(
-      textOf({ seeds: 9, unknown: 1, vacuous: 2, firstUnknown: { seed: 3, reason: 'no budget' } }),
+      textOf({
+        valid: 'unknown',
+        seeds: 9,
+        unknown: 1,
+        vacuous: 2,
+        firstUnknown: { seed: 3, reason: 'no budget' },
+      }),
       /^\? verdict unknown: seed 3 has no verdict: no budget\n {2}repeat {2}.* --seeds 1 --seed 3\n {2}9 seeds, .*, 1 unknown, 2 with nothing to check$/m,
     );
     const gaps = [{ code: 'no-success', text: 'no write succeeded' }];
-    assert.match(textOf({ seeds: 9, vacuous: 9, gaps }), /^\? verdict unknown: no write succeeded\n/);
-    assert.match(textOf({ seeds: 9, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);
+    assert.match(
+      textOf({ valid: 'unknown', seeds: 9, vacuous: 9, gaps }),
+      /^\? verdict unknown: no write succeeded\n/,
+    );
+    assert.match(textOf({ seeds: 9, passed: 7, vacuous: 2 }), /^✓ no violation found in 7 seeds\n/);
   });
 });

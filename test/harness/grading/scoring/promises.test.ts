@@ -98,6 +98,7 @@ describe('a search', () => {
     ['ends at a broken promise', [crashed, breaking('a')], 'broken'],
     ['holds despite a run without evidence', [vacuous, {}], 'held'],
     ['does not hold without any evidence', [vacuous, vacuous], 'cut-short'],
+    ['does not hold with evidence from less than half', [vacuous, vacuous, {}], 'cut-short'],
     ['does not hold after a crash', [crashed, {}], 'cut-short'],
     ['does not hold after another violation', [{ outcome: 'violated' }, {}], 'cut-short'],
     ['stops at a storm', [{ storm: 'storm' }], 'cut-short'],
@@ -105,7 +106,11 @@ describe('a search', () => {
   ];
   for (const [name, runs, kind] of ends)
     it(name, () => {
-      const findings = runs.map((run): SearchFinding => ({ outcome: 'held', calls: 0, ...run }));
+      const findings = runs.map((run): SearchFinding => {
+        const counted: Record<string, string> = { held: 'passed', vacuous: 'vacuous' };
+        const trial = { outcome: counted[run.outcome ?? 'held'] ?? 'failed' } as SearchFinding['trial'];
+        return { outcome: 'held', calls: 0, trial, ...run };
+      });
       assert.equal(searchEnd(findings, 2)?.kind, kind);
     });
 });

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import {
-  earlyVerdictOf,
-  verdictOfRuns,
+  isListDecided,
+  verdictOfList,
+  verdictOfTest,
   type ListVerdict,
 } from '../../../../harness/grading/scoring/seedList.ts';
 import { findingOf } from '../../../../harness/grading/simulation/tasks.ts';
@@ -22,15 +23,27 @@ describe('a list of graded seeds', () => {
     ['fails by a violation before a run was given up', ['staleAndAbandoned'], { kind: 'failed', at: 0 }],
     ['fails if a third did not recover', [...correct(2), 'stuck'], { kind: 'failed', at: 2 }],
     ['holds if fewer did not recover', [...correct(3), 'stuck'], held],
+    ['fails if a node was silent in a third', [...correct(2), 'silentNode'], { kind: 'failed', at: 2 }],
+    ['holds if it was in fewer', [...correct(3), 'silentNode'], held],
     [
-      'is undecided if a third has no verdict',
-      [...correct(2), 'silentNode'],
-      { kind: 'undecided', why: silent, at: 2 },
+      'suspects the simulator too if it was in all',
+      ['silentNode', 'silentNode'],
+      { kind: 'undecided', why: silent, at: 0, isSuspect: true },
     ],
-    ['holds if fewer have no verdict', [...correct(3), 'silentNode'], held],
-    ['holds in spite of vacuous seeds', ['noWrite', 'noWrite', 'correct'], held],
-    ['holds if two of many were cut short', ['abandoned', 'crashed', ...correct(5)], held],
-    ['is undecided if three were', ['correct', 'abandoned', 'crashed', 'crashed', ...correct(7)], loop],
+    ['is undecided if a third has no verdict', ['correct', 'abandoned', 'correct'], loop],
+    ['holds if half are vacuous', ['noWrite', 'correct'], held],
+    [
+      'is undecided if more are',
+      ['noWrite', 'noWrite', 'correct'],
+      { kind: 'undecided', why: 'a pass needs half of the runs checked, and 1 of 3 could be' },
+    ],
+    ['holds if two of many were cut short', ['abandoned', 'abandoned', ...correct(5)], held],
+    ['is undecided if three were', ['correct', 'abandoned', 'abandoned', 'abandoned', ...correct(7)], loop],
+    [
+      'sets no crash aside',
+      ['crashed', ...correct(9)],
+      { kind: 'undecided', why: 'n2 threw\n  at node.js:1', at: 0, isSuspect: true },
+    ],
     ['holds if one seed had a fault', ['noFault', 'correct'], held],
     [
       'is undecided if that seed was set aside',
@@ -39,13 +52,13 @@ describe('a list of graded seeds', () => {
     ],
   ];
   for (const [name, names, expected] of rows)
-    it(name, () => assert.deepEqual(english(verdictOfRuns(findingsOf(names), true)), expected));
+    it(name, () => assert.deepEqual(english(verdictOfList(findingsOf(names))), expected));
 
   it('fails by one stall, which is unavailability unless the history is wrong too', () => {
     const failure = { kind: 'stall', node: 'n1', timeNs: 9e9, explanation: 'n1 and n2 accepted no write' };
     const stalled = findingOf(seedPlan({}, 9), { ...runs.correct, failure });
     assert.deepEqual([stalled.outcome, stalled.isUnavailable], ['vacuous', true]);
-    assert.deepEqual(english(verdictOfRuns([...findingsOf(correct(8)), stalled], true)), {
+    assert.deepEqual(english(verdictOfList([...findingsOf(correct(8)), stalled])), {
       kind: 'failed',
       at: 8,
     });
@@ -53,24 +66,24 @@ describe('a list of graded seeds', () => {
     assert.deepEqual([stale.outcome, stale.trial.kind], ['violated', 'linearizable']);
   });
 
-  it('is undecided if a node was silent in a third, even if that seems to be an outage', () => {
+  it('fails if most seeds were outages', () => {
     const finding = findingOf(seedPlan({}, 9), outage());
-    assert.equal(verdictOfRuns([...findingsOf(correct(2)), finding], true).kind, 'undecided');
-    assert.equal(verdictOfRuns([...findingsOf(correct(3)), finding], true).kind, 'held');
+    assert.equal(verdictOfList([...findingsOf(correct(1)), finding, finding]).kind, 'failed');
+    assert.equal(verdictOfList([...findingsOf(correct(1)), finding]).kind, 'held');
   });
 
   it('earns nothing without a fault, or without a seed that held', () => {
     const verdict = (...names: RunName[]): string =>
-      JSON.stringify(english(verdictOfRuns(findingsOf(names), true)));
+      JSON.stringify(english(verdictOfList(findingsOf(names))));
     assert.match(verdict('noFault', 'noFault'), /"undecided".*no seed injected partition/);
     assert.match(verdict('noWrite', 'noWrite'), /"undecided".*no verdict: too little to check/);
   });
 
   it('goes on while later seeds can change its outcome', () => {
-    assert.equal(earlyVerdictOf(findingsOf(['stuck', 'crashed', 'abandoned', 'silentNode'])), undefined);
+    assert.equal(isListDecided(findingsOf(['stuck', 'crashed', 'abandoned', 'silentNode'])), false);
   });
 
   it('does not lend its rule for faults to a directed test, whose own outcome decides', () => {
-    assert.deepEqual(english(verdictOfRuns(findingsOf(['noFault']), false)), held);
+    assert.deepEqual(english(verdictOfTest(findingsOf(['noFault'])[0]!)), held);
   });
 });

@@ -48,7 +48,7 @@ describe('a trial that is too costly to simulate', () => {
     const simulated: number[] = [];
     const add = ({ seed, options }: { seed: number; options: object }) => {
       simulated.push(seed);
-      const trial = { seed, hash: '', kind: null, unknown: null, vacuous: false };
+      const trial = { seed, hash: '', outcome: 'passed', kind: null, unknown: null, vacuous: false };
       const finding = { options, trial, calls: 0, isOverCallLimit: seed === 1 };
       return { result: () => Promise.resolve(finding), cancel: () => undefined };
     };

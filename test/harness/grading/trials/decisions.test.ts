@@ -163,6 +163,13 @@ describe('the grade of random runs', () => {
     ['needs the seeds and a real run', correct, held, 'passed, sim held, process held'],
     ['can be lost in that run', correct, violated, 'failed, sim held, process violated'],
     ['is lost by seeds in which the program stops working', recorded('stuck'), held, 'vacuous, sim vacuous'],
+    [
+      'is lost by a crash that a real run confirms',
+      recorded('crashed'),
+      violated,
+      'failed, process violated',
+    ],
+    ['is withheld if that run passes', recorded('crashed'), held, 'withheld, process held, sim undecided'],
     ['needs a full real run after a refusal', refused, held, 'passed, process held, process held'],
     [
       'and after a storm in a seed',

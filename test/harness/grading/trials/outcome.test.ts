@@ -39,7 +39,7 @@ const outcome = (run: Recorded, observed = quiet): TrialOutcome =>
   outcomeOf(random, judged(run), observed).outcome;
 const inBothLanguages = ({ why = '' }: TrialFinding): string => `${textIn(why, 'en')} / ${textIn(why, 'es')}`;
 const withSuccesses = (count: number): Recorded =>
-  recorded([write(1), partition, heal, times(count - 2, read(1))]);
+  recorded([write(1), partition, times(count - 2, read(1)), heal, times(20, read(1))]);
 
 /** The replicas of an eventual store still disagree long after the last write. */
 const diverged = recorded([...working, partition, write(2), heal, times(150, [...read(2), ...atReplica(1)])]);
@@ -86,8 +86,8 @@ describe('the outcome of a trial', () => {
     abandoned: ['undecided', 'undecided', 'undecided', 'undecided'],
     noFault: ['undecided', 'undecided', 'undecided', 'undecided'],
     noWrite: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
-    neverWorked: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
-    silentNode: ['vacuous', 'disturbed', 'vacuous', 'undecided'],
+    neverWorked: ['vacuous', 'disturbed', 'vacuous', 'vacuous'],
+    silentNode: ['vacuous', 'disturbed', 'vacuous', 'vacuous'],
     stuck: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
     stuckAfterTrap: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],
     unreadable: ['vacuous', 'vacuous', 'vacuous', 'vacuous'],

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { CampaignOptions } from '../../../../harness/campaign/campaign.ts';
-import { Tally, validityOf, type Summary } from '../../../../harness/campaign/trials/tally.ts';
+import { Tally, type Summary } from '../../../../harness/campaign/trials/tally.ts';
 import { runTrial } from '../../../../harness/campaign/trials/trial.ts';
-import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
+import { totalsOf, verdictOfRuns } from '../../../../harness/results/manyRuns.ts';
 import { timedCampaignOf } from '../../../timedCampaign.ts';
 
 function summaryOf(flags: Partial<CampaignOptions>, seeds = 5): Summary {
@@ -15,44 +15,42 @@ function summaryOf(flags: Partial<CampaignOptions>, seeds = 5): Summary {
 describe('a campaign', () => {
   it('is unknown if its profile has no fault that applies, and passes if it has one', () => {
     const idle = summaryOf({ profile: 'crash', set: ['durable=off'] }, 1);
-    assert.equal(validityOf(idle), 'unknown');
+    assert.equal(idle.valid, 'unknown');
     assert.match(idle.gaps[0]?.text ?? '', /no fault was injected: .* kill/);
-    assert.equal(validityOf(summaryOf({ profile: 'crash' }, 1)), true);
+    assert.equal(summaryOf({ profile: 'crash' }, 1).valid, true);
   });
 
   it('is unknown if its runs are too short for one of the faults', () => {
     const flags = { faults: 'partition,pause', faultInterval: 5 };
     const short = summaryOf({ ...flags, timeLimit: 1 });
-    assert.deepEqual([validityOf(short), short.gaps.map(({ faults }) => faults)], ['unknown', [['pause']]]);
+    assert.deepEqual([short.valid, short.gaps.map(({ faults }) => faults)], ['unknown', [['pause']]]);
     const long = summaryOf({ ...flags, timeLimit: 5 });
-    assert.deepEqual([validityOf(long), long.notInjected], [true, []]);
+    assert.deepEqual([long.valid, long.notInjected], [true, []]);
   });
 
   it('names a fault that a few seeds missed, or that one node cannot have, and still passes', () => {
     const few = summaryOf({ faults: 'partition,pause', faultInterval: 5, timeLimit: 1 }, 2);
-    assert.deepEqual([validityOf(few), few.notInjected], [true, ['pause']]);
+    assert.deepEqual([few.valid, few.notInjected], [true, ['pause']]);
     const alone = summaryOf({ model: 'raft', nodes: 1, faults: 'partition,pause', timeLimit: 5 });
-    assert.deepEqual([validityOf(alone), alone.notInjected], [true, ['partition']]);
+    assert.deepEqual([alone.valid, alone.notInjected], [true, ['partition']]);
   });
 
   it('names the faults of a profile that short runs have no room for, and still passes', () => {
     const short = summaryOf({ profile: 'swarm', timeLimit: 0.6, faultInterval: 1 }, 20);
-    assert.equal(validityOf(short), true);
+    assert.equal(short.valid, true);
     assert(short.notInjected.length > 0);
   });
 
   it('needs no fault if none was requested', () => {
-    assert.equal(validityOf(summaryOf({ faults: 'none' }, 1)), true);
+    assert.equal(summaryOf({ faults: 'none' }, 1).valid, true);
   });
 
   it('needs one seed with something to check', () => {
-    const evidence = new CampaignEvidence();
-    evidence.add({ vacuous: true });
+    const { gaps } = verdictOfRuns(totalsOf([{ outcome: 'vacuous' }]));
     assert.deepEqual(
-      evidence.gaps.map(({ code }) => code),
+      gaps.map(({ code }) => code),
       ['no-success'],
     );
-    evidence.add({ vacuous: false });
-    assert.deepEqual(evidence.gaps, []);
+    assert.deepEqual(verdictOfRuns(totalsOf([{ outcome: 'vacuous' }, { outcome: 'passed' }])).gaps, []);
   });
 });

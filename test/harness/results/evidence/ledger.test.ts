@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Need } from '../../../../harness/contract/evidence.ts';
 import type { Gap, Ledger } from '../../../../harness/contract/results.ts';
-import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
+import { totalsOf, verdictOfRuns } from '../../../../harness/results/manyRuns.ts';
 import { sumOf, unmet } from '../../../../harness/results/evidence/ledger.ts';
 
 const witness = 'usable-read';
@@ -43,10 +43,9 @@ describe('the ledgers of seeds', () => {
   });
 
   it('leave a gap only for a subject that no seed saw', () => {
-    const evidence = new CampaignEvidence();
-    for (const one of seeds) evidence.add({ vacuous: false, ledger: one });
+    const { gaps } = verdictOfRuns(totalsOf(seeds.map((one) => ({ outcome: 'passed', ledger: one }))));
     assert.deepEqual(
-      evidence.gaps.map(({ text }) => text),
+      gaps.map(({ text }) => text),
       ['a'],
     );
   });

@@ -23,7 +23,7 @@ describe('the evidence for points', () => {
   ] as const;
   for (const [title, ok, faults, more, expected] of rows)
     it(title, () => {
-      const results = { operations: { ok }, faults } as unknown as Results;
+      const results = { served: ok, faults } as unknown as Results;
       assertSame(markGaps(results, { isRandom: true, hasFaults: true, sawWritten: true, ...more }), expected);
     });
 });

@@ -1,7 +1,13 @@
 /** What a campaign takes from the ledger of each seed. */
 import assert from 'node:assert/strict';
 import type { Gap, Ledger } from '../../../../harness/contract/results.ts';
-import { CampaignEvidence, pooledIn, seedFaults } from '../../../../harness/results/evidence/campaign.ts';
+import {
+  evidenceOfSeed,
+  notInjectedIn,
+  pooledGaps,
+  pooledIn,
+  seedFaults,
+} from '../../../../harness/results/evidence/campaign.ts';
 import { sumOf } from '../../../../harness/results/evidence/ledger.ts';
 import { modelNamed } from '../../../../nodes/index.ts';
 import { fault, historyOf } from './runs.ts';
@@ -25,9 +31,8 @@ describe('the ledger of a seed', () => {
   });
 
   it('may be absent, as may its faults', () => {
-    const evidence = new CampaignEvidence();
-    evidence.add({ vacuous: false });
-    assert.deepEqual([evidence.gaps, evidence.notInjected], [[], []]);
+    const evidence = evidenceOfSeed();
+    assert.deepEqual([pooledGaps(evidence), notInjectedIn(evidence)], [[], []]);
   });
 });
 

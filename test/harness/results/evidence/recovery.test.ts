@@ -31,7 +31,7 @@ describe('a write after healing', () => {
   it('is missing from a run without retries only if writes failed for a long time', () => {
     const failing = (count: number, ...more: Step[]): readonly string[] =>
       gapsIn([
-        write(1),
+        times(3, write(1)),
         fault('partition'),
         times(count, write(2, { error: 'timeout' })),
         ...more,
@@ -118,7 +118,7 @@ describe('a node that cannot restart', () => {
     assert.deepEqual(gapsIn([...run, exited, read(1, atN2)]), [
       'n1 could not restart: exited with code 1: bad checksum',
     ]);
-    assert.deepEqual(gapsIn([...run, read(1)]), []);
+    assert.match(gapsIn([...run, read(1)]).join(), /^n1 stopped by itself.* bad checksum$/);
   });
 
   it('only explains other gaps if the system does not claim to survive crashes', () => {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeId } from '../../../../harness/base/ids.ts';
-import { Tally, validityOf } from '../../../../harness/campaign/trials/tally.ts';
+import { Tally } from '../../../../harness/campaign/trials/tally.ts';
 import { judgeTrial, runSetupOf, trialOf } from '../../../../harness/campaign/trials/trial.ts';
 import type { TrialPlan } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { nodeBudget } from '../../../../harness/checkers/budget.ts';
@@ -82,7 +82,7 @@ function simulated(plan: TrialPlan, tamper?: (cluster: SimCluster) => void): Sim
 function verdictsOf(plan: TrialPlan, run: Simulated): readonly Validity[] {
   const tally = new Tally();
   tally.add(trialOf(plan, run));
-  return [judgeTrial({ ...plan, inCampaign: undefined }, run).valid, validityOf(tally.summary())];
+  return [judgeTrial({ ...plan, inCampaign: undefined }, run).valid, tally.summary().valid];
 }
 
 async function verdictOnProcesses(fault: string, performed: typeof harmless): Promise<Validity> {

@@ -4,7 +4,7 @@ import type { Json } from '../../../../harness/base/json.ts';
 import { check } from '../../../../harness/check/library.ts';
 import type { Ledger } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
-import { CampaignEvidence } from '../../../../harness/results/evidence/campaign.ts';
+import { evidenceOfSeed, pooledGaps, sumOfEvidence } from '../../../../harness/results/evidence/campaign.ts';
 import { defaultConfig } from '../../run/defaultConfig.ts';
 import { call, gapsIn, historyOf, read, times, write, type Step } from './runs.ts';
 
@@ -56,12 +56,12 @@ describe('a recorded history whose reads show no update', () => {
 });
 
 describe('a run in which no key shows a second value', () => {
-  const steps = (count: number): Step[] => [write(1), read(1), writes(count, { error: '500' }), read(1)];
+  const steps = (count: number): Step[] => [write(1), read(1), writes(count, { error: '409' }), read(1)];
 
   it('is unknown after many updates, with their error', () => {
     assert.deepEqual(gapsIn(steps(19)), []);
     assert.deepEqual(gapsIn(steps(20)), [
-      'too little to check: no key was read with a second value, although 20 more updates were tried; error at n1: 500',
+      'too little to check: no key was read with a second value, although 20 more updates were tried; error at n1: 409',
     ]);
     assert.deepEqual(gapsIn([...steps(20), write(99), read(99)]), []);
   });
@@ -73,14 +73,15 @@ describe('a run in which no key shows a second value', () => {
 
 describe('the stored seeds of an earlier release', () => {
   it('still need a view that changed', () => {
-    const evidence = new CampaignEvidence();
     const otherwise = { code: 'no-success', text: 'every view returned null' };
-    evidence.add({ vacuous: false, ledger: { 'view-changed': [{ seen: 0, due: 1, otherwise }] } as Ledger });
+    const unchanged = evidenceOfSeed(undefined, {
+      'view-changed': [{ seen: 0, due: 1, otherwise }],
+    } as Ledger);
     assert.deepEqual(
-      evidence.gaps.map(({ text }) => text),
+      pooledGaps(unchanged).map(({ text }) => text),
       [otherwise.text],
     );
-    evidence.add({ vacuous: false, ledger: { 'view-changed': [{ seen: 1, due: 1 }] } as Ledger });
-    assert.deepEqual(evidence.gaps, []);
+    const changed = evidenceOfSeed(undefined, { 'view-changed': [{ seen: 1, due: 1 }] } as Ledger);
+    assert.deepEqual(pooledGaps(sumOfEvidence(unchanged, changed)), []);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
-import { combined } from '../../../../harness/campaign/replay/replay.ts';
+import { replaySummary } from '../../../../harness/campaign/replay/summary.ts';
 import { summaryOf } from '../../../../harness/campaign/result.ts';
 import { referenceSubject, shrinkSeed } from '../../../../harness/campaign/serve.ts';
 import { planScenario } from '../../../../harness/campaign/trials/scenario.ts';
@@ -95,7 +95,7 @@ describe('a node whose commit index is behind', () => {
     const gaveUp = trialIn(majorityBehind(1));
     for (const own of [gaveUp, trialIn(planOf(0))]) {
       const exact = { what: 'scenario', trials: [own] } as const;
-      const { caveats } = combined(exact, [exact, { what: 'timings', trials: [gaveUp, gaveUp] }], false);
+      const { caveats } = replaySummary([exact, { what: 'timings', trials: [gaveUp, gaveUp] }], false, true);
       const lines = caveats.filter((caveat) => caveat.includes('gave up'));
       assert.match(lines.join('\n'), /^seed 1: gave up waiting for n2 [^\n]*$/);
     }

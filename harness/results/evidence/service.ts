@@ -1,0 +1,96 @@
+/**
+ * The evidence that the system served its clients while it was being tested. A system that hangs throughout the faults still
+ * collects successes afterwards, in the final reads and in overtime (run/overtime.ts), so those do not count here.
+ */
+import { nsPerMs } from '../../contract/event.ts';
+import { listOf, message, withCoded } from '../../contract/messages/index.ts';
+import { foundAnotherValue, hasStatus, returnedFalse } from '../../contract/operationError.ts';
+import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
+import type { History } from '../../history/columns/history.ts';
+import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
+import { causeOf, quoted } from './errors.ts';
+import { healOf } from './nemesisEvents.ts';
+import type { RunScene } from './scene.ts';
+import { showsData } from './successes.ts';
+
+/** This many successes show a system at work, however many requests the faults then cost. */
+const successesMin = 3;
+/** Fewer successes show a lack of service only beside this many failures for each, and as many more. */
+const failuresPerSuccess = 5;
+
+/** The reads of a workload, or its writes. */
+interface Requests {
+  successes: number;
+  /** Their rows. */
+  readonly failures: number[];
+}
+
+/** One sighting for reads and one for writes. `seen` counts their successes, and is 0 if those were too few. O(operations). */
+export function serviceSightings(scene: RunScene): readonly Sighting[] {
+  return Object.entries(requestsIn(scene)).map(([subject, requests]): Sighting => {
+    const { successes, failures } = requests;
+    const isUnserved = successes < successesMin && failures.length >= failuresPerSuccess * (successes + 1);
+    if (!isUnserved) return { subject, seen: successes, due: 0 };
+    return { subject, seen: 0, due: 1, otherwise: gapOf(scene.history, requests) };
+  });
+}
+
+/** Whether the system was asked for reads or for writes again and again, and served next to none. */
+export function lacksService({ service = [] }: Ledger): boolean {
+  return service.some(({ otherwise }) => otherwise !== undefined);
+}
+
+/** The number of successes that count as service. */
+export function servedIn({ service = [] }: Ledger): number {
+  return service.reduce((sum, { seen }) => sum + seen, 0);
+}
+
+function requestsIn(scene: RunScene): Readonly<Record<'reads' | 'writes', Requests>> {
+  const { operations, events } = scene.history;
+  const reads: Requests = { successes: 0, failures: [] };
+  const writes: Requests = { successes: 0, failures: [] };
+  const byKind = Array.from({ length: events.fNames.size }, (_, id) =>
+    showsData(events.fNames.get(id), scene.plan.observers) ? reads : writes,
+  );
+  const end = endOfTest(scene);
+  for (let row = 0; row < end; row++) {
+    const requests = byKind[operations.f[row]!]!;
+    if (operations.outcome[row] === okOutcome) requests.successes++;
+    else if (requests.successes < successesMin && !isDeclined(scene, row)) requests.failures.push(row);
+  }
+  return { reads, writes };
+}
+
+/** The number of operations that started before the healing, and within the time limit or before the last fault ended. */
+function endOfTest({ history, events, run }: RunScene): number {
+  const { start, length } = history.operations;
+  const { timeNs } = history.events;
+  if (length === 0) return 0;
+  const healedAt = healOf(events)?.index ?? Infinity;
+  const lastStopAt = events.findLast(({ kind }) => kind === 'stop')?.index ?? -1;
+  const limitNs = timeNs[start[0]!]! + run.config.timeLimitSeconds * 1000 * nsPerMs;
+  return start.findLastIndex((at) => at < healedAt && (at < lastStopAt || timeNs[at]! < limitNs)) + 1;
+}
+
+/** Whether an operation failed on its merits, as a request for a lock that is taken does. */
+function isDeclined({ history, run }: RunScene, row: number): boolean {
+  if (history.operations.outcome[row] !== failOutcome) return false;
+  const completion = history.op(history.operations.completion[row]!);
+  const { f, error } = completion;
+  if (run.observed?.rejectedKinds?.includes(f) === true) return true;
+  if (error === undefined || error === returnedFalse(f)) return true;
+  return hasStatus(error, 404, 409, 412) || foundAnotherValue(completion);
+}
+
+function gapOf(history: History, { successes, failures }: Requests): Gap {
+  const ids = new Set(failures.map((row) => history.operations.f[row]!));
+  const operations = [...ids].map((id) => history.events.fNames.get(id));
+  const cause = causeOf(history, failures);
+  const text = message('hardly-served', {
+    kinds: listOf(operations, 'or'),
+    successes,
+    attempts: successes + failures.length,
+    cause: quoted(cause),
+  });
+  return withCoded({ code: 'no-success', text, operations, ...cause });
+}
