@@ -58,7 +58,7 @@ export interface Replay {
   /** The seed that the scenario came from. */
   readonly seed: number;
   readonly tried: readonly ReplayStage[];
-  /** The program, if it is not the one at the stored path. */
+  /** The program that was tested, unless it is a reference model. */
   readonly program?: string;
   /** The kind of the stored failure. Absent if the scenario does not say. */
   readonly expected?: string;

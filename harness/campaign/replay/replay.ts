@@ -17,7 +17,13 @@ import { planScenario } from '../trials/scenario.ts';
 import { Workers } from '../workers.ts';
 import { failureInResults, reportedRun, reportOn, type ReportedRun } from './outcome.ts';
 import { replayPlayground } from './playground.ts';
-import { programPathOf, replayCommand, withReplacement, type Replacement } from './replacement.ts';
+import {
+  programPathOf,
+  replayCommand,
+  requireOneProgram,
+  withReplacement,
+  type Replacement,
+} from './replacement.ts';
 import { retry, runUntilFound } from './retries.ts';
 import { replaySummary } from './summary.ts';
 
@@ -45,6 +51,7 @@ export function openReplay(
   options: ReplayOptions,
 ): OpenedScenario & { readonly flags: CampaignOptions } {
   const stored = readScenario(path);
+  requireOneProgram(path, stored, options);
   const { isolation } = options;
   const original = { ...originalOptions(path, stored), ...(isolation && { isolation }) };
   return { ...stored, flags: withReplacement(original, options) };
@@ -57,12 +64,6 @@ function originalOptions(path: string, { options, scenario }: ScenarioFile): Cam
   const real = realpathSync(path);
   const schedule = originalSchedulePath(statSync(real).isDirectory() ? real : dirname(real));
   return { ...options, profile: scenario.profile, ...(existsSync(schedule) && { schedule }) };
-}
-
-/** The program that runs, unless it is the one at the stored path. */
-function otherProgramOf(stored: OpenedScenario, { options }: Workers): string | undefined {
-  const program = programPathOf(options);
-  return stored.hasMoved || program !== programPathOf(stored.options) ? program : undefined;
 }
 
 /** The checkers of another workload would misread the scenario's operations. Throws UsageError. */
@@ -95,7 +96,7 @@ async function replayFailure(
   const isStopped = options.signal?.aborted === true;
   const summary = replaySummary(stages, isStopped, scenario.hasFinalReads);
   const judged = simResultOf(summary, speed, workers.options);
-  const program = otherProgramOf(stored, workers);
+  const program = programPathOf(workers.options);
   const repro = replayCommand(path, options);
   const result = {
     ...judged,

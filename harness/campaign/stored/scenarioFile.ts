@@ -29,8 +29,6 @@ export interface ScenarioFile {
 
 /** A scenario file whose options name the program where it is now. */
 export interface OpenedScenario extends Omit<ScenarioFile, 'origin'> {
-  /** The program was found in another place than the one that was stored. */
-  readonly hasMoved?: true;
   /** The options for each program that it could mean, if there are several. `options` are then the stored ones. */
   readonly candidates?: readonly CampaignOptions[];
 }
@@ -75,7 +73,7 @@ function withProgramFound({ origin, ...stored }: ScenarioFile, file: string): Op
   const candidates = possiblePrograms(stored.options, origin, realpathSync(file));
   // With a reference model, only the folder of a test function has moved.
   if (candidates.length > 1 && selectsProgram(stored.options)) return { ...stored, candidates };
-  return { ...stored, options: candidates[0]!, hasMoved: true };
+  return { ...stored, options: candidates[0]! };
 }
 
 /** People pass sessions around, so one keeps only the playground's options. Others could build a program or read a file. */
