@@ -15,14 +15,14 @@ import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/ano
 import type { Band } from '../data/bands.ts';
 import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
-import { historyDataOf, nemesisEventsOf, type HistoryData } from '../data/view.ts';
+import { historyDataOf, nemesisEventsOf } from '../data/view.ts';
+import { finderOf } from '../messages/transit.ts';
 import { printedRows, stepRows } from './assertion.ts';
 import { checkName } from './checkNames.ts';
 import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import type { Printed } from './exception.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
@@ -57,7 +57,8 @@ export function explainRun(
 }
 
 /** What the run recorded besides its operations, if that is known. */
-interface Surroundings extends Setting, Printed, Pick<HistoryData, 'operations' | 'bands'> {
+interface Surroundings
+  extends Setting, Pick<CheckedHistory, 'operations' | 'bands' | 'messages' | 'trace' | 'outputOf'> {
   readonly history?: OpList;
   readonly brokenInvariant?: InternalFailure | undefined;
 }
@@ -87,7 +88,11 @@ export function explainFirst(
       ],
     };
   if (run.config !== undefined && anomaly.kind === brokenPromiseKind)
-    return { ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language), checkers, others: 0 };
+    return {
+      ...explainSearch(anomaly, [...(run.history ?? [])], run.config, language, finderOf(run)),
+      checkers,
+      others: 0,
+    };
   const [level] = checkers.flatMap((name) => guarantees.filter((each) => each === name));
   const advice = adviceOf(sentences, diagnosis);
   const rows: Row[] = [];

@@ -27,9 +27,9 @@ export function explanations(
   return {
     why: Object.fromEntries(translations.map(([language, { what }]) => [language, whyIn(language, what)])),
     advice: Object.fromEntries(
-      translations.map(([language, { rows }]) => [
+      translations.map(([language, { rows, lostWrite }]) => [
         language,
-        hasCause ? rows : [...rows, ...(advice[language] ?? [])],
+        [...rows, ...(hasCause ? [] : (advice[language] ?? [])), ...(lostWrite ? [lostWrite] : [])],
       ]),
     ),
   };
