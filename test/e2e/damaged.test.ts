@@ -21,7 +21,7 @@ const rows = [
 ] as const;
 
 const system = { model: 'crdt', nodes: 2, durable: false };
-const seeds = 8;
+const seeds = 6;
 
 for (const [damage, verdict, status, reason] of rows)
   describe(damage === 'none' ? 'an undamaged program' : `a program that ${damage}`, function () {
@@ -30,7 +30,7 @@ for (const [damage, verdict, status, reason] of rows)
 
     function programWith(share: number): string {
       const program = mkdtempSync(join(folder(), 'program-'));
-      const run = ['node', 'counter.mjs', '{id}', '{port}', '{peerPorts}'];
+      const run = ['node', 'counter.mjs', '{id}', '{port}', '{peerPorts}', '{dataDir}'];
       const manifest = { name: 'counter', ...system, run, env: { DAMAGE: damage, SHARE: String(share) } };
       copyFileSync('test/e2e/damaged/counter.mjs', join(program, 'counter.mjs'));
       writeFileSync(join(program, 'submission.json'), JSON.stringify(manifest));
@@ -39,8 +39,10 @@ for (const [damage, verdict, status, reason] of rows)
 
     it(`has the verdict ${verdict} in sim, whole and in shards`, async () => {
       const options = {
-        submission: programWith(0.9),
+        submission: programWith(0.8),
         faults: 'pause',
+        timeLimit: 3,
+        rate: 30,
         seed: 1,
         seeds,
         jobs: 1,

@@ -1,12 +1,15 @@
 // A correct G-Counter, which suffers the damage that DAMAGE names in the share of its starts that SHARE gives.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, request as send } from 'node:http';
 
 const [id, port] = process.argv.slice(2, 4).map(Number);
 const peers = process.argv[4].split(',').map(Number);
 const damage = Math.random() < Number(process.env.SHARE) ? process.env.DAMAGE : 'none';
-const counts = [0, 0];
+// A node dies only once and keeps its counts, so that nothing but its death stands in the way of a pass.
+const file = `${process.argv[5]}/counts`;
+const hasDied = existsSync(file);
+const counts = hasDied ? readFileSync(file, 'utf8').split(',').map(Number) : [0, 0];
 let requests = 0;
-let messages = 0;
 // The damage ends in time for the final reads, or they alone would prevent a pass.
 let recoversAt = Infinity;
 
@@ -19,8 +22,10 @@ function reactionTo(/** @type {boolean} */ isWrite) {
 }
 
 function merge(/** @type {string} */ text) {
-  if (damage === 'dies on a message' && requests > 10 && ++messages === 3)
+  if (damage === 'dies on a message' && !hasDied && requests > 10) {
+    writeFileSync(file, counts.join());
     throw new Error('unexpected message');
+  }
   for (const [node, count] of text.split(',').entries()) counts[node] = Math.max(counts[node], Number(count));
 }
 
@@ -30,7 +35,7 @@ setInterval(() => {
     const request = send(options, (response) => response.resume());
     request.on('error', () => {}).end(counts.join());
   }
-}, 200);
+}, 400);
 
 createServer((request, response) => {
   let text = '';
