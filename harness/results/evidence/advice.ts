@@ -9,8 +9,9 @@ import { sampleUs } from '../../latency/sample.ts';
 import { lengthenedTimeouts, timeoutNames } from '../../latency/timeouts.ts';
 import { timingsDefault } from '../../run/runnerOptions.ts';
 
+const afterHealing: readonly GapCode[] = ['no-final', 'no-read', 'no-write'];
 /** The gaps that failed operations leave. The others have causes of their own, and name them. */
-const ofFailures: readonly GapCode[] = ['no-success', 'no-final', 'no-read', 'no-write', 'no-response'];
+const ofFailures: readonly GapCode[] = ['no-success', 'no-response', ...afterHealing];
 
 /** With fewer operations, all those of one kind can fail by chance. */
 const operationsMin = 100;
@@ -23,13 +24,13 @@ const roundTripsPerRequest = 2;
 export function withAdvice(gaps: readonly Gap[], config: RunConfig): readonly Gap[] {
   const [first, ...others] = gaps;
   if (first === undefined || !ofFailures.includes(first.code) || config.test !== undefined) return gaps;
-  const advice = testsReferenceModel(config) ? adviceForModel(config, first) : adviceForProgram(config);
+  const advice = testsReferenceModel(config) ? adviceForModel(config, gaps) : adviceForProgram(config);
   if (advice === undefined) return gaps;
   return [withCoded({ ...first, text: phrase`${phraseOf(first, first.text)}. ${advice}` }), ...others];
 }
 
 /** The timeouts of a reference model are known, so the advice can give values. */
-function adviceForModel(config: RunConfig, { code }: Gap): Phrase | undefined {
+function adviceForModel(config: RunConfig, gaps: readonly Gap[]): Phrase | undefined {
   const { model, options, timeLimitSeconds } = config;
   const ms = longestRoundTripMs(config);
   if (roundTripsPerRequest * ms >= timingsDefault.attemptTimeoutMs)
@@ -45,8 +46,12 @@ function adviceForModel(config: RunConfig, { code }: Gap): Phrase | undefined {
     if (seconds > timeLimitSeconds) flags.push(`--time-limit ${seconds}`);
     return message('advice.longer-timeouts', { ms, flags: flags.join(' ') });
   }
-  // The other gaps are about the end of the run, after the faults were healed.
-  if (code !== 'no-success') return undefined;
+  // Neither a longer run nor fewer faults help a system that does not serve once the faults are healed.
+  if (gaps.some(({ code }) => afterHealing.includes(code)))
+    return gaps[0]!.code === 'no-success'
+      ? message('advice.check-options', { nodes: config.nodes })
+      : undefined;
+  if (gaps.every(({ code }) => code !== 'no-success')) return undefined;
   if (seconds > timeLimitSeconds)
     return message('advice.longer-run', { seconds: Math.max(seconds, 2 * timeLimitSeconds) });
   return config.faults.length > 0 ? message('advice.calmer-run') : undefined;

@@ -32,9 +32,9 @@ export const gapMessages = {
   }),
   'no-seed-injected': entry<Texts<'faults'>>({
     en: ({ faults }) =>
-      `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try a longer --time-limit`,
+      `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try more --seeds or --nodes, or a longer --time-limit`,
     es: ({ faults }) =>
-      `ninguna semilla inyectó ${faults}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían. Prueba con un --time-limit mayor`,
+      `ninguna semilla inyectó ${faults}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían. Prueba con más --seeds o --nodes, o con un --time-limit mayor`,
   }),
   'no-fault-claimed': entry<Texts<'faults'>>({
     en: ({ faults }) =>
@@ -329,6 +329,12 @@ export const gapMessages = {
     en: ({ seconds }) => `The run was short for these settings, so try --time-limit ${seconds}`,
     es: ({ seconds }) =>
       `La ejecución fue corta para esta configuración, así que prueba --time-limit ${seconds}`,
+  }),
+  'advice.check-options': entry<Texts<'nodes'>>({
+    en: ({ nodes }) =>
+      `It failed without faults too, so check that the values of --set suit --nodes ${nodes}`,
+    es: ({ nodes }) =>
+      `También falló sin fallos activos, así que comprueba que los valores de --set sirven con --nodes ${nodes}`,
   }),
   'advice.calmer-run': entry({
     en: () => 'Try a longer --time-limit or --fault-interval, or fewer --faults',

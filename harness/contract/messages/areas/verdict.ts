@@ -11,8 +11,8 @@ export const verdictMessages = {
     es: () => 'resultado desconocido, sin motivo indicado',
   }),
   'nothing-claimed': entry({
-    en: () => 'no guarantee is claimed, so none was checked',
-    es: () => 'no se declara ninguna garantía, así que no se comprobó ninguna',
+    en: () => 'no guarantee is claimed, so none was checked. Name one with --guarantee',
+    es: () => 'no se declara ninguna garantía, así que no se comprobó ninguna. Indica una con --guarantee',
   }),
   'choose-workload': entry<Texts<'workloads'>>({
     en: ({ workloads }) => `; workloads that have one: ${workloads}`,

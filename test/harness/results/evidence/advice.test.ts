@@ -31,6 +31,11 @@ describe('the advice after a gap', () => {
       assert.equal(run(advised(options, reasons[0]!)).valid, true, reasons[0]);
     });
 
+  it('asks for no longer run if the options can never be met', () => {
+    const { reasons } = run({ model: 'leader-follower', set: ['ack=3'], faults: 'pause' });
+    assert.match(reasons[0]!, /check that the values of --set suit --nodes 3$/);
+  });
+
   it('names no option if clients would give up first', () => {
     const { reasons } = run({ model: 'quorum', latency: '600ms' });
     assert.match(reasons[0]!, /about 1200 ms, and clients wait 1000 ms, so try a lower --latency$/);
