@@ -1,23 +1,20 @@
 /** What the results of each kind of operation mean, for unclearResults.ts. */
-import { isObject, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import { message, type Phrase } from '../contract/messages/index.ts';
 import { sameValue } from '../specs/describe.ts';
+import { conditionField, errorField, memberField, statusField } from '../contract/resultFields.ts';
 import type { SequentialSpec } from '../specs/spec.ts';
 import { versionIn } from '../specs/versionedRegister.ts';
 import { joinedParts } from './parts.ts';
 import {
   booleanOf,
-  conditionField,
-  errorField,
   flagOf,
   leavesOf,
-  memberField,
+  mentionsFailure,
   refusableOperations,
   reportsFailure,
-  statusField,
   type Leaf,
 } from './resultWords.ts';
-import { failureWords } from './tables/statuses.ts';
 
 export interface Call {
   readonly argument: Json;
@@ -43,17 +40,29 @@ const isCode = (value: number): boolean => value <= 1 || /^(?:20[014]|4[012]\d|5
 
 /** Fields that a success may have with any value. */
 const detailField =
-  /^(?:owner|client|fence|token|node|time(?:stamp)?|ttl|(?:u|uu|request|lease|txn?)?id|version|revision|(?:new)?balance|remaining|left|stock)$/;
+  /^(?:client|fence|token|node|time(?:stamp)?|ttl|(?:u|uu|request|lease|txn?|msg)?id|inreplyto|version|revision|(?:new)?balance|remaining|left|stock)$/;
 
 /** An update that may be refused. `isSuccess` decides about the leaves that are neither a status nor a detail. */
-function conditionalMeaning(result: Json, isSuccess: (leaf: Leaf) => boolean): Meaning {
+function conditionalMeaning(result: Json, needsFlag: boolean, isSuccess: (leaf: Leaf) => boolean): Meaning {
   if (booleanOf(result) !== undefined) return 'as-recorded';
   const leaves = leavesOf(result);
   const flag = flagOf(leaves, conditionField);
   if (flag === false) return false;
   if (flag === true) return 'as-recorded';
-  if (leaves.some(reportsFailure)) return 'unclear';
+  if (leaves.some(reportsFailure) || isBlank(result) || (needsFlag && isObject(result))) return 'unclear';
   return clearIf(leaves.every((leaf) => isUsual(leaf) || isSuccess(leaf)));
+}
+
+/** Where some successes have a flag, its absence may mean false: Protocol Buffers omit such a field. */
+function haveFlags(calls: readonly Call[]): boolean {
+  return calls.some(({ result }) => flagOf(leavesOf(result), conditionField) === true);
+}
+
+/** No rows, or `{"token": null}`, may be a refusal. `{"error": null}` is none. */
+function isBlank(result: Json): boolean {
+  return (
+    leavesOf(result).length === 0 && !Object.keys(fieldsOf(result)).some((name) => errorField.test(name))
+  );
 }
 
 function isUsual({ name, value }: Leaf): boolean {
@@ -63,7 +72,8 @@ function isUsual({ name, value }: Leaf): boolean {
   return booleanOf(value) === true || /^(?:20[014]|\w+_ok)$/.test(String(value));
 }
 
-const pairOf = (value: Json): Json => (isObject(value) ? joinedParts('cas', value) : undefined) ?? value;
+export const pairOf = (value: Json): Json =>
+  (isObject(value) ? joinedParts('cas', value) : undefined) ?? value;
 
 function returnsNewValue({ argument, result }: Call): boolean {
   const pair = pairOf(argument);
@@ -78,6 +88,7 @@ function casReader(hasVersions: boolean): Reader {
     among(calls) {
       const others = calls.filter(({ result }) => booleanOf(result) === undefined);
       const areSuccesses = others.every(returnsNewValue) || others.every(({ result }) => result === 1);
+      const needsFlag = haveFlags(calls);
       return ({ argument, result }) => {
         if (areSuccesses && result !== 0) return 'as-recorded';
         const isEcho = sameValue(pairOf(argument), pairOf(result));
@@ -88,10 +99,18 @@ function casReader(hasVersions: boolean): Reader {
           isPair ||
           (hasVersions && versionIn(result) !== null) ||
           (areSuccesses && others.length > 1);
-        return conditionalMeaning(result, ({ value }) => isKnown && typeof value !== 'boolean');
+        const saysOk = flagOf(leavesOf(result), statusField) === true;
+        return conditionalMeaning(result, needsFlag, ({ value }) => {
+          if (typeof value === 'boolean') return false;
+          return isKnown || (saysOk && returnsNewValue({ argument, result: value }));
+        });
       };
     },
   };
+}
+
+function isNumeric(value: Json): boolean {
+  return typeof value === 'number' || (typeof value === 'string' && /^-?\d+$/.test(value));
 }
 
 /** A lock, a transfer or a sale may return a part of its request, an amount, or an identifier. */
@@ -100,16 +119,20 @@ const refusable: Reader = {
   mayReturnData: false,
   among(calls) {
     // Among other amounts, 0 or 409 is one too.
-    const hasAmounts = calls.some(({ result }) => typeof result === 'number' && !isCode(result));
+    const hasAmounts = calls.some(({ result }) => isNumeric(result) && !isCode(Number(result)));
+    const needsFlag = haveFlags(calls);
     return ({ argument, result }) =>
-      conditionalMeaning(result, ({ name, value }) => {
+      conditionalMeaning(result, needsFlag, ({ name, value }) => {
         if (leavesOf(argument).some((part) => part.value === value && (part.name === name || value !== 0)))
           return true;
-        if (typeof value === 'number')
-          return name === '' ? value === 1 || (value >= 0 && hasAmounts) : value > 0;
-        return (
-          typeof value === 'string' && /\d/.test(value) && !/\s/.test(value) && !failureWords.test(value)
-        );
+        // A refusal may name the client that has the lock, or say when to try again.
+        if (/^(?:owner|holder|heldby)$/.test(name)) return argument === null;
+        if (name.startsWith('retry')) return false;
+        if (isNumeric(value)) {
+          const number = Number(value);
+          return name === '' ? number === 1 || (number >= 0 && hasAmounts) : number > 0;
+        }
+        return typeof value === 'string' && /\d/.test(value) && !/\s/.test(value) && !mentionsFailure(value);
       });
   },
 };
@@ -125,7 +148,7 @@ const membership: Reader = {
 };
 
 function isError(result: Json): boolean {
-  if (typeof result === 'string') return failureWords.test(result) && !/^\d+$|not[ _-]?found/i.test(result);
+  if (typeof result === 'string') return mentionsFailure(result) && !/not[ _-]?found/i.test(result);
   return isObject(result) && leavesOf(result).some(reportsFailure);
 }
 
@@ -137,6 +160,18 @@ const unconditional: Reader = {
     () =>
     ({ result }) =>
       clearIf(!isError(result)),
+};
+
+/** An append may return the whole text. */
+const appending: Reader = {
+  ...unconditional,
+  among:
+    () =>
+    ({ argument, result }) => {
+      const isWholeText =
+        typeof result === 'string' && typeof argument === 'string' && result.endsWith(argument);
+      return clearIf(isWholeText || !isError(result));
+    },
 };
 
 /** An operation that returns a number. */
@@ -160,11 +195,12 @@ const stored: Reader = {
   },
 };
 
-const updates = /^(?:write|put|append|delete|add|remove|enqueue|push|restock|open|commit|generate)$/;
+const updates = /^(?:write|put|delete|add|remove|enqueue|push|restock|open|commit|generate)$/;
 
 /** Undefined if the spec itself rejects the results that it cannot read, or does not depend on them. */
 export function readerOf({ name, accesses }: SequentialSpec, f: string): Reader | undefined {
   if (f === 'cas') return casReader(name === 'versioned-register');
+  if (f === 'append') return appending;
   if (f === 'contains') return membership;
   if (f === 'release' && name === 'fenced-lock') return undefined;
   if (refusableOperations.includes(f)) return refusable;

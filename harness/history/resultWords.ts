@@ -1,5 +1,6 @@
 /** What the words and fields of a result say about how its operation ended. */
 import { isObject, type Json } from '../base/json.ts';
+import { conditionField, errorField, plainName, statusField } from '../contract/resultFields.ts';
 import { failureWords, isNoError } from './tables/statuses.ts';
 
 const yes =
@@ -9,16 +10,6 @@ const no =
 
 /** Updates whose result says whether they were refused. */
 export const refusableOperations: readonly string[] = ['cas', 'acquire', 'release', 'transfer', 'sell'];
-
-/** Fields that say whether the condition of an update held. */
-export const conditionField =
-  /^(?:swapped|exchanged|applied|succeeded|acquired|granted|released|sold|transferred)$/;
-/** Fields that say whether a set has an element. */
-export const memberField = /^(?:contains|found|exists|present|(?:is)?member)$/;
-/** Fields that say how a request ended. A failure there may be a refusal, or an error of any kind. */
-export const statusField =
-  /^(?:ok|success(?:ful)?|status|(?:status)?code|outcome|result|type|ack(?:ed|nowledged)?)$/;
-export const errorField = /^(?:err|exception|fail|timedout)/;
 
 /** A scalar inside a result. */
 export interface Leaf {
@@ -33,7 +24,7 @@ export function leavesOf(value: Json, name = ''): Leaf[] {
   if (typeof value !== 'object') return [{ name, value }];
   const keepsName = !isObject(value) || errorField.test(name);
   return Object.entries(value).flatMap(([field, part]) =>
-    leavesOf(part, keepsName ? name : field.toLowerCase().replace(/[^a-z]/g, '')),
+    leavesOf(part, keepsName ? name : plainName(field)),
   );
 }
 
@@ -43,6 +34,11 @@ export function booleanOf(value: Json): boolean | undefined {
   if (typeof value !== 'string') return undefined;
   if (yes.test(value)) return true;
   return no.test(value) ? false : undefined;
+}
+
+/** Ignores words with a digit, since one of many random identifiers will contain letters such as `fail`. */
+export function mentionsFailure(text: string): boolean {
+  return failureWords.test(text.replace(/[a-z\d]+/gi, (word) => (/\d/.test(word) ? '0' : word)));
 }
 
 /** Whether this field reports an error or a refusal. */
@@ -57,6 +53,8 @@ export function reportsFailure({ name, value }: Leaf): boolean {
 /** The boolean in the fields with such a name, unless they disagree or another field reports a failure. */
 export function flagOf(leaves: readonly Leaf[], field: RegExp): boolean | undefined {
   if (leaves.some((leaf) => !field.test(leaf.name) && reportsFailure(leaf))) return undefined;
-  const flags = leaves.filter(({ name }) => field.test(name)).map(({ value }) => booleanOf(value));
+  const flags = leaves
+    .filter(({ name }) => field.test(name))
+    .map(({ value }) => (value === 0 || value === 1 ? value === 1 : booleanOf(value)));
   return new Set(flags).size === 1 ? flags[0] : undefined;
 }

@@ -13,7 +13,7 @@ import { History } from './columns/history.ts';
 import { falseId, nullId, trueId } from './columns/interner.ts';
 import { okOutcome } from './columns/operations.ts';
 import { retireProcesses } from './formats/retiredProcesses.ts';
-import { readerOf, type Call } from './resultReaders.ts';
+import { pairOf, readerOf, type Call } from './resultReaders.ts';
 
 export interface ReadResults {
   readonly history: History;
@@ -83,5 +83,10 @@ function callAt({ operations: { input, output }, events: { values } }: History, 
 function storesObjects({ operations, events }: History, initial: Json): boolean {
   const hasObject = (value: Json): boolean =>
     Array.isArray(value) ? value.some(hasObject) : isObject(value);
-  return hasObject(initial) || operations.input.some((id) => hasObject(events.values.get(id)));
+  const cas = events.fNames.find('cas');
+  const storesObject = (id: number, row: number): boolean => {
+    const argument = events.values.get(id);
+    return hasObject(operations.f[row] === cas ? pairOf(argument) : argument);
+  };
+  return hasObject(initial) || operations.input.some(storesObject);
 }

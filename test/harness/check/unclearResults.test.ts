@@ -50,6 +50,11 @@ const unclear: readonly Json[] = [
   -1,
   409,
   'NOPE',
+  '0',
+  [],
+  { token: null },
+  { owner: 'z' },
+  { retryAfter: 50 },
   [false, 3],
   { ok: false },
   { won: false },
@@ -84,6 +89,8 @@ describe('results in other forms', () => {
 
     it(`are read by their flag (${spec})`, () => {
       assertVerdict(spec, history({ [flag]: false }, { [flag]: true }), true);
+      assertVerdict(spec, history({ [flag]: 0 }, { [flag]: 1 }), true);
+      assertVerdict(spec, history(false, { error: null }), true);
       assertVerdict(spec, history('denied', { ok: true, error: null }), true);
       assertVerdict(spec, history(false, { body: { [flag]: false } }), false);
     });
@@ -97,6 +104,15 @@ describe('results in other forms', () => {
   }
 
   const others: readonly (readonly [title: string, spec: string, valid: Validity, ...calls: Call[]])[] = [
+    [
+      'may omit a flag that is false',
+      'cas-register',
+      'unknown',
+      ['write', 1],
+      ['cas', [5, 2], { header: { revision: 4 } }],
+      ['cas', [1, 3], { succeeded: true }],
+      ['read', null, 3],
+    ],
     [
       'hide no other violation',
       'cas-register',
@@ -177,6 +193,42 @@ describe('results in other forms', () => {
       ['sell', 2, 3],
       ['read', null, 3],
       ['sell', 3, 0],
+    ],
+    ['may be random ids', 'unique-ids', true, ['generate', null, 'V1StGXR8'], ['generate', null, 'x9FaiLq2']],
+    ['may be tokens', 'lock', true, ['acquire', 'a', '299'], ['release', 'a'], ['acquire', 'b', '300']],
+    [
+      'may be a whole text',
+      'kv',
+      true,
+      ['append', 'a '],
+      ['append', 'not b', 'a not b'],
+      ['get', null, 'a not b'],
+    ],
+    [
+      'may deny a write',
+      'register',
+      'unknown',
+      ['write', 1],
+      ['write', 2, { written: false }],
+      ['read', null, 1],
+    ],
+    [
+      'may confirm a cas',
+      'cas-register',
+      true,
+      ['write', 1],
+      ['cas', [1, 2], { ok: true, value: 2 }],
+      ['cas', [2, 3], { type: 'cas_ok', in_reply_to: 9 }],
+      ['read', null, 3],
+    ],
+    [
+      'may wrap a value beside a cas with named parts',
+      'cas-register',
+      'unknown',
+      ['write', 1],
+      ['read', null, 1],
+      ['cas', { from: 1, to: 2 }],
+      ['read', null, { value: 2 }],
     ],
   ];
   for (const [title, spec, valid, ...calls] of others) it(title, () => assertVerdict(spec, calls, valid));
