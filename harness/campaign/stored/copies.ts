@@ -32,6 +32,7 @@ export function traitsOf(folder: string, scenario: string): Traits {
 /** Whether the names are equal, and at least half of the shorter list of files is in the other. */
 export function areAlike(one: Traits, other: Traits): boolean {
   const shared = one.files.filter((file) => other.files.includes(file));
+  if (shared.length === 0 && one.files.length > 0) return false;
   return one.name === other.name && 2 * shared.length >= Math.min(one.files.length, other.files.length);
 }
 
@@ -39,6 +40,13 @@ export function areAlike(one: Traits, other: Traits): boolean {
 export function areClones(one: string, other: string): boolean {
   const addresses = addressesOf(one);
   return addressesOf(other).some((address) => addresses.includes(address));
+}
+
+/** The last part of the URL of a repository's `origin`. A fork keeps it, and it holds no password. */
+export function remoteNameOf(folder: string): string | undefined {
+  const [, source] = addressesOf(folder);
+  if (source === undefined || !source.includes(':') || source.startsWith('file:')) return undefined;
+  return /[/:]([\w.-]+)$/.exec(source)?.[1]?.toLowerCase();
 }
 
 /** The folder itself, and the repository from which it was made. */

@@ -9,7 +9,7 @@ import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { manifestName } from '../../targets/submission/manifestFile.ts';
 import type { CampaignOptions } from '../campaign.ts';
-import { areAlike, areClones, hasFilesOf, holds, traitsOf, type Traits } from './copies.ts';
+import { areAlike, areClones, hasFilesOf, holds, remoteNameOf, traitsOf, type Traits } from './copies.ts';
 
 export interface Origin {
   /** Where the scenario was written. */
@@ -20,6 +20,8 @@ export interface Origin {
   readonly programFile: string;
   /** Those of a submission. Earlier releases stored none. */
   readonly traits?: Traits;
+  /** The name of its repository on a server, if it has one. */
+  readonly remote?: string;
 }
 
 /** Where the program would be if the root `from` had moved to `to`. */
@@ -44,8 +46,10 @@ export function originOf(options: CampaignOptions, folder: string): Origin | und
   const repository = above.find((one) => existsSync(join(one, '.git')));
   const project = repository ?? above.find((one) => one === process.cwd()) ?? above[0];
   const roots = [...new Set([shared, project])].filter((root) => root !== undefined);
-  if (options.submission === undefined) return { folder, roots, programFile };
-  return { folder, roots, programFile, traits: traitsOf(dirname(programFile), folder) };
+  const remote = remoteAbove(dirname(programFile));
+  const origin = { folder, roots, programFile, ...(remote !== undefined && { remote }) };
+  if (options.submission === undefined) return origin;
+  return { ...origin, traits: traitsOf(dirname(programFile), folder) };
 }
 
 /**
@@ -80,7 +84,7 @@ export function possiblePrograms(
   const optionsAt = ({ from, to }: Place): CampaignOptions => withPathsMoved(options, from, to);
   const isCopy = others.every((other) => isCopyOf(nearest, other, origin, file));
   const isOwn = (fits(nearest) || areClones(nearest.to, nearest.from)) && !heldTheRun(nearest, origin);
-  if (isOwn && isCopy) return [optionsAt(nearest)];
+  if (isOwn && isCopy && !isInOtherRepository(nearest, origin)) return [optionsAt(nearest)];
   return [nearest, ...(others.length > 0 ? others : [original])].map(optionsAt);
 }
 
@@ -94,6 +98,17 @@ function placesAbove(file: string, { roots, programFile }: Origin): readonly Pla
 /** Whether the run was written in a folder of this name outside the root. That folder then existed beside the program. */
 function heldTheRun({ from, to }: Place, { folder }: Origin): boolean {
   return !holds(from, folder) && relative(from, folder).split(sep).includes(basename(to));
+}
+
+/** Tells programs from one starter apart even if the original is gone. */
+function isInOtherRepository({ program }: Place, { remote }: Origin): boolean {
+  const own = remoteAbove(program);
+  return remote !== undefined && own !== undefined && own !== remote;
+}
+
+function remoteAbove(folder: string): string | undefined {
+  const repository = foldersUpFrom(folder).find((one) => existsSync(join(one, '.git')));
+  return repository === undefined ? undefined : remoteNameOf(repository);
 }
 
 /** Programs that grew from one starter look alike, so this asks for more. */

@@ -161,6 +161,26 @@ describe('a scenario of program a that is now in folder b', () => {
     assert.deepEqual(programsIn({ files: renamed, isOriginalGone: true }, true), [at('b'), at('a')]);
   });
 
+  for (const [url, programs] of [
+    ['https://example.com/ana/kv', ['b']],
+    ['https://example.com/fork/kv.git', ['b']],
+    ['/home/ana/work', ['b']],
+    ['git@example.com:ana/cache.git', ['b', 'a']],
+  ] as const)
+    it(`means ${programs.join(' or ')} if the original is gone, and b is a clone of ${url}`, () => {
+      const files = {
+        ...alike,
+        'a/.git/config': remote,
+        'b/.git/config': `[remote "origin"]\nurl = ${url}\n`,
+      };
+      assert.deepEqual(programsIn({ files, isOriginalGone: true }, true), programs.map(at));
+    });
+
+  it('does not take a lone manifest for a copy of a program that is gone', () => {
+    const { 'b/node.py': _, ...files } = alike;
+    assert.deepEqual(programsIn({ files, isOriginalGone: true }, true), [at('b'), at('a')]);
+  });
+
   it('finds an export of a lab, although the original is gone', () => {
     const files = { ...lab, 'b/src/raft.go': '2' };
     assert.deepEqual(programsIn({ files, manifest, isOriginalGone: true }, true), [at('b')]);
