@@ -18,7 +18,16 @@ async function replayed(kinds: readonly (string | null)[], ofSeed: string | null
   const scenario = { seed: 1, timing: 0, schedule: [], operations: null } as unknown as Scenario;
   const runOf = (kind: string | null = null) => ({
     scenario: { ...scenario, timing: 100 },
-    trial: { seed: 1, hash: '', kind, explanation: '', unknown: null, operations: 1, probes: {} },
+    trial: {
+      seed: 1,
+      hash: '',
+      outcome: kind === null ? 'passed' : 'failed',
+      kind,
+      explanation: '',
+      unknown: null,
+      operations: 1,
+      probes: {},
+    },
     storedFailures: kind === null ? [] : [{ kind, signature: kind }],
   });
   const workers = {
