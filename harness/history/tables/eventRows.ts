@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts';
 import { keyText } from '../../specs/describe.ts';
 import { History, HistoryBuilder } from '../columns/history.ts';
 import type { HistoryRead } from '../formats/format.ts';
-import { appendEvent } from '../formats/jsonEvent.ts';
+import { appendEvent, example } from '../formats/jsonEvent.ts';
 import { pairedInEitherOrder } from '../formats/pairedEvents.ts';
 import { wholeValue } from '../parts.ts';
 import { flaggedRows } from './flags.ts';
@@ -36,7 +36,8 @@ export function readEventRows(mapped: MappedTable): HistoryRead {
     const cell = (role: Role): Json => table.cell(columns[role], row);
     const reject = (problem: string): never => table.reject(row, problem);
     const fields = table.fields(row);
-    if (columns.f === undefined) reject('no column names the operation; choose one with --columns f=NAME');
+    if (columns.f === undefined)
+      reject(`no field names the operation, as f does in ${example}; choose one with --columns f=NAME`);
     const f = operations[keyText(cell('f'))] ?? '';
     // Next to a value, a result of `ok` is a status.
     const isStatus =
