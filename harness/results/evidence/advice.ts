@@ -3,11 +3,13 @@ import { nodeIds } from '../../base/ids.ts';
 import { createPrng } from '../../base/prng.ts';
 import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import { message, phrase, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { whyNoProgress } from '../../contract/replication.ts';
 import type { Gap, GapCode } from '../../contract/results.ts';
 import { legsBetween, networkNamed } from '../../latency/networks.ts';
 import { sampleUs } from '../../latency/sample.ts';
 import { lengthenedTimeouts, timeoutNames } from '../../latency/timeouts.ts';
 import { timingsDefault } from '../../run/runnerOptions.ts';
+import type { RunFacts } from './scene.ts';
 
 const afterHealing: readonly GapCode[] = ['no-final', 'no-read', 'no-write'];
 /** The gaps that failed operations leave. The others have causes of their own, and name them. */
@@ -21,12 +23,20 @@ const timeoutsPerRunMin = 10;
 const roundTripsPerRequest = 2;
 
 /** Adds advice to the first gap, which becomes the headline. */
-export function withAdvice(gaps: readonly Gap[], config: RunConfig): readonly Gap[] {
+export function withAdvice(gaps: readonly Gap[], run: RunFacts): readonly Gap[] {
+  const { config } = run;
   const [first, ...others] = gaps;
   if (first === undefined || !ofFailures.includes(first.code) || config.test !== undefined) return gaps;
-  const advice = testsReferenceModel(config) ? adviceForModel(config, gaps) : adviceForProgram(config);
+  const advice = adviceFor(run, gaps);
   if (advice === undefined) return gaps;
   return [withCoded({ ...first, text: phrase`${phraseOf(first, first.text)}. ${advice}` }), ...others];
+}
+
+function adviceFor({ model, config }: RunFacts, gaps: readonly Gap[]): Phrase | undefined {
+  if (!testsReferenceModel(config)) return adviceForProgram(config);
+  if (model !== undefined && whyNoProgress({ model, config, profile: {} }) === 'too-few')
+    return message('advice.more-nodes', { nodes: config.nodes });
+  return adviceForModel(config, gaps);
 }
 
 /** The timeouts of a reference model are known, so the advice can give values. */
@@ -47,10 +57,7 @@ function adviceForModel(config: RunConfig, gaps: readonly Gap[]): Phrase | undef
     return message('advice.longer-timeouts', { ms, flags: flags.join(' ') });
   }
   // Neither a longer run nor fewer faults help a system that does not serve once the faults are healed.
-  if (gaps.some(({ code }) => afterHealing.includes(code)))
-    return gaps[0]!.code === 'no-success'
-      ? message('advice.check-options', { nodes: config.nodes })
-      : undefined;
+  if (gaps.some(({ code }) => afterHealing.includes(code))) return undefined;
   if (gaps.every(({ code }) => code !== 'no-success')) return undefined;
   if (seconds > timeLimitSeconds)
     return message('advice.longer-run', { seconds: Math.max(seconds, 2 * timeLimitSeconds) });

@@ -45,7 +45,7 @@ export function requiringEvidence(
   const ledger = ledgerOf(scene, needed);
   // A system need not restart after a crash that it does not claim to survive, but that still explains other gaps.
   const found = gapsIn(scene, needed).length === 0 ? [] : gapsIn(scene, [...needed, 'restart']);
-  const gaps = run === undefined ? found : withAdvice(found, run.config);
+  const gaps = run === undefined ? found : withAdvice(found, run);
   if (run?.workload?.isTestFunction)
     return { ...plan, always: doubtedAfterBypass(plan.always, scene), gaps, ledger };
   // If nothing at all succeeded, every checker says so itself.

@@ -330,11 +330,11 @@ export const gapMessages = {
     es: ({ seconds }) =>
       `La ejecución fue corta para esta configuración, así que prueba --time-limit ${seconds}`,
   }),
-  'advice.check-options': entry<Texts<'nodes'>>({
+  'advice.more-nodes': entry<Texts<'nodes'>>({
     en: ({ nodes }) =>
-      `It failed without faults too, so check that the values of --set suit --nodes ${nodes}`,
+      `These options need more nodes than ${nodes}, so raise --nodes, or ask for fewer confirmations with --set`,
     es: ({ nodes }) =>
-      `También falló sin fallos activos, así que comprueba que los valores de --set sirven con --nodes ${nodes}`,
+      `Estas opciones necesitan más nodos que ${nodes}, así que aumenta --nodes o pide menos confirmaciones con --set`,
   }),
   'advice.calmer-run': entry({
     en: () => 'Try a longer --time-limit or --fault-interval, or fewer --faults',

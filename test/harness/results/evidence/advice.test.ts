@@ -33,7 +33,7 @@ describe('the advice after a gap', () => {
 
   it('asks for no longer run if the options can never be met', () => {
     const { reasons } = run({ model: 'leader-follower', set: ['ack=3'], faults: 'pause' });
-    assert.match(reasons[0]!, /check that the values of --set suit --nodes 3$/);
+    assert.match(reasons[0]!, /need more nodes than 3, so raise --nodes/);
   });
 
   it('names no option if clients would give up first', () => {
