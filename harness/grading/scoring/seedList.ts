@@ -16,7 +16,7 @@ export type ListVerdict =
       readonly why: Phrase;
       /** The index of a run that shows why. */
       readonly at?: number;
-      /** The program failed in a way that the simulator might have caused. One real run can confirm that, but not refute it. */
+      /** The program fell short in a way that the simulator might have caused. One real run can confirm that, but not refute it. */
       readonly isSuspect?: true;
     };
 
@@ -32,7 +32,9 @@ export function isListDecided(findings: readonly Finding[]): boolean {
 
 export function verdictOfList(findings: readonly Finding[]): ListVerdict {
   const runs = findings.map(countedRunOf);
-  const crashed = findings.findIndex(({ trial }) => trial.kind === 'crash');
+  const crashed = findings.findIndex(
+    ({ trial, cutShort }) => trial.outcome === 'failed' && cutShort !== undefined,
+  );
   const share = crashed >= 0 || isGivenUp(findings) ? 0 : setAsideShare;
   const { valid, hasStoppedServing, hasTooManyUnknown, gaps } = verdictOfRuns(totalsOf(runs), share);
   if (valid === true) return { kind: 'held' };
@@ -45,8 +47,10 @@ export function verdictOfList(findings: readonly Finding[]): ListVerdict {
   if (crashed >= 0) return { ...undecidedBy(findings, crashed), isSuspect: true };
   const unknown = runs.findIndex(({ outcome }) => isUnknown(outcome));
   if (hasTooManyUnknown) return undecidedBy(findings, unknown);
-  if (!runs.some(({ outcome }) => outcome === 'passed')) return undecidedBy(findings, 0);
-  return { kind: 'undecided', why: phraseOf(gaps[0]!, gaps[0]!.text) };
+  const gap = gaps[0]!;
+  const suspicion = gap.code === 'no-success' && { isSuspect: true as const };
+  if (!runs.some(({ outcome }) => outcome === 'passed')) return { ...undecidedBy(findings, 0), ...suspicion };
+  return { kind: 'undecided', why: phraseOf(gap, gap.text), ...suspicion };
 }
 
 /** A directed test is a single run, whose own outcome decides. */

@@ -13,10 +13,13 @@ import { healOf } from './nemesisEvents.ts';
 import type { RunScene } from './scene.ts';
 import { showsData } from './successes.ts';
 
-/** This many successes show a system at work, however many requests the faults then cost. */
-const successesMin = 3;
-/** Fewer successes show a lack of service only beside this many failures for each, and as many more. */
+/** Few successes show a lack of service only beside this many failures for each, and as many more. */
 const failuresPerSuccess = 5;
+
+/** This many successes show a system at work, however many requests the faults then cost. One for each node does not. */
+function successesMinOf({ run }: RunScene): number {
+  return Math.max(3, run.config.nodes + 1);
+}
 
 /** The reads of a workload, or its writes. */
 interface Requests {
@@ -27,6 +30,7 @@ interface Requests {
 
 /** One sighting for reads and one for writes. `seen` counts their successes, and is 0 if those were too few. O(operations). */
 export function serviceSightings(scene: RunScene): readonly Sighting[] {
+  const successesMin = successesMinOf(scene);
   return Object.entries(requestsIn(scene)).map(([subject, requests]): Sighting => {
     const { successes, failures } = requests;
     const isUnserved = successes < successesMin && failures.length >= failuresPerSuccess * (successes + 1);
@@ -52,11 +56,15 @@ function requestsIn(scene: RunScene): Readonly<Record<'reads' | 'writes', Reques
   const byKind = Array.from({ length: events.fNames.size }, (_, id) =>
     showsData(events.fNames.get(id), scene.plan.observers) ? reads : writes,
   );
+  const successesMin = successesMinOf(scene);
   const end = endOfTest(scene);
   for (let row = 0; row < end; row++) {
     const requests = byKind[operations.f[row]!]!;
+    // Nothing can conflict with the first write.
+    const mayConflict = requests === reads || writes.successes > 0;
     if (operations.outcome[row] === okOutcome) requests.successes++;
-    else if (requests.successes < successesMin && !isDeclined(scene, row)) requests.failures.push(row);
+    else if (requests.successes < successesMin && !isDeclined(scene, row, mayConflict))
+      requests.failures.push(row);
   }
   return { reads, writes };
 }
@@ -73,13 +81,13 @@ function endOfTest({ history, events, run }: RunScene): number {
 }
 
 /** Whether an operation failed on its merits, as a request for a lock that is taken does. */
-function isDeclined({ history, run }: RunScene, row: number): boolean {
+function isDeclined({ history, run }: RunScene, row: number, mayConflict: boolean): boolean {
   if (history.operations.outcome[row] !== failOutcome) return false;
   const completion = history.op(history.operations.completion[row]!);
   const { f, error } = completion;
   if (run.observed?.rejectedKinds?.includes(f) === true) return true;
   if (error === undefined || error === returnedFalse(f)) return true;
-  return hasStatus(error, 404, 409, 412) || foundAnotherValue(completion);
+  return (mayConflict && hasStatus(error, 404, 409, 412)) || foundAnotherValue(completion);
 }
 
 function gapOf(history: History, { successes, failures }: Requests): Gap {

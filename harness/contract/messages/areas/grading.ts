@@ -7,9 +7,8 @@ export const gradingMessages = {
     es: () => 'la carpeta temporal de la máquina de evaluación está llena',
   }),
   'failed-only-simulated': entry<Texts<'why'>>({
-    en: ({ why }) => `the program failed in the simulator, but not in a run on real processes: ${why}`,
-    es: ({ why }) =>
-      `el programa falló en el simulador, pero no en una ejecución con procesos reales: ${why}`,
+    en: ({ why }) => `the program passed one run on real processes, but not its simulated runs: ${why}`,
+    es: ({ why }) => `el programa superó una ejecución con procesos reales, pero no las simuladas: ${why}`,
   }),
   'simulated-undecided': entry<Texts<'why'>>({
     en: ({ why }) => `a simulated run had no verdict: ${why}`,

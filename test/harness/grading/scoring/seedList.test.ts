@@ -35,7 +35,11 @@ describe('a list of graded seeds', () => {
     [
       'is undecided if more are',
       ['noWrite', 'noWrite', 'correct'],
-      { kind: 'undecided', why: 'a pass needs half of the runs checked, and 1 of 3 could be' },
+      {
+        kind: 'undecided',
+        why: 'a pass needs half of the runs checked, and 1 of 3 could be',
+        isSuspect: true,
+      },
     ],
     ['holds if two of many were cut short', ['abandoned', 'abandoned', ...correct(5)], held],
     ['is undecided if three were', ['correct', 'abandoned', 'abandoned', 'abandoned', ...correct(7)], loop],
@@ -48,7 +52,7 @@ describe('a list of graded seeds', () => {
     [
       'is undecided if that seed was set aside',
       ['noFault', 'noFault', 'noFault', 'stuck'],
-      { kind: 'undecided', why: 'only seeds without a fault had enough to check' },
+      { kind: 'undecided', why: 'only seeds without a fault had enough to check', isSuspect: true },
     ],
   ];
   for (const [name, names, expected] of rows)
@@ -64,6 +68,17 @@ describe('a list of graded seeds', () => {
     });
     const stale = findingOf(seedPlan({}, 9), { ...runs.stale, failure });
     assert.deepEqual([stale.outcome, stale.trial.kind], ['violated', 'linearizable']);
+  });
+
+  it('sets no endless loop aside', () => {
+    const failure = { kind: 'endless-loop', node: 'n1', timeNs: 9e9, explanation: 'n1 never yields' };
+    const looping = findingOf(seedPlan({}, 9), { ...runs.crashed, failure });
+    assert.deepEqual(english(verdictOfList([looping, ...findingsOf(correct(8))])), {
+      kind: 'undecided',
+      why: 'n1 never yields',
+      at: 0,
+      isSuspect: true,
+    });
   });
 
   it('fails if most seeds were outages', () => {

@@ -31,7 +31,7 @@ describe('a write after healing', () => {
   it('is missing from a run without retries only if writes failed for a long time', () => {
     const failing = (count: number, ...more: Step[]): readonly string[] =>
       gapsIn([
-        times(3, write(1)),
+        times(6, write(1)),
         fault('partition'),
         times(count, write(2, { error: 'timeout' })),
         ...more,

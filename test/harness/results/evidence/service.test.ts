@@ -14,7 +14,8 @@ describe('the evidence of service', () => {
     [0, 5, true],
     [2, 14, false],
     [2, 15, true],
-    [3, 60, false],
+    [defaultConfig.nodes, 60, true],
+    [defaultConfig.nodes + 1, 60, false],
   ] as const;
   for (const [ok, failed, isGap] of rows)
     it(`is ${isGap ? 'missing' : 'enough'} with ${ok} reads served and ${failed} not`, () => {
@@ -33,6 +34,11 @@ describe('the evidence of service', () => {
   it('does not hold a conflict against the system', () => {
     for (const error of ['409', 'write returned false'])
       assert.deepEqual(gapsIn([write(1), times(20, write(2, { error })), ...finals]), []);
+  });
+
+  it('takes no refusal for a conflict before a write has succeeded', () => {
+    const steps = [times(5, write(2, { error: '409' })), write(1), ...finals];
+    assert.match(gapsIn(steps, lasting(1)).join(), /0 of 5 attempts to write/);
   });
 
   it('leaves the final reads out of the successes that points need', () => {
