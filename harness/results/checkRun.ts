@@ -209,7 +209,7 @@ export function meaningsOf({
 }
 
 /** Violations are expected under faults that the system does not claim to survive. */
-function unclaimedFaultWarnings({ config, model }: CheckRunInput): Phrase[] {
+export function unclaimedFaultWarnings({ config, model }: Pick<CheckRunInput, 'config' | 'model'>): Phrase[] {
   return config.faults
     .filter((fault) => !claimsToSurvive({ config, model }, fault))
     .map((fault) => message('unclaimed-fault', { model: config.model, fault }));

@@ -21,6 +21,7 @@ import { faultEventsIn } from '../../contract/faultEvent.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import type { FileStatements } from '../../contract/source.ts';
 import { checkedIn, type Checked } from '../../results/checked.ts';
+import { unclaimedFaultWarnings } from '../../results/checkRun.ts';
 import { pooledIn, seedFaults, type SeedFaults } from '../../results/evidence/campaign.ts';
 import { rejectionWarnings } from '../../results/evidence/rejections.ts';
 import { undemandedProgress } from '../../run/progress/undemanded.ts';
@@ -170,6 +171,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...singleNodeWarnings(results.checkers['convergence']),
     ...conflictWarnings(results.checkers['no-lost-writes'], plan.model.claim(plan.config.options).writeOrder),
     ...rejectionWarnings(results.checkers['stats']),
+    ...(results.valid === false ? unclaimedFaultWarnings(plan) : []),
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),

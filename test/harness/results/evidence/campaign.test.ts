@@ -41,6 +41,12 @@ describe('a campaign', () => {
     assert(short.notInjected.length > 0);
   });
 
+  it('says that it failed under a fault which the system does not claim to survive', () => {
+    const { valid, caveats } = summaryOf({ profile: 'crash', faults: 'kill', set: ['durable=off'] }, 1);
+    assert.equal(valid, false);
+    assert.match(caveats.join(), /crdt does not claim to survive kill/);
+  });
+
   it('needs no fault if none was requested', () => {
     assert.equal(summaryOf({ faults: 'none' }, 1).valid, true);
   });
