@@ -1,5 +1,6 @@
 /** Groups the items that lost points by cause, so that a student sees how many mistakes there are to fix. */
-import { decidingTrial, type ItemGrade } from '../../harness/contract/grading.ts';
+import type { ItemGrade } from '../../harness/contract/grading.ts';
+import { adviceFor } from './itemEvidence.ts';
 
 export interface CauseGroup {
   /** The item that shows the mistake. */
@@ -37,6 +38,6 @@ export function groupsByCause(lost: readonly ItemGrade[]): readonly CauseGroup[]
 }
 
 /** The fix that the stored advice ends with. It was also checked against the messages, which a report does not have. */
-function causeOf({ status, trials }: ItemGrade): string | undefined {
-  return status === 'failed' ? decidingTrial(trials, false)?.advice?.['en']?.at(-1)?.text : undefined;
+function causeOf(item: ItemGrade): string | undefined {
+  return item.status === 'failed' ? adviceFor(item, 'en').at(-1)?.text : undefined;
 }

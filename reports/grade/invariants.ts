@@ -4,6 +4,9 @@ import { inEveryLanguage, phraseOf } from '../../harness/contract/messages/index
 import type { InternalFailure } from '../../harness/contract/results.ts';
 import { invariantName } from '../story/invariantNames.ts';
 
+/** The English label of the row that says what to check. */
+export const checkLabel = 'Check';
+
 type Advice = readonly [rule: string, check: string];
 
 const english: Readonly<Record<string, Advice>> = {
@@ -93,6 +96,6 @@ export function invariantAdvice(
       en: `The nodes' state breaks the invariant “${invariantName(kind, 'en')}”: ${explanation.en}.`,
       es: `El estado de los nodos incumple el invariante «${invariantName(kind, 'es')}» (${explanation.es}).`,
     },
-    advice: { en: rows(['Rule', 'Check'], en), es: rows(['Regla', 'Revisa'], es) },
+    advice: { en: rows(['Rule', checkLabel], en), es: rows(['Regla', 'Revisa'], es) },
   };
 }

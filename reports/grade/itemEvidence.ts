@@ -1,4 +1,5 @@
 /** Says where an item's trials ran, and what was checked in them. */
+import type { Row } from '../../harness/contract/explanation.ts';
 import {
   decidingTrial,
   textIn,
@@ -6,6 +7,8 @@ import {
   type ItemGrade,
   type Runtime,
 } from '../../harness/contract/grading.ts';
+import { en } from '../story/en.ts';
+import { checkLabel } from './invariants.ts';
 import type { GradeWords } from './words.ts';
 
 const runtimes: readonly Runtime[] = ['sim', 'process'];
@@ -25,11 +28,15 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
 }
 
-/** The likely cause and its fix. Empty for a blocked item, since the item that blocks it gives them. */
-export function adviceFor(
-  { status, trials }: ItemGrade,
-  language: string,
-): NonNullable<GradedTrial['advice']>[string] {
+/** An item's rows up to what the student should check. A row after that is about another violation. */
+export function adviceFor(item: ItemGrade, language: string): readonly Row[] {
+  const rows = rowsFor(item, language);
+  const fixAt = rowsFor(item, 'en').findLastIndex(({ label }) => [en.labels.fix, checkLabel].includes(label));
+  return fixAt === -1 ? rows : rows.slice(0, fixAt + 1);
+}
+
+/** The rows that explain an item. Empty for a blocked one, since the item that blocks it gives them. */
+export function rowsFor({ status, trials }: ItemGrade, language: string): readonly Row[] {
   if (status === 'blocked') return [];
   const advice = decidingTrial(trials, status === 'withheld')?.advice;
   return advice?.[language] ?? advice?.['en'] ?? [];

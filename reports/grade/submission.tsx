@@ -20,16 +20,17 @@ import { localized } from '../../harness/contract/messages/index.ts';
 import { commandIn } from '../../harness/text/commandIn.ts';
 import { bandsOf } from '../data/bands.ts';
 import { faultPlotsOf, type FaultPlot } from '../data/faultPlots.ts';
-import { paragraphs, rowLengthMax, visible } from '../data/text.ts';
+import { paragraphs, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { PageLanguage } from '../page/language.ts';
 import { Panel } from '../page/panel.tsx';
 import { VerdictIcon } from '../panels/validity.tsx';
+import { AdviceRow } from '../panels/advice.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { fittingHints } from './hints.ts';
-import { adviceFor, evidenceLine, whyNative, whyNotSimulated } from './itemEvidence.ts';
+import { evidenceLine, rowsFor, whyNative, whyNotSimulated } from './itemEvidence.ts';
 import { Omitted } from './omitted.tsx';
 import { style } from './style.ts';
 import { gradeWords, type GradeWords } from './words.ts';
@@ -304,7 +305,7 @@ function Deduction({
   const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof?.printed;
-  const advice = adviceFor(item, language);
+  const advice = rowsFor(item, language);
   return (
     <>
       {item.status !== 'failed' && item.status !== 'withheld' && (
@@ -317,13 +318,13 @@ function Deduction({
       ))}
       {proof && <Picture proof={proof} faults={faults} words={words} />}
       <dl class="advice">
-        {expected !== undefined && <Row label={words.correct} text={expected} />}
-        {printed !== undefined && <Row label={words.printed} text={printed} />}
+        {expected !== undefined && <AdviceRow label={words.correct} text={expected} />}
+        {printed !== undefined && <AdviceRow label={words.printed} text={printed} />}
         {advice.map(({ label, text }) => (
-          <Row key={label} label={label} text={text} />
+          <AdviceRow key={label} label={label} text={text} />
         ))}
         {hints.map((hint, at) => (
-          <Row key={at} label={words.hints} text={textIn(hint, language)} />
+          <AdviceRow key={at} label={words.hints} text={textIn(hint, language)} />
         ))}
       </dl>
       {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
@@ -357,15 +358,6 @@ function Repeat({
 function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string {
   const text = words.of(points, max);
   return status === 'withheld' ? text.replace(/^0/, '?') : text;
-}
-
-function Row({ label, text }: { readonly label: string; readonly text: string }): JSX.Element {
-  return (
-    <div>
-      <dt>{label}</dt>
-      <dd>{visible(text, rowLengthMax)}</dd>
-    </div>
-  );
 }
 
 function Method({

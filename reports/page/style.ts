@@ -57,6 +57,8 @@ header.undecided{border-top-color:var(--undecided)}
 .advice>div{display:grid;grid-template-columns:8rem 1fr;gap:0 12px;padding:2px 0}
 .advice dt{color:var(--muted)}
 .advice dd{margin:0;overflow-wrap:anywhere}
+.advice ol{margin:.3rem 0;padding:0;columns:19rem}
+.advice li{margin-left:2.2rem;break-inside:avoid}
 .icon-ground{fill:var(--muted)}
 .icon.valid .icon-ground{fill:var(--good)}
 .icon.invalid .icon-ground{fill:var(--bad)}

@@ -224,7 +224,7 @@ export const en: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. Its steps: ${steps.map(step).join('; ')}`}`,
+    `${name}${mistake === undefined ? '' : ` looks for a program that ${mistake}`}${steps.length === 0 ? '' : `. ${en.labels.steps}: ${steps.map(step).join('; ')}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `The test counts the messages that ${node} ${direction === 'sent' ? 'sends to' : 'receives from'} other nodes during the ${f}, and starts the fault after one of them. The ${f} was interrupted after ${node} had ${direction} message number ${count} (${isResponse ? 'the response to ' : ''}${name}, ${direction === 'sent' ? 'to' : 'from'} ${peer})`,
   faults: {
@@ -262,6 +262,7 @@ export const en: Sentences = {
       : `no (${because})`,
   labels: {
     test: 'Test',
+    steps: 'Its steps',
     cause: 'Likely cause',
     fix: 'Fix',
     faults: 'Active faults',

@@ -266,7 +266,7 @@ export const es: Sentences = {
   clause,
   lostUpdate,
   test: (name, steps, mistake) =>
-    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. Sus pasos: ${steps.map(step).join('; ')}`}`,
+    `${name}${mistake === undefined ? '' : ` busca un programa que ${mistake}`}${steps.length === 0 ? '' : `. ${es.labels.steps}: ${steps.map(step).join('; ')}`}`,
   breakpoint: ({ f, node, peer, direction, count, name, isResponse }) =>
     `La prueba cuenta los mensajes que ${node} ${direction === 'sent' ? 'envía a' : 'recibe de'} otros nodos durante la operación, y provoca el fallo tras uno de ellos. La ${f === 'read' ? 'lectura' : 'escritura'} se interrumpió después de que ${node} ${direction === 'sent' ? 'enviara' : 'recibiera'} su mensaje ${count} (${isResponse ? 'la respuesta a ' : ''}${name}, ${direction === 'sent' ? 'a' : 'de'} ${peer})`,
   faults: {
@@ -304,6 +304,7 @@ export const es: Sentences = {
       : `no (${because})`,
   labels: {
     test: 'Prueba',
+    steps: 'Sus pasos',
     cause: 'Causa probable',
     fix: 'Solución',
     faults: 'Fallos activos',

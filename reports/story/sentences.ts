@@ -110,7 +110,9 @@ export interface Sentences {
   readonly causes: Readonly<Record<Cause, { readonly cause: ByArchitecture; readonly fix: ByArchitecture }>>;
   /** States whether a database promises the violated guarantee, with the reason from its definition. */
   readonly promised: (isPromised: boolean, because: string) => string;
-  readonly labels: Readonly<Record<'cause' | 'faults' | 'fix' | 'guarantee' | 'promised' | 'test', string>>;
+  readonly labels: Readonly<
+    Record<'cause' | 'faults' | 'fix' | 'guarantee' | 'promised' | 'steps' | 'test', string>
+  >;
   /** A one-line definition of each guarantee, for readers who do not know it by name. */
   readonly guarantees: Readonly<Record<Guarantee, string>>;
 }

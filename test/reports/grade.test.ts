@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Gradebook, GradedTrial } from '../../harness/contract/grading.ts';
 import { message, withCoded } from '../../harness/contract/messages/index.ts';
-import { feedbackOf } from '../../harness/grading/exports/feedback.ts';
+import { feedbackOf, itemFeedback } from '../../harness/grading/exports/feedback.ts';
 import { suitesOf } from '../../harness/grading/exports/suites.ts';
 import { historyDataOf, type TimedOperation } from '../../reports/data/view.ts';
 import { renderClass } from '../../reports/grade/class.tsx';
+import { groupsByCause } from '../../reports/grade/causes.ts';
+import { languages } from '../../reports/story/languages.ts';
 import { renderSubmission } from '../../reports/grade/submission.tsx';
 import { itemGrade, submissionGrade } from '../harness/grading/exports/grades.ts';
 import { syntheticRun } from './syntheticRun.ts';
@@ -74,6 +76,33 @@ describe('the page of a submission', () => {
     };
     assert.deepEqual(shownIfCutAt(0), ['hint-always', 'hint-cut']);
     assert.deepEqual(shownIfCutAt(60e9), ['hint-always']);
+  });
+
+  it('keeps the fix in the feedback and as the common cause when a lost write follows it', () => {
+    const items = ['k1', 'k2'].map((key) => {
+      const rows = [
+        { label: 'Fix', text: 'wait for a majority' },
+        { label: `Lost write (${key})`, text: `${key} was lost` },
+      ];
+      return itemGrade(key, 0, { trials: [{ ...trial, advice: { en: rows } }] });
+    });
+    assert.equal(groupsByCause(items).length, 1);
+    assert.match(itemFeedback(items[0]!, 'en'), /Fix: wait for a majority$/);
+    const lost = submissionGrade('eva', items);
+    assert.match(renderSubmission({ grade: lost, book, language: 'en', evidence: new Map() }), /k1 was lost/);
+  });
+
+  it('numbers the steps of a long test', () => {
+    for (const { language, labels, test } of Object.values(languages)) {
+      const listedOf = (count: number): number => {
+        const steps = Array.from({ length: count }, () => ({ kind: 'wait', ms: 7 }) as const);
+        const advice = { [language]: [{ label: labels.test, text: test('any', steps, 'waits; and fails') }] };
+        const failed = submissionGrade('eva', [itemGrade('reads', 0, { trials: [{ ...trial, advice }] })]);
+        const html = renderSubmission({ grade: failed, book, language, evidence: new Map() });
+        return [...html.matchAll(/<li>\w+ 7 ms<\/li>/g)].length;
+      };
+      assert.deepEqual([4, 50].map(listedOf), [0, 50]);
+    }
   });
 
   it('gives a repeat command for a program that does not start, unless its item is hidden', () => {
