@@ -7,7 +7,7 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op } from '../../harness/contract/event.ts';
 import type { Results } from '../../harness/contract/results.ts';
 import type { SimTrace } from '../../harness/contract/trace.ts';
-import { anomaliesOf } from '../../reports/data/anomalies.ts';
+import { anomaliesOf, type FoundAnomaly } from '../../reports/data/anomalies.ts';
 import { historyDataOf } from '../../reports/data/view.ts';
 import type { Cause } from '../../reports/story/causeNames.ts';
 import { en } from '../../reports/story/en.ts';
@@ -166,11 +166,17 @@ export interface Recorded {
   readonly trace: SimTrace;
 }
 
-/** `planted` is the model's name and the mistake's. Returns how well the stated cause fits it. */
+/** `planted` is the model's name and the mistake's. Returns how well the first stated cause fits it. */
 export function assertNoFalseCause(planted: string, run: Recorded): Score {
   const [found] = anomaliesOf({ ...historyDataOf(run.history), ...run });
-  const cause = found?.diagnosis.cause;
-  if (found === undefined || cause === undefined) return 'none';
+  if (found?.lostWrite !== undefined) scoreOf(planted, found.lostWrite);
+  return found === undefined ? 'none' : scoreOf(planted, found);
+}
+
+/** Throws if the cause is false. */
+function scoreOf(planted: string, found: Pick<FoundAnomaly, 'anomaly' | 'diagnosis'>): Score {
+  const { cause } = found.diagnosis;
+  if (cause === undefined) return 'none';
   const { exact = [], vague = [] } = labels[cause] ?? {};
   const isPlanted = (name: string): boolean => name === planted || name === planted.replace(/^\S+ /, '');
   if (exact.some(isPlanted)) return 'exact';

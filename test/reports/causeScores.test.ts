@@ -15,7 +15,7 @@ import { variantOf } from '../harness/directed/variants.ts';
 import { missingProgram, needs } from '../programs.ts';
 import { assertNoFalseCause, type Recorded, type Score } from './acceptableCauses.ts';
 import { assertLessEvidenceAddsNoCause } from './lessEvidence.ts';
-import { runOfBug, runOfVariant } from './mistakenRuns.ts';
+import { runOfBug, runsOfVariants } from './mistakenRuns.ts';
 
 /** Throws if the cause is false, or if a poorer record of the run adds one. */
 function scoreOf(mistake: string, run: Recorded): Score {
@@ -37,6 +37,8 @@ describe('a run that looks like another mistake', () => {
     ['eventual', 'receive-ticks-clock', 102, 'exact'],
     // The new leader had the write, and applied a retry of an older one after it.
     ['raft', 'no-request-dedup', 517, 'none'],
+    // A proxy returned an older write that had been applied again, which is no lag.
+    ['leader-follower', 'retries-unsafe', 502, 'exact'],
     // The reader restarted, but a hint overwrote the value.
     ['quorum', 'hint-overwrites-newer', 105, 'none'],
   ] as const)
@@ -52,8 +54,8 @@ describe('a run that looks like another mistake', () => {
   ] as const)
     it(`is no lag if the read takes the ${choice} of its replies`, async function () {
       needs(this, missingProgram('python3'));
-      const run =
-        (await runOfVariant(variantOf('quorum', change), 'replicas-differ')) ?? assert.fail('it passed');
+      const [run] = await runsOfVariants([[variantOf('quorum', change), 'replicas-differ']]);
+      assert.ok(run, 'it passed');
       assert.equal(scoreOf('quorum greatest-value-wins', run), 'exact');
     });
 });
@@ -81,11 +83,11 @@ const search = { first: 101, last: 112, failures: 2 };
 /** By model: how many runs must get an exact cause, so that silence cannot pass. */
 const exactMin: Readonly<Record<string, { readonly bugs: number; readonly catalogue: number }>> = {
   raft: { bugs: 16, catalogue: 6 },
-  'leader-follower': { bugs: 14, catalogue: 1 },
+  'leader-follower': { bugs: 14, catalogue: 4 },
   quorum: { bugs: 10, catalogue: 12 },
-  eventual: { bugs: 4, catalogue: 1 },
+  eventual: { bugs: 4, catalogue: 6 },
   crdt: { bugs: 3, catalogue: 2 },
-  causal: { bugs: 5, catalogue: 1 },
+  causal: { bugs: 5, catalogue: 5 },
 };
 
 /** Reports all false causes at once, since finding the runs takes minutes. */
@@ -122,8 +124,11 @@ describe('the causes of all known mistakes', function () {
     itLong(`are true of the catalogue's programs for ${family.model}`, async function () {
       needs(this, missingProgram('python3'));
       const runs: [string, Recorded][] = [];
-      for (const mistake of family.mistakes) {
-        const run = await runOfVariant({ family, mistake }, mistake.test ?? assert.fail(mistake.name));
+      const recorded = await runsOfVariants(
+        family.mistakes.map((mistake) => [{ family, mistake }, mistake.test ?? assert.fail(mistake.name)]),
+      );
+      for (const [at, mistake] of family.mistakes.entries()) {
+        const run = recorded[at];
         if (run !== undefined) runs.push([`${family.model} ${mistake.name}`, run]);
       }
       assertScores(runs, exactMin[family.model]!.catalogue);

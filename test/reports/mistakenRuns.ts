@@ -1,21 +1,19 @@
 /** Records failing runs of systems with one known mistake. No invariant is checked, so only clients notice it. */
-import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { deserialize } from 'node:v8';
 import { withDefaults } from '../../harness/campaign/campaign.ts';
-import { record, referenceSubject, shrinkRun } from '../../harness/campaign/serve.ts';
+import { record, referenceSubject, shrinkRun, type SimSubject } from '../../harness/campaign/serve.ts';
 import { planScenario, recordSeed } from '../../harness/campaign/trials/scenario.ts';
 import { simulatePlan, trialOf } from '../../harness/campaign/trials/trial.ts';
-import type { Op } from '../../harness/contract/event.ts';
-import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import { resultsOf } from '../../harness/engine/results.ts';
 import { writeVariant, type Variant } from '../../harness/grading/catalogue/variant.ts';
 import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
 import { withoutInvariants } from '../../harness/simulator/invariants.ts';
-import { readConfig, readResults, runPaths } from '../../harness/store/runFolder.ts';
-import { storedText } from '../../harness/store/storedFile.ts';
 import { models } from '../../nodes/index.ts';
 import { plantableBugs } from '../../nodes/kernel/processConfig.ts';
-import { runCommand } from '../command.ts';
 import type { Recorded } from './acceptableCauses.ts';
 
 /** Undefined if clients saw nothing wrong with this seed. */
@@ -34,6 +32,11 @@ export async function runOfBug(model: string, bug: string, seed: number): Promis
     simulate: (plan, trace) =>
       Promise.resolve(simulatePlan({ ...plan, model: withoutInvariants(plan.model) }, trace)),
   };
+  return failingRun(subject, seed);
+}
+
+/** The whole record of a seed's run. Undefined if clients saw nothing wrong. */
+export async function failingRun(subject: SimSubject, seed: number): Promise<Recorded | undefined> {
   const recorded = recordSeed(subject.campaign, seed);
   const original = await subject.simulate(recorded.plan);
   if (!trialOf(recorded.plan, original).isSeenByClients) return undefined;
@@ -44,26 +47,22 @@ export async function runOfBug(model: string, bug: string, seed: number): Promis
   return { history, config, results: resultsOf(plan, run), trace: { messages, states, logs } };
 }
 
-/** Undefined if the program passes the directed test. */
-export function runOfVariant(variant: Variant, test: string): Promise<Recorded | undefined> {
-  return withTemporaryFolder('ordeal-variant-', async (parent) => {
-    const out = join(parent, 'runs');
-    const flags = ['--test', test, '--no-shrink', '--jobs', '1', '--out', out];
-    const { code, stdout, stderr } = await runCommand(['sim', writeVariant(variant, parent), ...flags]);
-    if (code === 0) return undefined;
-    assert.equal(code, 1, stdout + stderr);
-    const folder = join(out, 'latest');
-    const paths = runPaths(folder);
-    return {
-      history: recordsIn(paths.history) as Op[],
-      config: readConfig(folder),
-      results: readResults(folder)!,
-      trace: { messages: recordsIn(paths.messages) as MessageRecord[], states: [], logs: [] },
-    };
-  });
-}
+/** A program's folder, its directed test, and the file that gets the run. */
+export type Job = Readonly<Record<'submission' | 'test' | 'out', string>>;
 
-function recordsIn(file: string): unknown[] {
-  const lines = storedText(file).split('\n');
-  return lines.filter((line) => line !== '').map((line): unknown => JSON.parse(line));
+/** One run for each program, or undefined where clients saw nothing wrong in its directed test. */
+export function runsOfVariants(
+  tested: readonly (readonly [variant: Variant, test: string])[],
+): Promise<readonly (Recorded | undefined)[]> {
+  return withTemporaryFolder('ordeal-variant-', async (parent) => {
+    const jobs = tested.map(([variant, test], at): Job => ({
+      submission: writeVariant(variant, parent),
+      test,
+      out: join(parent, `run-${at}`),
+    }));
+    const loader = new URL('../../harness/build/loader.js', import.meta.url).href;
+    const script = join(import.meta.dirname, 'recordPrograms.ts');
+    await promisify(execFile)(process.execPath, ['--import', loader, script, JSON.stringify(jobs)]);
+    return jobs.map(({ out }) => deserialize(readFileSync(out)) as Recorded | undefined);
+  });
 }

@@ -106,14 +106,18 @@ export function isLate(violation: Stale): boolean {
   const {
     witness: { read, isElement },
     loss,
-    context,
   } = violation;
   const wasNotOutranked = read.value === null || (isElement && !hasLeader(violation)) || loss.wasRead;
   // The write was merely late if it is read afterwards. Without faults, it also cannot have been lost.
   const isSafe = loss.isReadLater || (!followsFault(violation) && wasNotOutranked);
-  // A proxy passes values on without keeping them.
-  const isProxy = Number(read.node?.slice(1)) > (context.config?.nodes ?? Infinity);
-  return isSafe && (isProxy || !loss.holders.includes(read.node ?? ''));
+  if (!readerIsProxy(violation)) return isSafe && !loss.holders.includes(read.node ?? '');
+  // The replica behind a proxy is unknown. It may have had the value, and then applied a retry of the older write.
+  return isSafe && (loss.isReadLater || hasNoRival(violation));
+}
+
+/** A proxy passes values on without keeping them. */
+function readerIsProxy({ witness: { read }, context }: Stale): boolean {
+  return Number(read.node?.slice(1)) > (context.config?.nodes ?? Infinity);
 }
 
 /** Whether the messages show that the value had reached neither the reader nor a node that answered it. */
