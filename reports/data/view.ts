@@ -5,6 +5,7 @@
 import { expectedIn, type Expected } from '../../harness/checkers/expectations.ts';
 import { fieldsOf } from '../../harness/base/json.ts';
 import { breakpointEvent, type BreakpointHit } from '../../harness/contract/breakpoint.ts';
+import { roundEvents } from '../../harness/contract/round.ts';
 import type { RunConfig } from '../../harness/contract/config.ts';
 import {
   MalformedHistory,
@@ -110,6 +111,8 @@ export interface HistoryData {
   readonly bands: readonly Band[];
   /** The messages after which a sweep injected its faults. */
   readonly breakpoints?: readonly BreakpointHit[];
+  /** When a change of the cluster's members was first requested, by a fault or in a round. */
+  readonly membersChangedNs?: number | undefined;
   readonly endNs: number;
   /** Why invocations and completions could not be paired; null if they could. */
   readonly malformed: string | null;
@@ -188,11 +191,12 @@ export function nemesisDataOf(
   history: OpList,
   endNs: number,
   language: Language = 'en',
-): Pick<HistoryData, 'bands' | 'breakpoints'> {
+): Pick<HistoryData, 'bands' | 'breakpoints' | 'membersChangedNs'> {
   const events = nemesisEventsOf(history);
   return {
     bands: bandsOf(events, endNs, language),
     breakpoints: events.filter(isBreakpoint).map(({ value }) => value as unknown as BreakpointHit),
+    membersChangedNs: events.find(({ f }) => f === 'start-membership' || f === roundEvents.change)?.timeNs,
   };
 }
 

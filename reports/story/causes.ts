@@ -307,7 +307,9 @@ const otherRules: readonly Rule<grant.Other>[] = [
 const finalVetoes: Readonly<Partial<Record<Cause, readonly Sign<Case>[]>>> = {
   'local-read': [settings.waitsForQuorums, settings.readsFromMinority, settings.hasStandIns],
   'minority-write': [settings.waitsForQuorums, settings.writesToMinority, settings.hasStandIns],
-  'lagging-read': [settings.waitsForQuorums],
+  'deposed-leader': [run.followsMembershipChange],
+  'lost-in-failover': [run.followsMembershipChange],
+  'lagging-read': [settings.waitsForQuorums, run.followsMembershipChange],
   'no-write-back': [settings.mayMissMajority],
   'unsynced-write': [run.hasOwnCrashes, missing.spansManyFaults],
   'volatile-state': [run.hasOwnCrashes, missing.spansManyFaults],

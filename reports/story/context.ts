@@ -26,7 +26,7 @@ export interface Checked
   readonly guarantee: Pick<Results['guarantee'], 'claimed' | 'judged'>;
 }
 
-export interface RunContext extends Pick<HistoryData, 'breakpoints'> {
+export interface RunContext extends Pick<HistoryData, 'breakpoints' | 'membersChangedNs'> {
   readonly architecture: Architecture;
   readonly config?: RunConfig | undefined;
   /** Whether the nodes must behave like a single copy of the data, rather than like replicas that converge later. */
@@ -67,7 +67,12 @@ const undisturbedWritesMin = 10;
 export const syncDueNs = 5e9;
 
 export function contextOf(
-  { operations, bands, breakpoints = [] }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints'>,
+  {
+    operations,
+    bands,
+    breakpoints = [],
+    membersChangedNs,
+  }: Pick<HistoryData, 'operations' | 'bands' | 'breakpoints' | 'membersChangedNs'>,
   results: Checked,
   config?: RunConfig,
 ): RunContext {
@@ -100,6 +105,7 @@ export function contextOf(
     hasRoles: system?.roles !== undefined,
     bands,
     breakpoints,
+    membersChangedNs,
     empty: emptyNodes(operations, bands),
     needsMajority: needsMajority(operations, bands),
     isUnreplicated: isReplicated === false && isUnhindered,

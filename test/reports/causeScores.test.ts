@@ -39,6 +39,9 @@ describe('a run that looks like another mistake', () => {
     ['raft', 'no-request-dedup', 517, 'none'],
     // A proxy returned an older write that had been applied again, which is no lag.
     ['leader-follower', 'retries-unsafe', 502, 'exact'],
+    // Votes and reads were correct, but a change of members left two majorities.
+    ['raft', 'two-changes-at-once', 922, 'none'],
+    ['raft', 'members-changed-before-own-commit', 939, 'none'],
     // The reader restarted, but a hint overwrote the value.
     ['quorum', 'hint-overwrites-newer', 105, 'none'],
   ] as const)

@@ -29,6 +29,12 @@ export function followsFault({ witness, context }: Case): boolean {
   return context.bands.some(({ fromNs }) => fromNs < endNs);
 }
 
+/** After a faulty change of members, two majorities need not overlap, however well the nodes vote and confirm reads. */
+export function followsMembershipChange({ witness, context }: Case): boolean {
+  const endNs = observationsOf(witness)[0]?.operation.endNs ?? Infinity;
+  return (context.membersChangedNs ?? Infinity) < endNs;
+}
+
 /** A user's own fault may have damaged the files of the node that it stopped. */
 export function hasOwnCrashes({ context }: Case): boolean {
   return context.bands.some(({ fault }) => fault === heldDown);

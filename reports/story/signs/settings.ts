@@ -52,8 +52,8 @@ export const mayMissMajority: Sign<Case> = quorumsWhere(
 
 /** How many nodes must have a write before it is acknowledged. Undefined if the settings do not say. */
 export function copiesNeeded(violation: Case): number | undefined {
-  const { architecture, config, bands } = violation.context;
-  if (config === undefined || bands.some(({ fault }) => fault === 'membership')) return undefined;
+  const { architecture, config, membersChangedNs } = violation.context;
+  if (config === undefined || membersChangedNs !== undefined) return undefined;
   // With learners, a majority of the voters is enough.
   if (Number(config.options?.['voters']) > 0) return undefined;
   const needsMajority = architecture === 'raft' || option('ack', 'majority')(violation);
