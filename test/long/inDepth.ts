@@ -28,6 +28,7 @@ const slowFiles: Readonly<Record<string, number>> = {
   'test/harness/grading/units/units.test.ts': 2700,
   'test/harness/guests/saving/ways.test.ts': 550,
   'test/harness/targets/database/virtual.test.ts': 300,
+  'test/reports/causeScores.test.ts': 600,
 };
 
 const deeper = reaching(['test/depth.ts'], readReferrers(['test']));

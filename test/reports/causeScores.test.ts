@@ -39,6 +39,8 @@ describe('a run that looks like another mistake', () => {
     ['raft', 'no-request-dedup', 517, 'none'],
     // A proxy returned an older write that had been applied again, which is no lag.
     ['leader-follower', 'retries-unsafe', 502, 'exact'],
+    // The reader was deposed during its read, but had been elected without the write.
+    ['leader-follower', 'promotes-any-follower', 910, 'exact'],
     // Votes and reads were correct, but a change of members left two majorities.
     ['raft', 'two-changes-at-once', 922, 'none'],
     ['raft', 'members-changed-before-own-commit', 939, 'none'],

@@ -35,6 +35,17 @@ function newestLeader(atNs: number, { states = [] }: Stale): string | undefined 
   return newest;
 }
 
+/** Whether the reader led when it responded, in a term that began after the write. It then was elected without that write. */
+function readerWasElectedLater(violation: Stale): boolean {
+  const { read, newer } = violation.witness;
+  if (ledDuring(read, violation) !== true) return false;
+  const own = (violation.states ?? []).filter(
+    ({ node, timeNs }) => node === read.node && timeNs <= read.operation.endNs,
+  );
+  const lastFollowing = own.findLastIndex((state) => isLeading(state) === false);
+  return lastFollowing >= 0 && own[lastFollowing + 1]!.timeNs > newer.operation.endNs;
+}
+
 /** Whether the reader led when it was cut off or when it responded, and the other side went on without it. */
 export function readerLedMinority(violation: Stale): boolean {
   const { read, newer } = violation.witness;
@@ -47,6 +58,7 @@ export function readerLedMinority(violation: Stale): boolean {
 /** Whether the reader still took itself for the leader, although another node had taken over before the write. */
 export function readerWasReplaced(violation: Stale): boolean {
   const { read, newer } = violation.witness;
+  if (readerWasElectedLater(violation)) return false;
   const leaders = [newer, read].map(({ operation }) => newestLeader(operation.endNs, violation));
   return (
     ledDuring(read, violation) === true && leaders.every((node) => node !== undefined && node !== read.node)
@@ -103,6 +115,7 @@ export function writerWasReplaced({ witness: { newer, read }, ofKey, context }: 
 /** The leader at the read, if the states show that it took over from the one under which the value was acknowledged. */
 function successorInStates(violation: Stale): string | undefined {
   const { read, newer } = violation.witness;
+  if (read.node !== newer.node && readerWasElectedLater(violation)) return read.node;
   const predecessor =
     ledDuring(newer, violation) === true ? newer.node : newestLeader(newer.operation.endNs, violation);
   const successor = newestLeader(read.operation.endNs, violation);
