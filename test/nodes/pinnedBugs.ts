@@ -38,7 +38,7 @@ const leaderFollower = pinsOf({ model: 'leader-follower', timeLimit: 5 }, [
   ],
   ['ack-received-not-persisted', { profile: 'crash' }, seed(1, 'safe-entries-stay')],
   ['rejoin-keeps-suffix', { set: [failover] }, seed(2, 'log-matching')],
-  ['promotes-any-follower', { set: [failover], profile: 'leaders' }, seed(6, 'safe-entries-survive')],
+  ['promotes-any-follower', { set: [failover], profile: 'leaders' }, seed(11, 'safe-entries-survive')],
   ['gap-skipped', { profile: 'crash' }, seed(11, 'safe-entries-stay')],
   [
     'snapshot-without-sessions',
