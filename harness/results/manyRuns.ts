@@ -25,7 +25,7 @@ export const runOutcomes = [
   'vacuous',
   /** It had too little to check, because the program did not serve until the faults had ended. */
   'unserved',
-  /** It did not bring about what it was to test, through no fault of the program. */
+  /** It lacked something that its checks need, such as the situation of a directed test. */
   'missed',
   /** A check ran out of time, or the run was given up. */
   'undecided',

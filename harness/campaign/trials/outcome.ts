@@ -1,10 +1,11 @@
 /** Gives one simulated run the outcome by which it counts among many (results/manyRuns.ts). */
+import { budgetUsedUp, memoryUsedUp } from '../../checkers/conclude.ts';
 import { faultEventsIn } from '../../contract/faultEvent.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import type { Gap, Results } from '../../contract/results.ts';
 import { lacksService } from '../../results/evidence/service.ts';
 import type { RunOutcome } from '../../results/manyRuns.ts';
-import { standingOf, standingOfGap } from '../../results/standing.ts';
+import { decidingVerdicts, standingOf, standingOfGap } from '../../results/standing.ts';
 
 interface Circumstances {
   /** Some fault took effect. */
@@ -19,7 +20,9 @@ export function outcomeOfRun(
   { hasFault, isGenerated }: Circumstances,
 ): RunOutcome {
   const { gaps = [], ledger = {} } = results;
-  switch (standingOf(results)) {
+  const standing = standingOf(results);
+  if ((standing === 'vacuous' || standing === 'undecided') && hasRunOut(results)) return 'undecided';
+  switch (standing) {
     case 'held':
       return 'passed';
     case 'violated':
@@ -30,12 +33,18 @@ export function outcomeOfRun(
     case 'unresponsive':
       return isGenerated || (hasFault && isSilentOnlyInOutage(gaps, recorded)) ? 'unserved' : 'stuck';
     case 'undecided':
-      if (gaps.length === 0) return 'undecided';
       return isGenerated ? 'vacuous' : 'missed';
     case 'abandoned':
     case 'broken':
       return 'undecided';
   }
+}
+
+/** Whether a check ran out of time or memory, and so may have missed a violation. */
+function hasRunOut(results: Results): boolean {
+  return decidingVerdicts(results).some(([, { reason = '' }]) =>
+    [budgetUsedUp, memoryUsedUp].some(({ text }) => reason.includes(text)),
+  );
 }
 
 /**

@@ -4,6 +4,8 @@ import type { CampaignOptions } from '../../../harness/campaign/campaign.ts';
 import { Tally, type Summary } from '../../../harness/campaign/trials/tally.ts';
 import { trialOf, type Trial } from '../../../harness/campaign/trials/trial.ts';
 import { seedFaults } from '../../../harness/results/evidence/campaign.ts';
+import { nodeBudget } from '../../../harness/checkers/budget.ts';
+import { judge } from '../../../harness/results/judge.ts';
 import type { Simulated } from '../../../harness/simulator/simulation.ts';
 import { english } from '../../english.ts';
 import { event, heal, read, write } from './evidence/runs.ts';
@@ -74,6 +76,13 @@ describe('the verdict of a campaign', () => {
       const gaps = summary.gaps.map(({ code, text }) => `${code}: ${text}`);
       assert.match([summary.valid, ...gaps].join(' '), expected);
     });
+
+  it('is unknown if one check of many ran out of time', () => {
+    const plan = seedPlan({}, 9);
+    const late = trialOf(plan, correct, judge(plan, correct, { budget: nodeBudget(-1), isBrief: true }));
+    assert.equal(late.outcome, 'undecided');
+    assert.equal(tallyOf([...trialsOf(many(4)), late]).summary().valid, 'unknown');
+  });
 
   it('accepts the seeds of older shards, which do not list their faults', () => {
     const old = trialsOf([noFault]).map(({ faults: _, ...trial }) => trial);
