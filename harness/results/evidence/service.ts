@@ -2,6 +2,7 @@
  * The evidence that the system served its clients while it was being tested. A system that hangs throughout the faults still
  * collects successes afterwards, in the final reads and in overtime (run/overtime.ts), so those do not count here.
  */
+import { nodeOf } from '../../checkers/objects/rows.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { foundAnotherValue, hasStatus, returnedFalse } from '../../contract/operationError.ts';
@@ -13,27 +14,24 @@ import { healOf } from './nemesisEvents.ts';
 import type { RunScene } from './scene.ts';
 import { showsData } from './successes.ts';
 
+const successesMin = 3;
 /** Few successes show a lack of service only beside this many failures for each, and as many more. */
 const failuresPerSuccess = 5;
-
-/** This many successes show a system at work, however many requests the faults then cost. One for each node does not. */
-function successesMinOf({ run }: RunScene): number {
-  return Math.max(3, run.config.nodes + 1);
-}
 
 /** The reads of a workload, or its writes. */
 interface Requests {
   successes: number;
-  /** Their rows. */
+  /** The nodes that gave those successes. */
+  readonly servers: Set<number>;
+  /** The rows of the failures, until the system was seen at work. */
   readonly failures: number[];
 }
 
 /** One sighting for reads and one for writes. `seen` counts their successes, and is 0 if those were too few. O(operations). */
 export function serviceSightings(scene: RunScene): readonly Sighting[] {
-  const successesMin = successesMinOf(scene);
   return Object.entries(requestsIn(scene)).map(([subject, requests]): Sighting => {
     const { successes, failures } = requests;
-    const isUnserved = successes < successesMin && failures.length >= failuresPerSuccess * (successes + 1);
+    const isUnserved = !isAtWork(requests) && failures.length >= failuresPerSuccess * (successes + 1);
     if (!isUnserved) return { subject, seen: successes, due: 0 };
     return { subject, seen: 0, due: 1, otherwise: gapOf(scene.history, requests) };
   });
@@ -49,22 +47,27 @@ export function servedIn({ service = [] }: Ledger): number {
   return service.reduce((sum, { seen }) => sum + seen, 0);
 }
 
+/** A few successes are enough, however many requests the faults then cost, unless no node served twice. */
+function isAtWork({ successes, servers }: Requests): boolean {
+  return successes >= successesMin && successes > servers.size;
+}
+
 function requestsIn(scene: RunScene): Readonly<Record<'reads' | 'writes', Requests>> {
   const { operations, events } = scene.history;
-  const reads: Requests = { successes: 0, failures: [] };
-  const writes: Requests = { successes: 0, failures: [] };
+  const reads: Requests = { successes: 0, servers: new Set(), failures: [] };
+  const writes: Requests = { successes: 0, servers: new Set(), failures: [] };
   const byKind = Array.from({ length: events.fNames.size }, (_, id) =>
     showsData(events.fNames.get(id), scene.plan.observers) ? reads : writes,
   );
-  const successesMin = successesMinOf(scene);
   const end = endOfTest(scene);
   for (let row = 0; row < end; row++) {
     const requests = byKind[operations.f[row]!]!;
     // Nothing can conflict with the first write.
     const mayConflict = requests === reads || writes.successes > 0;
-    if (operations.outcome[row] === okOutcome) requests.successes++;
-    else if (requests.successes < successesMin && !isDeclined(scene, row, mayConflict))
-      requests.failures.push(row);
+    if (operations.outcome[row] === okOutcome) {
+      requests.successes++;
+      requests.servers.add(nodeOf(scene.history, row));
+    } else if (!isAtWork(requests) && !isDeclined(scene, row, mayConflict)) requests.failures.push(row);
   }
   return { reads, writes };
 }

@@ -14,8 +14,7 @@ describe('the evidence of service', () => {
     [0, 5, true],
     [2, 14, false],
     [2, 15, true],
-    [defaultConfig.nodes, 60, true],
-    [defaultConfig.nodes + 1, 60, false],
+    [3, 60, false],
   ] as const;
   for (const [ok, failed, isGap] of rows)
     it(`is ${isGap ? 'missing' : 'enough'} with ${ok} reads served and ${failed} not`, () => {
@@ -23,6 +22,13 @@ describe('the evidence of service', () => {
       const steps = [write(1), times(ok, read(1)), times(failed, read(null, hung)), ...finals];
       assert.deepEqual(gapsIn(steps), isGap ? [gap] : []);
     });
+
+  it('is missing if each node served one write', () => {
+    const once = ['n1', 'n2', 'n3', 'n4'].map((node) => write(1, { node }));
+    const rest = [times(25, write(1, hung)), ...finals];
+    assert.match(gapsIn([...once, ...rest]).join(), /4 of 29 attempts to write/);
+    assert.deepEqual(gapsIn([...once, write(1), ...rest]), []);
+  });
 
   it('counts no overtime, but a fault that is held past the time limit', () => {
     const [early, late] = [times(5, write(1, hung)), times(3, write(1))];
