@@ -9,6 +9,7 @@ import type { Op } from '../../../harness/contract/event.ts';
 import type { Sweep } from '../../../harness/directed/directedTest.ts';
 import { directedTestNamed, faultsIn, type DirectedTest } from '../../../harness/directed/index.ts';
 import { boundariesOf, SweepRounds } from '../../../harness/directed/sweepRounds.ts';
+import { Trace } from '../../../harness/simulator/trace.ts';
 import { en } from '../../../reports/story/en.ts';
 import { es } from '../../../reports/story/es.ts';
 import { explainRun } from '../../../reports/story/explanation.ts';
@@ -62,8 +63,9 @@ describe('a fault sweep', () => {
 
   it('explains how messages are counted, and names a cause and the mistake in each language', () => {
     const { name, mistake } = test('partition-during-write');
-    const { results, history } = play(test(name), acksAfterQuery);
-    const setting = { config: { test: name } as RunConfig, mistake };
+    const trace = new Trace();
+    const { results, history } = play(test(name), acksAfterQuery, { trace });
+    const setting = { config: { test: name } as RunConfig, mistake, trace: trace.recorded() };
     const [english, spanish] = [en, es].map((language) => explainRun(language, history, results, setting));
     assert.match(
       english?.what ?? '',

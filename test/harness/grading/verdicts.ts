@@ -21,6 +21,7 @@ export function resultsOf(checkers: Results['checkers'], more: Partial<Results> 
     guarantee: { claimed: [], judged: [], held: [], violated: [], undecided: [], strongestHeld: [] },
     checkers,
     operations: { ok: 100, fail: 0, info: 0 },
+    served: 100,
     faults: {},
     probes: {},
     warnings: [],

@@ -49,16 +49,16 @@ describe('proxies in a cluster', () => {
       326,
     );
     const simulated = simulatePlan(plan);
-    const { seemsOutage, unknown } = trialOf(plan, simulated);
-    assert.equal(seemsOutage, true);
-    assert.match(unknown ?? '', /^n6 never responded/);
+    const { outcome, whyVacuous } = trialOf(plan, simulated);
+    assert.equal(outcome, 'unserved');
+    assert.match(whyVacuous ?? '', /^n6 never responded/);
 
     const lastResponses = { ...simulated.observed!.lastResponses!, toProbe: {} };
     const observed = { ...simulated.observed!, lastResponses };
-    assert.equal(trialOf(plan, { ...simulated, observed }).seemsOutage, undefined);
+    assert.equal(trialOf(plan, { ...simulated, observed }).outcome, 'stuck');
     const results = judgeTrial(plan, simulated);
     const onlySilence = { ...results, gaps: results.gaps!.filter(({ code }) => code === 'no-response') };
-    assert.equal(trialOf(plan, simulated, onlySilence).seemsOutage, undefined);
+    assert.equal(trialOf(plan, simulated, onlySilence).outcome, 'stuck');
   });
 
   for (const [name, options] of [
