@@ -46,6 +46,8 @@ export interface Rubric extends ProgramRules {
   readonly packages?: Readonly<Partial<Record<'apt' | 'dnf' | 'pip' | 'npm', readonly string[]>>>;
   /** A folder beside the rubric. Its files are laid over a copy of each submission before the build. */
   readonly overlay?: string;
+  /** A folder beside the rubric. Its files are handed out, and replace nothing. Hand-outs and exports drop the field. */
+  readonly starter?: string;
   /** A folder, relative to the rubric, with a program that must pass every function. Hand-outs and exports drop the field. */
   readonly solution?: string;
   /** What the search of the items' `promises` may do to a program. */
@@ -213,6 +215,7 @@ export interface Cause {
     | 'adapter'
     | 'link'
     | 'path'
+    | 'overlay'
     | 'function'
     | 'storm'
     | 'unserved';

@@ -11,7 +11,8 @@ import { declaredDoubt } from './blame/versions.ts';
 import { holdsTeachersGrade } from './exports/entries.ts';
 import { rosterAccount, studentsOf } from './exports/gradeFolder.ts';
 import { labelOf } from './exports/roster.ts';
-import { estimateFor, prepareClass, setUp, surveyClass, type GradeOptions, type Survey } from './grade.ts';
+import { prepareClass, setUp, surveyClass, type GradeOptions, type Survey } from './grade.ts';
+import { estimateFor } from './gradeAll.ts';
 import { planOrSettle } from './gradeSubmission.ts';
 import { capacityFor } from './capacity.ts';
 import { reconcile } from './scoring/reconcile.ts';
@@ -42,6 +43,8 @@ export interface SubmissionPreview {
   readonly students: readonly string[];
   /** The folders of its programs, relative to the submission. */
   readonly programs: readonly string[];
+  /** Its files that the overlay replaces with other content. */
+  readonly replaced: readonly string[];
   readonly max: number;
   /** The items whose result is certain without a trial, grouped by its reason. */
   readonly problems: readonly Obstacle[];
@@ -121,6 +124,7 @@ function previewOf(
     files: filesOf(source),
     students: studentsOf(source, roster),
     programs: programs.map(({ program }) => relative(folder, program.folder) || '.'),
+    replaced: (submission.replacements ?? []).flatMap(({ files }) => files),
     max: rubric.items.reduce((sum, { points }) => sum + 100 * points, 0) / 100,
     problems: obstaclesOf(submission, isolation, language),
     missingPackages: programs.flatMap(({ program }) => missingPackages(program.folder, program.commands)),

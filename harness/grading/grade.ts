@@ -1,16 +1,15 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
 import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
-import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
-import { isLanguage } from '../contract/language.ts';
+import type { Gradebook, Rubric } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
-import { capacityFor, lanesOf, type Capacity } from './capacity.ts';
+import { capacityFor, lanesOf } from './capacity.ts';
 import type { MatchedRoster } from './exports/entries.ts';
 import {
   loadRoster,
@@ -21,13 +20,13 @@ import {
   writeGrades,
   type RosterOptions,
 } from './exports/gradeFolder.ts';
-import { gradeSubmission } from './gradeSubmission.ts';
+import { gradeAll } from './gradeAll.ts';
+import { isDistributed, requireWorkLeft } from './handedOut.ts';
 import type { JobOptions } from './jobs.ts';
-import { runsWithin, estimatedWallSeconds, withRuns } from './rubrics/budget.ts';
+import { runsWithin, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
-import { Scheduler } from './scheduler.ts';
 import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile, shareOf } from './scoring/reconcile.ts';
 import {
@@ -42,8 +41,8 @@ import { isFolder, namesIn } from './submissions/folders.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
 import { withSubmitters } from './submissions/gradescopeExport.ts';
 import { layoutFor } from './submissions/program.ts';
+import { requireSourceLeft } from './submissions/replacedWork.ts';
 import { Toolchain, type EquippedSubmission } from './toolchain/toolchain.ts';
-import { Journal } from './trials/journal.ts';
 import type { TrialContext } from './trials/runTrial.ts';
 import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
 import { machineHiding } from '../runtime/sandbox/bubblewrap.ts';
@@ -186,6 +185,9 @@ export async function prepareClass(
         await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions, teacher),
       );
   });
+  const isWholeClass = sources.length === submissions.length;
+  if (rubric && isWholeClass && !isDistributed(rubric, options.forGradescope))
+    requireSourceLeft(prepared.flatMap(({ replacements = [] }) => replacements));
   const all = applyBudget(assignRubrics(prepared), options).map((one) => ({ ...one, teacher }));
   const pending = all
     .filter(({ name }) => selected.some((source) => source.name === name))
@@ -234,6 +236,8 @@ async function gradeInto(
     options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
   const survey = await surveyClass({ out, scratch: out }, rubric, options);
   const { found, selected, stored, roster, teacher } = survey;
+  if (teacher && rubric?.overlay !== undefined && !isDistributed(rubric, options.forGradescope))
+    await requireWorkLeft(rubric, { ...survey, teacher, out, deadline, isolation: sandbox.options }, options);
   if (rubric !== undefined) await checkSolution(rubric, survey, { out, deadline }, sandbox.options, options);
 
   // If this process is killed, the stored grades must not pass for its result.
@@ -282,45 +286,4 @@ function applyBudget(
   const { runsMax, seconds } = runsWithin(workOf(all, workers), lanes * (shard?.of ?? 1), budget);
   onProgress?.({ kind: 'budget', budget, seconds, runsMax });
   return runsMax === null ? all : all.map((one) => ({ ...one, rubric: withRuns(one.rubric, runsMax) }));
-}
-
-/** Wall time in seconds. */
-export function estimateFor(submissions: readonly GradableSubmission[], capacity: Capacity): number {
-  const { lanes, workers } = lanesOf(capacity, submissions.length);
-  return estimatedWallSeconds(workOf(submissions, workers), lanes);
-}
-
-async function gradeAll(
-  submissions: readonly EquippedSubmission[],
-  { out, deadline }: Pick<TrialContext, 'out' | 'deadline'>,
-  isolation: TrialOptions,
-  { jobs, rerunFailed = false, untilLoss, language = 'en', signal, onProgress }: GradeOptions,
-): Promise<readonly SubmissionGrade[]> {
-  const total = submissions.length;
-  const capacity = capacityFor(jobs);
-  const scheduler = new Scheduler(capacity);
-  const { lanes, workers } = lanesOf(capacity, total);
-  onProgress?.({ kind: 'grading', total, seconds: estimateFor(submissions, capacity) });
-  const journal = new Journal(join(out, 'journal.jsonl'), { rerunFailed });
-  const grades: SubmissionGrade[] = [];
-  try {
-    await scheduler.runAll(submissions, signal, async (submission) => {
-      onProgress?.({ kind: 'submission', name: submission.name, done: grades.length, total });
-      const graded = await gradeSubmission(submission, isolation, {
-        out,
-        deadline,
-        journal,
-        signal,
-        runners: scheduler,
-        workers,
-        untilLoss,
-        reportLanguage: isLanguage(language) ? language : 'en',
-        onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
-      });
-      if (graded !== undefined) grades.push(graded);
-    });
-  } finally {
-    journal.close();
-  }
-  return grades;
 }

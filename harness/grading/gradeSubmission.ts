@@ -11,7 +11,7 @@ import {
   type RubricItem,
   type SubmissionGrade,
 } from '../contract/grading.ts';
-import { phraseOf, phraseOfError, withCoded } from '../contract/messages/index.ts';
+import { message, phraseOf, phraseOfError, withCoded } from '../contract/messages/index.ts';
 import type { Problem } from '../contract/results.ts';
 import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { OwnAdapter } from '../targets/submission/trust.ts';
@@ -23,6 +23,7 @@ import { withoutCrashes } from './rubrics/requirements.ts';
 import { brokenItem, unimplementedItem, withheldItem } from './scoring/itemGrade.ts';
 import type { GradableSubmission } from './submissions/assignRubrics.ts';
 import { studentMessage } from './submissions/prepare.ts';
+import { filesOf } from './submissions/replacedWork.ts';
 import { unitCopiesIn } from './submissions/unitCopies.ts';
 import { keyWordsOf, versionsOf, type EquippedSubmission } from './toolchain/toolchain.ts';
 import { rulesFor, trialsOf } from './trials/plan.ts';
@@ -126,6 +127,11 @@ export function planOrSettle(
   const { name, folder, problem } = submission;
   if (submission.withheld !== undefined) return withheldItem(item, submission.withheld, submission.cause);
   if (problem !== undefined) return brokenItem(item, problem);
+  const replacement = submission.replacements?.find(({ program }) => program === item.program);
+  if (replacement?.source === 'replaced')
+    return withheldItem(item, message('rubric.replaces-source', { files: filesOf(replacement) }), {
+      kind: 'overlay',
+    });
   let plan: ItemPlan;
   try {
     plan = planItem(submission, item, networkOf(isolation), crashes);

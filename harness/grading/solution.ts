@@ -98,6 +98,7 @@ export function withoutTeachersFolders(found: FoundClass, rubric: Rubric, teache
     ...teacher.published.files.keys(),
     ...teacher.hidden.files.keys(),
     rubric.overlay ?? [],
+    rubric.starter ?? [],
   ].flat();
   const source = realpathSync(teacher.source);
   const isTeachers = ({ path }: SubmissionSource): boolean => {

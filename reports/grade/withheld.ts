@@ -131,6 +131,16 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Si lo proporciona el curso, ponlo en el "overlay" de la rúbrica y vuelve a calificar. Si no, pon tú la nota',
     },
   },
+  overlay: {
+    because: () => ({
+      en: "the overlay replaces all the program's source",
+      es: '"overlay" sustituye todo el código del programa',
+    }),
+    remedy: {
+      en: `--dry-run lists the files. If students are meant to edit them, move them to the rubric's "starter" and grade again`,
+      es: '--dry-run enumera los archivos. Si los estudiantes deben editarlos, muévelos al "starter" de la rúbrica y vuelve a calificar',
+    },
+  },
   function: {
     remedy: {
       en: 'Correct the test, and grade again. If the program is at fault, make the test assert what it relies on',

@@ -17,6 +17,7 @@ const english = {
   title: 'Dry run: no program was run, and no grade was entered.',
   nobody: 'nobody in the roster',
   program: 'program in',
+  replaced: 'the overlay replaces',
   withheld: 'would be withheld',
   zero: 'would earn nothing',
   toolchain: 'Toolchain',
@@ -36,6 +37,7 @@ const spanish: typeof english = {
   title: 'Ensayo: no se ejecutó ningún programa ni se registró ninguna nota.',
   nobody: 'nadie de la lista',
   program: 'programa en',
+  replaced: '"overlay" sustituye',
   withheld: 'quedaría pendiente',
   zero: 'no puntuaría',
   toolchain: 'Herramientas',
@@ -85,6 +87,7 @@ function ownerLines({ submissions, reconciliation }: DryRun, language: string): 
     return [
       ...(widthOf(line) <= columns ? [line] : [...wrapped(files), ...wrapped(owner, '    ')]),
       ...(nested.length === 0 ? [] : wrapped(`${words.program} ${nested.join(', ')}`, '    ')),
+      ...(one.replaced.length === 0 ? [] : wrapped(`${words.replaced} ${one.replaced.join(', ')}`, '    ')),
     ];
   });
 }

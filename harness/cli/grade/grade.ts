@@ -2,18 +2,19 @@
 import { join } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { models } from '../../../nodes/index.ts';
-import { jsonLine } from '../../../reports/data/text.ts';
+import { jsonLine, truncated } from '../../../reports/data/text.ts';
 import { namesOf } from '../../text/choice.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
 import { dryRun } from '../../grading/dryRun.ts';
 import { grade, type GradeOptions } from '../../grading/grade.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
+import { checkHandedOut } from '../../grading/handedOut.ts';
 import { templateNames } from '../../grading/handout/handout.ts';
-import { writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
+import { handoutListing, writeHandout, type HandoutOptions } from '../../grading/handout/writeHandout.ts';
 import type { GradingProgress } from '../../grading/jobs.ts';
 import { mergeGrades } from '../../grading/merge.ts';
-import { rubricNames } from '../../grading/rubrics/select.ts';
+import { loadRubric, rubricFolder, rubricNames } from '../../grading/rubrics/select.ts';
 import { forwardingFlags } from '../droppedFlags.ts';
 import { secondsWithUnit } from '../flagValues.ts';
 import { reporterFlag } from '../reporters.ts';
@@ -156,14 +157,29 @@ function initCommand(): Command {
       flag('rubric', { help: 'rubric or unit to hand out', byDefault: "the model's built-in rubric" }),
     )
     .addOption(flag('out', { help: 'output folder; must be new or empty' }).default('handout'))
-    .action((flags: HandoutOptions & Pick<GradeOutput, 'language'>) => {
-      const folder = writeHandout(flags, (warning) => printNote(phraseIn(warning, flags.language)));
+    .action(runInit);
+}
+
+function runInit(flags: HandoutOptions & Pick<GradeOutput, 'language'>): Promise<void> {
+  const { rubric, language } = flags;
+  return withProgress(
+    async (control) => {
+      if (rubric !== undefined)
+        await checkHandedOut(loadRubric(rubric), rubricFolder(rubric), { ...control, language });
+      if (control.signal?.aborted === true) return undefined;
+      return writeHandout(flags, (warning) => printNote(phraseIn(warning, language)));
+    },
+    (folder) => {
+      if (folder === undefined) return;
       const args = shellCommand([folder, '--rubric', join(folder, 'rubric.yaml')]);
-      const command = commandIn(spelled(`npm run grade -- ${args}`), flags.language);
-      const words = noticeWords[flags.language];
-      print(words.wrote(folder, command));
+      const words = noticeWords[language];
+      print(words.wrote(folder, commandIn(spelled(`npm run grade -- ${args}`), language)));
       print(words.studentPackage(spelled('npm run grade -- export students')));
-    });
+      print(words.handedOut);
+      for (const path of handoutListing(folder)) print(`  ${truncated(path, Infinity)}`);
+    },
+    language,
+  );
 }
 
 function rosterOption(): Option {

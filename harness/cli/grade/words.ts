@@ -22,6 +22,7 @@ const english = {
   limited: (runs: number): string => `To save time, each item is limited to ${plural(runs, 'random run')}.`,
   results: 'results',
   wrote: (folder: string, command: string): string => `Wrote ${folder}\nGrade it with: ${command}`,
+  handedOut: 'Students get these files:',
   studentPackage: (command: string): string => `Write the package that students install with: ${command}`,
   shortTimeout: (time: string): string =>
     `Grading a submission takes about ${time}, so it would time out before the last rubric items. Raise the timeout in Gradescope, and pass it as --timeout.`,
@@ -52,6 +53,7 @@ export const noticeWords: ByLanguage<typeof english> = {
       `Para ahorrar tiempo, cada criterio se limita a ${pluralEs(runs, 'ejecución aleatoria', 'ejecuciones aleatorias')}.`,
     results: 'resultados',
     wrote: (folder, command) => `Se creó ${folder}\nPara calificarlo: ${command}`,
+    handedOut: 'Los estudiantes reciben estos archivos:',
     studentPackage: (command) => `Para crear el paquete que instalan tus estudiantes: ${command}`,
     shortTimeout: (time) =>
       `Calificar una entrega tarda cerca de ${time}, así que el tiempo se agotaría antes de los últimos criterios. Aumenta el límite en Gradescope e indícalo con --timeout.`,

@@ -4,7 +4,7 @@
  */
 import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';
-import { withoutSolution } from '../rubrics/teacherFiles.ts';
+import { exportedRubric } from '../rubrics/teacherFiles.ts';
 import { imageToolchain } from './imageToolchain.ts';
 import { starterPaths, starterRubric } from './starterCheck.ts';
 
@@ -84,5 +84,5 @@ fi
 }
 
 function yamlOf(rubric: Rubric): string {
-  return stringify(withoutSolution(rubric), { lineWidth: 120, aliasDuplicateObjects: false });
+  return stringify(exportedRubric(rubric), { lineWidth: 120, aliasDuplicateObjects: false });
 }

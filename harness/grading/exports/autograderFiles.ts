@@ -3,6 +3,7 @@ import type { Rubric } from '../../contract/grading.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
+import { checkHandedOut } from '../handedOut.ts';
 import type { JobOptions } from '../jobs.ts';
 import { hiddenFunctions } from '../rubrics/functions.ts';
 import { loadRubric, locateRubric } from '../rubrics/select.ts';
@@ -36,7 +37,9 @@ export async function autograderFiles(settings: AutograderSettings): Promise<Aut
     };
   const source = locateRubric(settings.rubric);
   const rubric = loadRubric(settings.rubric);
-  const starter = unitSubmission(source, 'starter');
+  if (rubric.overlay !== undefined) await checkHandedOut(rubric, source.folder, settings);
+  // Unlike a unit's starter, one that the rubric names may be an outline that does not start.
+  const starter = rubric.starter === undefined ? unitSubmission(source, 'starter') : undefined;
   const files = new Map([
     ...filesOfRubric(rubric, source.folder),
     ...under(starterPaths.folder, withModes(starter ?? {})),

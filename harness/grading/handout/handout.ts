@@ -36,12 +36,12 @@ export interface Starter {
   readonly program: string;
 }
 
-/** Returns undefined if the rubric has no model, defines its own protocol or runs a different file. */
+/** Returns undefined if the rubric has no model, has its own starter or protocol, or runs a different file. */
 export function starterOf({ rubric, model, template }: HandoutSpec): Starter | undefined {
   const { program, ending } = templates[template];
   const name = `node.${ending}`;
   const { client, proto, run = [name] } = rubric;
-  if (model === undefined) return undefined;
+  if (model === undefined || rubric.starter !== undefined) return undefined;
   if (client !== undefined || proto !== undefined || !run.includes(name)) return undefined;
   return { source: `${model === 'crdt' ? 'counter' : 'store'}.${ending}`, name, program };
 }
@@ -72,8 +72,8 @@ export function rubricYaml(rubric: Rubric): string {
   return stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
 }
 
-/** Drops hidden seeds and items, and the solution. */
-export function publicPart({ seeds, items, solution: _, ...rubric }: Rubric): Rubric {
+/** Drops hidden seeds and items, the solution, and the starter, whose files become the student's own. */
+export function publicPart({ seeds, items, solution: _, starter: __, ...rubric }: Rubric): Rubric {
   const visible = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   const isVisible = (id: string): boolean => visible.some((item) => item.id === id);
   return {

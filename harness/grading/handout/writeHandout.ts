@@ -1,6 +1,6 @@
 /** Writes a hand-out: a runnable starter node, its README and the public part of the rubric and its files. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import { projectFile } from '../../build/projectFile.ts';
 import { choose } from '../../text/choice.ts';
@@ -14,12 +14,12 @@ import { handoutFiles, overlayInHandout, starterOf, type HandoutSpec, type Templ
 import { courseHandout, unitHandout, type Contents } from './unitHandout.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
-import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
+import { layOver, readOverlay, under, type FileCopies } from '../../targets/submission/overlay.ts';
 import { hasOnlyFunctions } from '../rubrics/functions.ts';
 import { readRubricFiles, requireNoSecrets, type RubricFiles } from '../rubrics/rubricFiles.ts';
-import { overlayFor } from '../submissions/overlaid.ts';
-import { programsOf } from '../trials/plan.ts';
-import { unitFiles } from '../units/index.ts';
+import { overlayInPlace } from '../submissions/overlaid.ts';
+import { textOf } from '../../text/encoding.ts';
+import { hasStatement, unitFiles } from '../units/index.ts';
 
 export interface HandoutOptions {
   /** Defaults to the rubric's model, or else quorum. A rubric of functions needs none. */
@@ -43,40 +43,67 @@ export function writeHandout(options: HandoutOptions, warn?: (warning: Phrase) =
     throw new UsageError(message('folder-not-empty', { folder: resolve(out) }));
   const tools = new Toolchain(given, false).announced();
   const rubric = given ?? assignmentFor(model);
-  const source = options.rubric === undefined ? undefined : locateRubric(options.rubric);
+  const source = options.rubric === undefined ? undefined : sourceOf(options.rubric, rubric);
   const own = readRubricFiles(rubric, source?.folder ?? '.');
-  if (source?.kind === 'unit') requireNoSecrets(starterPaths(source.folder), own.secrets);
+  if (source?.kind === 'unit') {
+    const starter = [...unitFiles(source.folder, 'starter')];
+    const copies = new Map(starter.map(([path, content]) => [path, { content }]));
+    requireNoSecrets({ folder: source.folder, subfolder: 'starter', copies }, rubric, own);
+  }
   const hasModel = (options.model ?? rubric.model) !== undefined || !rubric.items.every(hasOnlyFunctions);
   const { packages } = own.published;
   const spec = { rubric, model: hasModel ? model : undefined, template, language, tools, packages };
   const choosesStarter = options.model !== undefined || template !== 'python';
   if (choosesStarter && source?.kind === 'unit') warn?.(message('unit.own-starter'));
   if (choosesStarter && source?.kind === 'course') warn?.(message('unit.one-of-course', { model }));
-  const generated = filesFor(spec, source, choosesStarter);
-  const copied = copiedFiles(rubric, own);
+  const generated = withReadmeOf(own.starter, filesFor(spec, source, choosesStarter));
+  // A unit's starter is among the generated files, with its comments in one language.
+  const copied = copiedFiles(rubric, source?.kind === 'unit' ? { ...own, starter: new Map() } : own);
   const folder = makeGradeFolder(out);
   writeFiles(folder, generated);
   layOver(folder, copied);
   return folder;
 }
 
-function starterPaths(unit: string): readonly string[] {
-  return [...unitFiles(unit, 'starter').keys()].map((path) => join(unit, 'starter', path));
+/** The files of a hand-out, without the overlay's second copy. */
+export function handoutListing(folder: string): readonly string[] {
+  return [...readOverlay(folder, [overlayInHandout]).keys()];
+}
+
+/** A folder with a `starter` looks like a unit. If the rubric names its starter, the folder needs no statement. */
+function sourceOf(given: string, rubric: Rubric): RubricSource {
+  const source = locateRubric(given);
+  if (source.kind !== 'unit' || rubric.starter === undefined) return source;
+  const isUnit =
+    resolve(source.folder, rubric.starter) === resolve(source.folder, 'starter') &&
+    hasStatement(source.folder);
+  return isUnit ? source : { ...source, kind: 'file' };
+}
+
+/** The starter's own README goes before the generated one. */
+function withReadmeOf(starter: FileCopies, generated: Contents): Contents {
+  const own = starter.get('README.md');
+  if (own === undefined) return generated;
+  return {
+    ...generated,
+    'README.md': `${textOf(own.content).trimEnd()}\n\n${generated['README.md']!.toString()}`,
+  };
 }
 
 /**
  * The teacher's files that students get. The overlay is there twice: in place for `jepsen` and `sim`, and apart for
  * `grade`, which undoes a student's changes to it as the teacher's grading will. Throws UsageError.
  */
-function copiedFiles(rubric: Rubric, { published, overlay }: RubricFiles): FileCopies {
+function copiedFiles(rubric: Rubric, { published, overlay, starter }: RubricFiles): FileCopies {
   const generated = ['README.md', 'rubric.yaml', ...Object.keys(manifestFiles(rubric))];
-  const inPlace = [...programsOf(rubric).keys()].flatMap((program) => [
-    ...under(program ?? '', overlayFor(overlay, rubric, program)),
-  ]);
+  const inPlace = overlayInPlace(overlay, rubric);
+  for (const [path, { content }] of starter)
+    if (published.files.get(path)?.content.equals(content) === false)
+      throw new UsageError(message('rubric.starter-clashes', { path }));
   for (const [path, { content }] of inPlace)
     if (published.files.get(path)?.content.equals(content) === false)
       throw new UsageError(message('rubric.overlay-clashes', { path }));
-  const files = [...published.files, ...inPlace, ...under(overlayInHandout, overlay)];
+  const files = [...starter, ...published.files, ...inPlace, ...under(overlayInHandout, overlay)];
   return new Map(files.filter(([path]) => !generated.includes(path)));
 }
 

@@ -11,7 +11,7 @@ export function rubricName(rubric: Rubric, filesHash?: string): RubricName {
   return hasFiles && filesHash !== undefined ? { ...name, filesHash } : name;
 }
 
-/** Covers everything except titles, hints, the solution, an export's packages and the order of fields. */
+/** Covers everything except titles, hints, the starter, the solution, an export's packages and the order of fields. */
 export function rubricHash(rubric: Rubric): string {
   const items = rubric.items.map((item) => ({ ...item, title: undefined, hints: undefined }));
   const untitled = Object.entries(rubric.programs ?? {}).map(
@@ -20,7 +20,15 @@ export function rubricHash(rubric: Rubric): string {
   const programs = rubric.programs && Object.fromEntries(untitled);
   return sha256(
     JSON.stringify(
-      { ...rubric, title: undefined, packages: undefined, solution: undefined, programs, items },
+      {
+        ...rubric,
+        title: undefined,
+        packages: undefined,
+        starter: undefined,
+        solution: undefined,
+        programs,
+        items,
+      },
       sortFields,
     ),
   );

@@ -10,11 +10,13 @@ import type { Rubric } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { isFile } from '../../targets/submission/manifestFile.ts';
-import { readOverlay, type FileCopies } from '../../targets/submission/overlay.ts';
+import { readOverlay, under, type FileCopies } from '../../targets/submission/overlay.ts';
 import { isFolder } from '../submissions/folders.ts';
+import { overlayInPlace } from '../submissions/overlaid.ts';
 import { isSource } from '../submissions/sourceFiles.ts';
 import { programsOf } from '../trials/plan.ts';
 import { functionsOf, hiddenFunctions, publicFunctions } from './functions.ts';
+import { definesHidden } from './hiddenCopies.ts';
 import { followImports, requireInside, type Imports } from './imports.ts';
 
 export interface RubricFiles {
@@ -24,6 +26,8 @@ export interface RubricFiles {
   readonly hidden: Imports;
   /** Relative to the overlay's folder. Empty if the rubric has none. */
   readonly overlay: FileCopies;
+  /** Relative to the starter's folder. Empty if the rubric names none. */
+  readonly starter: FileCopies;
   /** The real path of the solution's folder. */
   readonly solution: string | undefined;
   /** The real paths that students must not see. */
@@ -51,16 +55,50 @@ export function readRubricFiles(rubric: Rubric, folder: string): RubricFiles {
 
   const solution = solutionOf(rubric, folder, [...publishedPaths, ...hiddenPaths]);
   const secrets = solution === undefined ? hiddenPaths : [...hiddenPaths, solution];
-  const overlay = overlayOf(rubric, folder, secrets);
-  requireNoCopy(overlay, rubric, hidden.files);
-  if (solution !== undefined) requireUnsolved(overlay, rubric, solution);
-  return { published, hidden, overlay, solution, secrets };
+  const overlay = overlayOf(rubric, folder);
+  const starter = starterOf(rubric, folder);
+  const files = { published, hidden, overlay, starter, solution, secrets };
+  const given = [
+    { subfolder: rubric.overlay ?? '', copies: overlay },
+    { subfolder: rubric.starter ?? '', copies: starter },
+  ];
+  for (const part of given) requireNoSecrets({ ...part, folder }, rubric, files);
+  if (solution !== undefined)
+    requireUnsolved(
+      new Map(given.flatMap(({ subfolder, copies }) => [...under(subfolder, copies)])),
+      solution,
+    );
+  requireApart(starter, overlayInPlace(overlay, rubric));
+  return files;
 }
 
-/** Throws UsageError if one of these files, which students get, is secret or links to a secret. */
-export function requireNoSecrets(files: readonly string[], secrets: readonly string[]): void {
-  const file = files.find((path) => secrets.some((secret) => contains(secret, realpathSync(path))));
-  if (file !== undefined) throw new UsageError(message('rubric.secret-handed-out', { file }));
+/** Files that students get, from a subfolder of the rubric's folder. */
+interface GivenFiles {
+  readonly folder: string;
+  readonly subfolder: string;
+  readonly copies: ReadonlyMap<string, { readonly content: Buffer }>;
+}
+
+/** Throws UsageError if one of the files is secret, links to a secret, or defines a hidden function. */
+export function requireNoSecrets(
+  { folder, subfolder, copies }: GivenFiles,
+  rubric: Rubric,
+  { secrets, hidden, published }: RubricFiles,
+): void {
+  const tests = hiddenFunctions(rubric);
+  for (const [path, { content }] of copies) {
+    const file = join(folder, subfolder, path);
+    if (secrets.some((secret) => contains(secret, realpathSync(file))))
+      throw new UsageError(message('rubric.secret-handed-out', { file }));
+    // A public function may have the name of a hidden one.
+    if ([...published.files.values()].some((copy) => copy.content.equals(content))) continue;
+    const test = tests.find((one) => {
+      const original = { path: fileOf(one), content: hidden.files.get(fileOf(one))!.content };
+      return definesHidden({ path, content }, original, functionNamed(one)!.name);
+    });
+    if (test !== undefined)
+      throw new UsageError(message('rubric.defines-hidden', { file: join(subfolder, path), test }));
+  }
 }
 
 /** The adapters and .proto files. Throws UsageError. */
@@ -85,7 +123,7 @@ function solutionOf({ solution }: Rubric, folder: string, exported: readonly str
   return found;
 }
 
-function overlayOf({ overlay }: Rubric, folder: string, secrets: readonly string[]): FileCopies {
+function overlayOf({ overlay }: Rubric, folder: string): FileCopies {
   if (overlay === undefined) return new Map();
   requireInside(normalize(overlay), folder);
   const found = realFolder('overlay', resolve(folder, overlay));
@@ -93,33 +131,47 @@ function overlayOf({ overlay }: Rubric, folder: string, secrets: readonly string
   const files = readOverlay(found);
   // An export would have no folder for it.
   if (files.size === 0) throw new UsageError(message('rubric.overlay-empty', { folder: found }));
-  const paths = [...files.keys()].map((path) => join(folder, overlay, path));
-  requireNoSecrets(paths, secrets);
   return files;
 }
 
-/** A copy of a file of hidden functions gives away as much as the file. */
-function requireNoCopy(overlay: FileCopies, rubric: Rubric, hidden: FileCopies): void {
-  const contents = hiddenFunctions(rubric).map((test) => hidden.get(fileOf(test))!.content);
-  for (const [path, { content }] of overlay)
-    if (contents.some((secret) => secret.equals(content)))
-      throw new UsageError(message('rubric.secret-handed-out', { file: join(rubric.overlay!, path) }));
+function starterOf({ starter }: Rubric, folder: string): FileCopies {
+  if (starter === undefined) return new Map();
+  requireInside(normalize(starter), folder);
+  const found = realFolder('starter', resolve(folder, starter));
+  if (contains(found, realpathSync(folder))) throw new UsageError(message('rubric.starter-has-rubric'));
+  return readStarter(found);
 }
 
-/** A solution may share some files with the overlay, such as the course's library, but not all of its code. */
-function requireUnsolved(overlay: FileCopies, rubric: Rubric, solution: string): void {
-  if (overlay.size === 0) return;
+/** Leaves out what trying a starter leaves in it. Its runs may show hidden tests. Throws UsageError. */
+export function readStarter(folder: string): FileCopies {
+  return readOverlay(folder, ['runs', 'grades', 'node_modules', '.venv']);
+}
+
+/** The two may share a library. Any other file in both would undo what students write in it. */
+function requireApart(starter: FileCopies, overlay: FileCopies): void {
+  const paths = [...starter.keys()];
+  const path = paths.every((one) => overlay.has(one))
+    ? paths[0]
+    : paths.find((one) => overlay.get(one)?.content.equals(starter.get(one)!.content) === false);
+  if (path !== undefined) throw new UsageError(message('rubric.starter-in-overlay', { path }));
+}
+
+/**
+ * A solution may share some files with what is `given`, such as the course's library, but not all of its code. This finds
+ * a copy that grading the hand-out would never run, such as one under another name.
+ */
+function requireUnsolved(given: FileCopies, solution: string): void {
+  if (given.size === 0) return;
   const sources = readdirSync(solution, { recursive: true, encoding: 'utf8' })
     .map((path) => join(solution, path))
     .filter((file) => isSource(file) && isFile(file));
   let copy: string | undefined;
   for (const source of sources) {
     const code = readFileSync(source);
-    copy = [...overlay.keys()].find((path) => overlay.get(path)!.content.equals(code));
+    copy = [...given.keys()].find((path) => given.get(path)!.content.equals(code));
     if (copy === undefined) return;
   }
-  if (copy !== undefined)
-    throw new UsageError(message('rubric.secret-handed-out', { file: join(rubric.overlay!, copy) }));
+  if (copy !== undefined) throw new UsageError(message('rubric.secret-handed-out', { file: copy }));
 }
 
 function realFolder(field: keyof Rubric, folder: string): string {

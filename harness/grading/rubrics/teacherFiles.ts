@@ -25,7 +25,8 @@ export function filesOfRubric(rubric: Rubric, folder: string): FileCopies {
   return new Map([...published.files, ...hidden.files, ...under(rubric.overlay ?? '', overlay)]);
 }
 
-export function withoutSolution({ solution: _, ...rubric }: Rubric): Rubric {
+/** The rubric without the folders that `filesOfRubric` leaves out. */
+export function exportedRubric({ solution: _, starter: __, ...rubric }: Rubric): Rubric {
   return rubric;
 }
 

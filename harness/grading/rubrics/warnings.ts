@@ -3,6 +3,7 @@ import type { Rubric } from '../../contract/grading.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import type { SubmissionSource } from '../submissions/discover.ts';
+import { filesOf } from '../submissions/replacedWork.ts';
 import type { EquippedSubmission } from '../toolchain/toolchain.ts';
 import { functionsOf } from './functions.ts';
 import type { TeacherFiles } from './teacherFiles.ts';
@@ -23,6 +24,7 @@ export function warningsAbout(
     ...(lacksSolution ? [message('rubric.no-solution')] : []),
     ...addressWarnings(rubric),
     ...pathWarnings(pending),
+    ...overlayWarnings(pending),
   ];
 }
 
@@ -31,6 +33,21 @@ export function addressWarnings(rubric: Rubric): readonly Phrase[] {
   const items = rubric.items.filter((item) => runtimeOf(rubric, item) !== 'sim');
   if (functionsOf({ items }).length === 0 || whyNoNamespaces() === null) return [];
   return [message('rubric.without-namespaces')];
+}
+
+/** A starter in the overlay may replace only part of each program, which withholds nothing. */
+function overlayWarnings(pending: readonly EquippedSubmission[]): readonly Phrase[] {
+  const changed = pending.flatMap(
+    ({ replacements }) => replacements?.find(({ files }) => files.length > 0) ?? [],
+  );
+  if (changed.length === 0) return [];
+  return [
+    message('rubric.replaces-files', {
+      files: filesOf(changed[0]!),
+      count: changed.length,
+      total: pending.length,
+    }),
+  ];
 }
 
 /** One for each path. */

@@ -8,7 +8,7 @@ import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { layOver, under, type FileCopies, type FileCopy } from '../../targets/submission/overlay.ts';
 import { keepPackageScope } from '../../targets/submission/packageScope.ts';
 import { copyFolder } from '../../targets/submission/workingCopies.ts';
-import type { RubricFiles } from '../rubrics/rubricFiles.ts';
+import { programsOf } from '../trials/plan.ts';
 
 /** The folder around a copy. When students grade their own folder, it lies in the submission. */
 export const overlaidName = '.overlaid';
@@ -31,11 +31,19 @@ export function overlayFor(overlay: FileCopies, { programs = {} }: Rubric, progr
   return new Map([...common, ...own]);
 }
 
+/** The overlay as it lies in a hand-out, where each program has a folder of its name. */
+export function overlayInPlace(overlay: FileCopies, rubric: Rubric): FileCopies {
+  const programs = [...programsOf(rubric).keys()];
+  return new Map(
+    programs.flatMap((program) => [...under(program ?? '', overlayFor(overlay, rubric, program))]),
+  );
+}
+
 /** Returns the submission itself if a copy would be no different. `out` is the output folder. Throws UsageError. */
 export function overlaid(
   submission: LocatedSubmission,
   rubric: Rubric,
-  { overlay, secrets }: Pick<RubricFiles, 'overlay' | 'secrets'>,
+  { overlay, secrets }: { readonly overlay: FileCopies; readonly secrets: readonly string[] },
   { out, name }: { readonly out: string; readonly name: string },
 ): LocatedSubmission {
   const original = realpathSync(submission.folder);

@@ -20,6 +20,7 @@ import { namesIn, withoutWrappers } from './folders.ts';
 import type { Layout } from './layout.ts';
 import { linkMisspelledFiles } from './misspelledFiles.ts';
 import { layoutFor, programFiles, programFolder, SeveralPrograms } from './program.ts';
+import { replacementsIn, type Replacement } from './replacedWork.ts';
 import { BadArchive, Limits, unpack } from './unpack.ts';
 import { packedCode } from './uploads.ts';
 import { overlaid, type LocatedSubmission } from './overlaid.ts';
@@ -29,6 +30,7 @@ export interface PreparedSubmission {
   readonly name: string;
   readonly folder: string;
   readonly programFolders?: LocatedSubmission['programFolders'];
+  readonly replacements?: readonly Replacement[];
   /** SHA-256 of its own files; empty if they cannot be read. */
   readonly hash: string;
   /** Undefined if no rubric was given and its submission.json is unusable. */
@@ -74,8 +76,9 @@ export async function prepareSubmission(
     hash = hashFolder(folder);
     if (given === undefined) return { name, folder, hash, ...defaultRubric(programFolder(folder), network) };
     const own = locatePrograms(folder, given, teacher);
-    const graded = teacher === undefined ? own : overlaid(own, given, teacher, { out, name });
-    return { name, ...graded, hash, rubric: given };
+    if (teacher === undefined) return { name, ...own, hash, rubric: given };
+    const replacements = replacementsIn(own, given, teacher);
+    return { name, ...overlaid(own, given, teacher, { out, name }), replacements, hash, rubric: given };
   } catch (error) {
     if (error instanceof SeveralPrograms) return { name, folder, hash, rubric: given, withheld: error.why };
     const why = studentMessage(error, source.name, folder);

@@ -54,6 +54,7 @@ const scoringFields: readonly string[] = [
   'seeds',
   'runtime',
   'overlay',
+  'starter',
   'solution',
   'conditions',
   'items',

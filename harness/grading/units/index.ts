@@ -27,6 +27,10 @@ export function isUnit(folder: string): boolean {
   return existsSync(join(folder, 'rubric.yaml')) && existsSync(join(folder, 'starter'));
 }
 
+export function hasStatement(folder: string): boolean {
+  return languageCodes.some((code) => isFile(join(folder, `statement.${code}.md`)));
+}
+
 /** Falls back to any language that the unit has. Throws UsageError. */
 export function statementOf(unit: string, language: string): string {
   const files = [language, ...languageCodes].map((code) => join(unit, `statement.${code}.md`));

@@ -33,12 +33,15 @@ export function readCopy(file: string): FileCopy {
   return { content: readFileSync(file), mode: isExecutable ? 0o755 : 0o644 };
 }
 
-/** The files under `folder`, in the order of their names. A link stands for its target. Throws UsageError. */
-export function readOverlay(folder: string): FileCopies {
+/**
+ * The files under `folder`, in the order of their names. A link stands for its target. `skipped` are names at the top of
+ * the folder. Throws UsageError.
+ */
+export function readOverlay(folder: string, skipped: readonly string[] = []): FileCopies {
   const files = new Map<string, FileCopy>();
   let bytes = 0;
   try {
-    for (const path of pathsUnder(folder, '', [])) {
+    for (const path of pathsUnder(folder, '', [], skipped)) {
       bytes += statSync(join(folder, path)).size;
       if (files.size === limits.files || bytes > limits.mebibytes * 2 ** 20)
         throw new UsageError(message('overlay.too-large', limits));
@@ -51,11 +54,16 @@ export function readOverlay(folder: string): FileCopies {
 }
 
 /** `ancestors` are the real paths of the folders around `parent`. A link back to one of them is skipped. */
-function* pathsUnder(root: string, parent: string, ancestors: readonly string[]): Generator<string> {
+function* pathsUnder(
+  root: string,
+  parent: string,
+  ancestors: readonly string[],
+  skipped: readonly string[] = [],
+): Generator<string> {
   const folder = realpathSync(join(root, parent));
   if (ancestors.includes(folder)) return;
   for (const name of readdirSync(folder).sort()) {
-    if (leftovers.has(name)) continue;
+    if (leftovers.has(name) || skipped.includes(name)) continue;
     const found = statSync(join(folder, name));
     if (found.isDirectory()) yield* pathsUnder(root, join(parent, name), [...ancestors, folder]);
     else if (found.isFile()) yield join(parent, name);

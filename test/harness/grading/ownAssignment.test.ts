@@ -10,6 +10,8 @@ import {
 } from '../../../harness/contract/grading.ts';
 import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import { dryRun } from '../../../harness/grading/dryRun.ts';
+import { dryRunSummary } from '../../../harness/cli/grade/dryRunSummary.ts';
+import { autograderFiles } from '../../../harness/grading/exports/autograderFiles.ts';
 import { feedbackOf } from '../../../harness/grading/exports/feedback.ts';
 import { grade, type GradeOptions } from '../../../harness/grading/grade.ts';
 import { writeHandout } from '../../../harness/grading/handout/writeHandout.ts';
@@ -146,6 +148,60 @@ describe("a teacher's own assignment", function () {
     const after = await grade(options);
     assert.deepEqual(runs(), [2, 2]);
     assert.throws(() => mergeGradebooks([before, after]), /different functions or overlays/);
+  });
+
+  const init = (): ReturnType<typeof runCommand> =>
+    runCommand(['grade', 'init', '--rubric', at('course'), '--out', at('handout')]);
+
+  it('is neither graded, handed out nor exported if the overlay earns every item', async () => {
+    filesIn(at('course'), { 'overlay/tickets.mjs': `// Last year's.\n${right}` });
+    const options = optionsFor({ items: [secret] });
+    await assert.rejects(grade(options), /earn every item with no work/);
+    await assert.rejects(autograderFiles({ rubric: at('course'), language: 'en' }), /with no work/);
+    const { code, stderr } = await init();
+    assert.match(stderr, /with no work/);
+    assert.equal(code, 254);
+    assert.ok(!existsSync(at('handout')));
+  });
+
+  it('hands out and lists a starter that earns only the public items, which a student can grade', async () => {
+    filesIn(at('course'), { 'starter/tickets.mjs': wrong });
+    const options = optionsFor({ starter: 'starter', items: [item('starts'), secret] });
+    const { stdout, stderr } = await init();
+    assert.match(stdout, /these files:\n.* {2}start\.mjs\n.* {2}tickets\.mjs\n/s, stderr);
+    const { submissions } = await grade({ ...options, submissions: [at('handout')], rubric: at('handout') });
+    assert.equal(statuses(submissions[0]!), 'passed');
+    assert.deepEqual(notes, []);
+  });
+
+  it('withholds a submission whose source the overlay replaces, and refuses a class of them', async () => {
+    filesIn(at('course'), { 'overlay/tickets.mjs': wrong, 'given/util.mjs': '// given' });
+    filesIn(at('class/ana'), {
+      'tickets.mjs': right,
+      'util.mjs': '// given',
+      'notes.md': 'Mine',
+      'a.test.js': '//',
+    });
+    filesIn(at('class/bo'), { 'tickets.mjs': wrong, 'start.mjs': launcher.replaceAll('\n', '\r\n') });
+    const options = optionsFor({ starter: 'given', items: [item('grows')] });
+    await assert.rejects(dryRun(options), /all the source of every submission \(tickets\.mjs\)/);
+    await dryRun({ ...options, only: 'ana' });
+
+    filesIn(at('class/cy'), { 'start.mjs': '// edited', 'tickets.lua': '-- mine' });
+    const run = await dryRun(options);
+    assert.deepEqual(
+      run.submissions.map(({ replaced, problems }) => [
+        replaced,
+        problems.map(({ isWithheld }) => isWithheld),
+      ]),
+      [
+        [['tickets.mjs'], [true]],
+        [[], []],
+        [['start.mjs'], []],
+      ],
+    );
+    assert.match(dryRunSummary(run, 'en'), /cy\n +the overlay replaces start\.mjs/);
+    assert.match(notes.join(), /such as tickets\.mjs \(submissions: 2 of 3\)/);
   });
 
   it('names a missing function in the dry run', async () => {

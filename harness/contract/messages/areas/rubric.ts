@@ -169,6 +169,70 @@ export const rubricMessages = {
     es: ({ file }) =>
       `las pruebas necesitan ${file}, pero el material y las exportaciones no incluyen nada de la carpeta de la solución. Saca el archivo de esa carpeta`,
   }),
+  'rubric.defines-hidden': entry<Texts<'file' | 'test'>>({
+    en: ({ file, test }) =>
+      `students would get ${file}, which defines the hidden function ${test}. Move that file out, or rename the function if it is another one`,
+    es: ({ file, test }) =>
+      `los estudiantes recibirían ${file}, que define la función oculta ${test}. Saca ese archivo, o cambia el nombre de la función si se trata de otra`,
+  }),
+  'rubric.checking-handout': entry({
+    en: () => 'Checking that the files that students get do not earn every item',
+    es: () => 'Comprobando que los archivos que reciben los estudiantes no superan todos los criterios',
+  }),
+  'rubric.no-work-left': entry<Texts<'folders'>>({
+    en: ({ folders }) =>
+      `the files that students get (${folders}) earn every item with no work of theirs. Take the solution out of the overlay or the starter, or add an item that tests the students' part`,
+    es: ({ folders }) =>
+      `los archivos que reciben los estudiantes (${folders}) superan todos los criterios sin ningún trabajo suyo. Saca la solución de "overlay" o de "starter", o añade un criterio que pruebe la parte de los estudiantes`,
+  }),
+  'rubric.handout-unchecked': entry<Texts<'why'>>({
+    en: ({ why }) =>
+      `The files that students get could not be graded here, so check yourself that they hold no solution: ${why}`,
+    es: ({ why }) =>
+      `Los archivos que reciben los estudiantes no se pudieron calificar aquí, así que comprueba tú que no contienen una solución: ${why}`,
+  }),
+  'rubric.replaces-source': entry<Texts<'files'>>({
+    en: ({ files }) =>
+      `the rubric's overlay replaces all the program's source (${files}), so none of it would be tested`,
+    es: ({ files }) =>
+      `el "overlay" de la rúbrica sustituye todo el código del programa (${files}), así que no se probaría nada de él`,
+  }),
+  'rubric.replaces-class': entry<Texts<'files'>>({
+    en: ({ files }) =>
+      `nobody was graded, because the overlay replaces all the source of every submission (${files}). Move the files that students edit to a folder of their own, and name it in the rubric as "starter"`,
+    es: ({ files }) =>
+      `no se calificó a nadie, porque "overlay" sustituye todo el código de todas las entregas (${files}). Mueve los archivos que editan los estudiantes a una carpeta aparte, e indícala en la rúbrica como "starter"`,
+  }),
+  'rubric.replaces-solution': entry<Texts<'files'>>({
+    en: ({ files }) =>
+      `the overlay replaces all the solution's source (${files}), and would do the same to a student's. Move the files that students edit to a folder of their own, and name it in the rubric as "starter"`,
+    es: ({ files }) =>
+      `"overlay" sustituye todo el código de la solución (${files}), y haría lo mismo con el de un estudiante. Mueve los archivos que editan los estudiantes a una carpeta aparte, e indícala en la rúbrica como "starter"`,
+  }),
+  'rubric.replaces-files': entry<Texts<'files'> & { count: number; total: number }>({
+    en: ({ files, count, total }) =>
+      `The overlay replaces files with other content, such as ${files} (submissions: ${count} of ${total}). What was written in them is not graded. --dry-run lists them`,
+    es: ({ files, count, total }) =>
+      `"overlay" sustituye archivos con otro contenido, como ${files} (entregas: ${count} de ${total}). Lo escrito en ellos no se califica. --dry-run los enumera`,
+  }),
+  'rubric.starter-in-overlay': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `${path} is both in the starter and in the overlay, which would undo what students write in it. Keep it in only one of them`,
+    es: ({ path }) =>
+      `${path} está en "starter" y en "overlay", que desharía lo que los estudiantes escriban en él. Déjalo solo en uno de los dos`,
+  }),
+  'rubric.starter-clashes': entry<Texts<'path'>>({
+    en: ({ path }) =>
+      `${path} is both in the starter and among the files of the tests, and a hand-out can hold only one of them. Rename one`,
+    es: ({ path }) =>
+      `${path} está en "starter" y entre los archivos de las pruebas, y el material solo puede incluir uno de los dos. Cambia el nombre de uno`,
+  }),
+  'rubric.starter-has-rubric': entry({
+    en: () =>
+      'the starter contains the rubric, which students would then get in full. Put their files in a subfolder',
+    es: () =>
+      '"starter" contiene la rúbrica, así que los estudiantes la recibirían entera. Pon sus archivos en una subcarpeta',
+  }),
   'rubric.overlay-has-rubric': entry({
     en: () =>
       'the overlay contains the rubric, which every submission could then read. Put the files for the nodes in a subfolder',

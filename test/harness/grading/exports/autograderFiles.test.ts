@@ -62,6 +62,13 @@ describe('an autograder', () => {
       assert.doesNotMatch(files.get(name).content.toString(), /solution/);
   });
 
+  it('has neither the files nor the name of a starter that the rubric names', async () => {
+    removeSolution();
+    const { files } = await exported({}, { starter: 'starter' });
+    assert.deepEqual([...files.keys()].sort(), ['rubric.yaml', 'run_autograder', 'setup.sh']);
+    assert.doesNotMatch(files.get('rubric.yaml').content.toString(), /starter/);
+  });
+
   it('has the test functions with their imports, and a warning about the hidden ones', async () => {
     removeSolution();
     const changed = {

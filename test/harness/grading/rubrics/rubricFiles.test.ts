@@ -3,6 +3,7 @@ import { chmodSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
 import { writeHandout } from '../../../../harness/grading/handout/writeHandout.ts';
+import { rubricHash } from '../../../../harness/grading/rubrics/identity.ts';
 import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { filesOfRubric, stageTeacherFiles } from '../../../../harness/grading/rubrics/teacherFiles.ts';
 import { readOverlay } from '../../../../harness/targets/submission/overlay.ts';
@@ -86,6 +87,25 @@ describe("a rubric's files", () => {
     assert.equal(new Set(hashes).size, hashes.length);
   });
 
+  it('include a starter only in the hand-out, without what trying it left there', () => {
+    filesIn(at('starter'), {
+      'queue.py': '# yours',
+      'README.md': 'The task',
+      'runs/1/log': '',
+      'start.py': '# starts',
+    });
+    chmodSync(at('starter/queue.py'), 0o755);
+    const named = { ...rubric, starter: 'starter' };
+    const handout = readOverlay(handOut(named));
+    assert.equal(handout.get('queue.py')?.mode, 0o755);
+    assert.ok(!handout.has('.overlay/queue.py') && !handout.has('runs/1/log'));
+    assert.match(readFileSync(at('handout/README.md'), 'utf8'), /^The task\n\n# A queue/);
+    assert.equal(loadRubric(at('handout')).starter, undefined);
+    assert.deepEqual(filesOfRubric(named, folder()), filesOfRubric(rubric, folder()));
+    assert.equal(rubricHash(named), rubricHash(rubric));
+  });
+
+  const earlier = 'export async function secret(t) { assert.ok(t.nodes); }';
   const testing = (test: string): Partial<Rubric> => ({ items: [visible, { ...hidden, tests: [test] }] });
   const refusals: readonly (readonly [string, Partial<Rubric>, Record<string, string>, RegExp])[] = [
     ['a missing file', testing('absent.ts:one'), {}, /absent\.ts does not exist/],
@@ -129,6 +149,20 @@ describe("a rubric's files", () => {
       { 'shared.mjs': "import './solution/a.mjs'", 'solution/a.mjs': '' },
       /Move the file out/,
     ],
+    ['the rubric in the starter', { starter: '.' }, {}, /starter contains the rubric/],
+    ['a missing starter', { starter: 'absent' }, {}, /"starter" must name a folder/],
+    ['the solution as the starter', { starter: 'solution' }, {}, /would get .*queue\.py/],
+    ['the overlay as the starter', { starter: 'overlay' }, {}, /start\.py is both/],
+    [
+      'a starter that the overlay changes',
+      { starter: 'given' },
+      { 'given/start.py': '', 'given/a.py': '' },
+      /start\.py is both/,
+    ],
+    ['a starter that replaces a test', { starter: 'given' }, { 'given/tests.mjs': '' }, /Rename one/],
+    ['an earlier hidden function in the overlay', {}, { 'overlay/a.bak': earlier }, /defines the hidden/],
+    ['one in the starter', { starter: 'given' }, { 'given/a.js': earlier }, /defines the hidden/],
+    ["one in a unit's starter", {}, { 'starter/a.js': earlier }, /defines the hidden/],
     ['the rubric in the overlay', { overlay: '.' }, {}, /overlay contains the rubric/],
     ['an overlay elsewhere', { overlay: '../overlay' }, {}, /inside the rubric's folder/],
     ['an overlay that replaces a test', {}, { 'overlay/tests.mjs': '' }, /Rename one/],
