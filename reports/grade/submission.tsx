@@ -316,6 +316,7 @@ function Deduction({
           {text}
         </p>
       ))}
+      {item.status === 'withheld' && trial?.problem && <pre>{visibleLines(trial.problem.explanation)}</pre>}
       {proof && <Picture proof={proof} faults={faults} words={words} />}
       <dl class="advice">
         {expected !== undefined && <AdviceRow label={words.correct} text={expected} />}

@@ -68,6 +68,7 @@ const patterns: readonly Pattern[] = [
 const buildPatterns: readonly Pattern[] = [
   ['network', /Could not resolve host|Temporary failure in name resolution|Network is unreachable/gi],
   ['network', /\b(?:EAI_AGAIN|ENOTFOUND|UnknownHostException|ProxyError)\b/g],
+  ['network', /Could not transfer artifact|Couldn't resolve host|module lookup disabled by GOPROXY=off/g],
 ];
 
 /** In the order of the table. `stage` is the one that failed. */

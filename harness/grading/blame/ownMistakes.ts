@@ -10,6 +10,7 @@ const certainMistakes: readonly RegExp[] = [
   /can't open file '|Cannot find module '[./]|attempted relative import/,
   /No rule to make target|no makefile found|Missing script|go\.mod file not found|could not find `Cargo\.toml`/,
   /Could not read package\.json|Could not open requirements file|file not found: |Could not find or load main class/,
+  /Non-parseable POM (?!.*\/\.m2\/)|there is no POM in this directory/,
   /undefined reference to|multiple definition of/,
   /(?:^|[\s:'])(?!\/)[\w.-]*[./][\w./-]+'?: (?:No such file|not found)|\bspawn \.\S+ (?:ENOENT|EACCES)|cannot (?:open|stat) '?[\w.]/,
 ];
@@ -45,6 +46,8 @@ const scriptMistake =
 /** The stack of a build script leads to the command that it ran, whatever that failed for. */
 const failedCommand = /\bCalledProcessError\b|\bError: Command failed\b/;
 const stackFrame = /^\s*(?:at |File ")/;
+/** A compiler's remark names a line that does compile. Rust has that place on the next line. */
+const remark = /^(?:warning|note|help)\b.*\n *--> .*|^.*:\d+: note: .*/gm;
 
 function pointsToOwnLine(output: string, program: FailedProgram): boolean {
   const names = new Set(program.files.map((file) => basename(file)));
@@ -52,6 +55,7 @@ function pointsToOwnLine(output: string, program: FailedProgram): boolean {
     [...line.matchAll(pattern)].some(([, name = '']) => names.has(name));
   const ranCommand = failedCommand.test(output);
   return output
+    .replaceAll(remark, '')
     .split('\n')
     .filter((line) => !makeSummary.test(line) && !/\bwarning\b|node_modules\/|-packages\//i.test(line))
     .filter((line) => !(ranCommand && stackFrame.test(line)))

@@ -10,6 +10,7 @@ import type { Sandbox, SandboxedProgram } from '../process/nodeIsolation.ts';
 import { diskMounts, temporaryOn } from './nodeDisk.ts';
 import { inMemory, keptIn } from './temporaryFolders.ts';
 import { contains, installationsFor, packagesAbove, type Machine } from './toolFolders.ts';
+import { credentialMasks, mavenFiles } from './toolCredentials.ts';
 import { secretMasks } from './secretPaths.ts';
 
 /** Generous for one node; meant to stop runaway programs. */
@@ -34,14 +35,13 @@ const otherPaths = [
   '/etc/ssl/openssl.cnf',
   '/etc/pki/tls/certs',
   '/etc/pki/ca-trust',
+  ...mavenFiles.map((name) => `/etc/maven/${name}`),
   // Language runtimes read the CPU count from here.
   '/sys/devices/system/cpu',
 ];
-/** Credential files that package managers keep next to their tools. */
-const secrets = ['credentials', 'credentials.toml'];
 
-/** Java ignores a home of "/" and falls back to HOME, like other runtimes. */
-export const passwdEntry = 'node:x:1000:1000::/:/bin/sh\n';
+/** From version 19, Java ignores a home of "/" and falls back to HOME, like other runtimes. */
+export const passwdEntry: string = passwdWith('/');
 const userId = '1000';
 /** If memory runs out between polls, the OOM killer picks this program first. */
 const firstOomVictim = ['sh', '-c', 'echo 1000 >/proc/self/oom_score_adj; exec "$@"', 'sh'];
@@ -52,19 +52,24 @@ export class Bubblewrap implements Sandbox {
   private readonly machine: Machine;
   private readonly passwdFile: string;
 
-  /** `folder` receives the sandbox's passwd file. */
-  constructor(folder: string, machine: Machine, limits: Limits) {
+  /** `folder` receives the sandbox's passwd file, which names `home`. */
+  constructor(folder: string, machine: Machine, limits: Limits, home = '/') {
     this.machine = machine;
     this.limits = limits;
     this.passwdFile = join(folder, 'passwd');
     mkdirSync(folder, { recursive: true });
-    writeFileSync(this.passwdFile, passwdEntry);
+    writeFileSync(this.passwdFile, passwdWith(home));
   }
 
   enter(program: SandboxedProgram): readonly string[] {
     const { machine, limits, passwdFile } = this;
     return bubblewrapPrefix(program, { machine, limits, files: ['--ro-bind', passwdFile, '/etc/passwd'] });
   }
+}
+
+/** The format cannot quote a colon or a line break. The sandbox's own /tmp then stands in. */
+function passwdWith(home: string): string {
+  return `node:x:1000:1000::${/[:\n]/.test(home) ? '/tmp' : home}:/bin/sh\n`;
 }
 
 interface View {
@@ -103,7 +108,8 @@ export function bubblewrapPrefix(
       : keptIn(temporary, mountPoints, disk && temporaryOn(disk))),
     ...files,
     ...[...reads].flatMap(readOnly),
-    ...tools.flatMap(secretsIn).flatMap((file) => ['--ro-bind', '/dev/null', file]),
+    // A link that is not mounted itself leads to another of the tools.
+    ...tools.filter((tool) => reads.has(tool) || !isLink(tool)).flatMap(credentialMasks),
     ...secretMasks([...mountedSystemFolders(), ...reads]),
     ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),
@@ -126,6 +132,12 @@ export function isAlwaysExposed(path: string, masked: readonly string[]): boolea
 export function sandboxFor(folder: string, limits: Limits, submission?: string): Sandbox {
   const others = [folder, ...(submission === undefined ? [] : [submission])].map(dirname);
   return new Bubblewrap(join(folder, 'nodes'), machineHiding(others), limits);
+}
+
+/** The same for a build. Maven takes `home` from the passwd file, and keeps its repository there. */
+export function buildSandboxFor(folder: string, submission: string, home: string): Sandbox {
+  const machine = machineHiding([folder, submission].map(dirname));
+  return new Bubblewrap(join(folder, 'nodes', 'build-sandbox'), machine, buildLimits, home);
 }
 
 /** This machine, without these folders, the home folder and the current one. */
@@ -166,10 +178,6 @@ function settingPaths(): readonly string[] {
 
 function isLink(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-}
-
-function secretsIn(folder: string): readonly string[] {
-  return secrets.map((name) => join(folder, name)).filter((file) => existsSync(file));
 }
 
 function readOnly(path: string): readonly string[] {

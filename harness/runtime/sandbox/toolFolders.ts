@@ -26,7 +26,7 @@ export function toolFolders(machine: Machine): readonly string[] {
 }
 
 /** What a script or a build may start, and version managers install as links. */
-const linkedCommands = ['python3', 'python', 'node', 'go', 'java', 'ruby'];
+const linkedCommands = ['python3', 'python', 'node', 'go', 'java', 'mvn', 'ruby'];
 
 /** All that a sandbox shows for a command that starts with `program`. A linked folder is listed under both of its paths. */
 export function installationsFor(program: string, machine: Machine): readonly string[] {

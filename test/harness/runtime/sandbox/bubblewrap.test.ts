@@ -1,7 +1,7 @@
 /** The sandboxed programs try to access only files that these tests created. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Bubblewrap, nodeLimits } from '../../../../harness/runtime/sandbox/bubblewrap.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -25,7 +25,7 @@ describe('a program in a sandbox', () => {
     const [home, copy, data] = ['home', 'run/n1/copy', 'run/n1/data'].map((name) => join(folder(), name));
     assert.ok(home !== undefined && copy !== undefined && data !== undefined);
     for (const made of [home, copy, data]) mkdirSync(made, { recursive: true });
-    const env = { PATH: `${join(home, '.cargo/bin')}:/usr/bin:/bin` };
+    const env = { PATH: `${join(home, '.cargo/bin')}:${join(home, 'tool/bin')}:/usr/bin:/bin` };
     const sandbox = new Bubblewrap(join(folder(), 'run'), { env, home, hidden: [home] }, nodeLimits);
     const command = ['sh', '-c', script];
     const writable = [copy, data];
@@ -49,6 +49,25 @@ describe('a program in a sandbox', () => {
     const shown = place('home/.cargo/bin/tool', 'a tool');
     const files = hidden.map((name) => place(name));
     assert.equal(outputOf(`cat ${[shown, ...files].join(' ')} 2>/dev/null || true`), 'a tool');
+  });
+
+  it('sees the installations of Maven, npm and Cargo without their credentials', () => {
+    place('home/maven/bin/mvn');
+    place('home/.cargo/bin/cargo');
+    symlinkSync(join(folder(), 'home/maven'), join(folder(), 'home/tool'));
+    const settings = [
+      place('home/tool/conf/settings.xml'),
+      place('home/maven/conf/settings.xml'),
+      place('home/.m2/settings.xml'),
+    ];
+    assert.equal(outputOf(`ls ${settings.join(' ')} /etc/maven/settings.xml 2>/dev/null || true`), '');
+    const files = [
+      place('home/tool/conf/logging/simplelogger.properties', 'shown'),
+      place('home/tool/etc/npmrc', '//example.org/:_authToken=secret'),
+      place('home/.cargo/config.toml', '[registry]\ntoken = "secret"'),
+    ];
+    assert.equal(outputOf(`cat ${files.join(' ')} 2>/dev/null || true`), 'shown');
+    assert.equal(outputOf(`cat ${place('home/.cargo/config.toml', '[build]')}`), '[build]');
   });
 
   it('sees only its own folders of a project under /usr', () => {
