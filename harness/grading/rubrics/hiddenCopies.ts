@@ -40,7 +40,7 @@ export function definesHidden(file: File, hidden: File, name: string): boolean {
 function definitionsOf(name: string, { content }: File): readonly Definition[] {
   const source = textOf(content);
   const literal = name.replaceAll(/[^\w\s]/g, '\\$&');
-  const declared = String.raw`\b(?:function|async)\s+['"]?${literal}['"]?\s*\(`;
+  const declared = String.raw`\b(?:async\s+function|function|async)\s+['"]?${literal}['"]?\s*\(`;
   const value = String.raw`(?:async\b\s*)?(?:function\b[\w ]*\(|\(|(?=\w+\s*=>))`;
   const assigned = String.raw`(?<![\w$])${literal}['"]?\s*(?::[\w .<>]+=|[:=])\s*${value}`;
   const start = new RegExp(String.raw`(?:${declared}|${assigned})\s*(\w*)`, 'g');

@@ -23,7 +23,7 @@ export const nodeLimits: Limits = {
 };
 
 /** Compilers and package managers need more. */
-export const buildLimits: Limits = { ...nodeLimits, memoryMiB: 4096, processes: 1024, diskMiB: 4096 };
+const buildLimits: Limits = { ...nodeLimits, memoryMiB: 4096, processes: 1024, diskMiB: 4096 };
 
 /** Where these are symlinks into /usr, they are recreated as symlinks. */
 const systemFolders = ['bin', 'sbin', 'lib', 'lib32', 'lib64', 'libx32', 'nix', 'gnu'];
