@@ -29,6 +29,8 @@ export function textOf(bytes: Uint8Array): string {
   try {
     return new TextDecoder(name, { ignoreBOM: true, fatal: true }).decode(text);
   } catch {
-    return new TextDecoder(name === 'utf-8' ? 'windows-1252' : name, { ignoreBOM: true }).decode(text);
+    if (name !== 'utf-8') return new TextDecoder(name, { ignoreBOM: true }).decode(text);
+    // Without `stream`, some releases of Node decode Latin-1 instead, which lacks curly quotes, dashes and the euro sign.
+    return new TextDecoder('windows-1252').decode(text, { stream: true });
   }
 }
