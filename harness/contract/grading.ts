@@ -275,6 +275,8 @@ export interface ItemGrade extends Coded {
   readonly cause?: Cause;
   readonly visibility: Visibility;
   readonly hints?: readonly Hint[];
+  /** If present, `status` and `points` are the teacher's. All other fields are about Ordeal's `original` result. */
+  readonly decision?: Decision & { readonly original: Pick<ItemGrade, 'status' | 'points'> };
   readonly trials: readonly GradedTrial[];
   /** Violations that were seen during this item, and for which no item takes points. */
   readonly uncharged?: readonly GradedTrial[];
@@ -294,7 +296,11 @@ export interface SubmissionGrade {
   readonly toolchain?: readonly ToolVersion[];
   readonly score: number;
   readonly max: number;
-  /** Whether any item is withheld. */
+  /** If present, `score` is the teacher's, and need not be the sum of the items. */
+  readonly decision?: Decision;
+  /** The release that graded it, if the grade was kept from a gradebook of another release. */
+  readonly release?: string;
+  /** Whether an item is withheld, and no decision settles it. `score` is then only the sum of the other items. */
   readonly needsPerson: boolean;
   readonly items: readonly ItemGrade[];
   readonly omitted?: readonly Omission[];
@@ -303,6 +309,30 @@ export interface SubmissionGrade {
   /** A remark for the teacher, which changes no points. At most one for each program. */
   readonly copies?: readonly UnitCopy[];
   readonly seconds: number;
+}
+
+/** Why the teacher set the points of an item or of a submission. */
+export interface Decision {
+  readonly reason: string;
+  /** The submission's files or the maximum have changed since. It applies all the same. */
+  readonly isStale?: true;
+}
+
+/** A row of the table of decisions, with the submission's `hash` and the `max` for which it was written. */
+export interface DecisionRecord {
+  readonly submission: string;
+  /** Absent for the total. */
+  readonly item?: string;
+  readonly points: number;
+  readonly reason: string;
+  readonly hash: string;
+  readonly max: number;
+}
+
+/** A row of that table which could not be applied. */
+export interface RejectedDecision extends Coded {
+  readonly row: number;
+  readonly why: string;
 }
 
 /** A program that is a part of a unit, unchanged but for its comments. */
@@ -335,6 +365,8 @@ export interface RubricName {
   readonly hash: string;
   /** SHA-256 of the teacher's files. Only for a rubric with functions or an overlay. */
   readonly filesHash?: string;
+  /** It was named by `--rubric`, and not fitted to the submission. Absent in older gradebooks. */
+  readonly isGiven?: true;
   readonly seeds: readonly number[];
 }
 
@@ -357,6 +389,13 @@ export interface Gradebook {
   /** Fingerprints of the roster cells that gradings filled in, to tell them from a teacher's own. */
   readonly entered?: readonly string[];
   readonly reconciliation?: Reconciliation;
+  readonly decisions?: {
+    /** The table, relative to the gradebook. Later gradings read it again. */
+    readonly file: string;
+    readonly separator: string;
+    readonly records: readonly DecisionRecord[];
+    readonly rejected: readonly RejectedDecision[];
+  };
 }
 
 /** Accounts for every file and every student. */
@@ -374,6 +413,10 @@ export interface Reconciliation {
   readonly withheld?: readonly WithheldGroup[];
   /** Groups of submissions with the same files and rubric, but not the same score. Absent if there are none. */
   readonly unequal?: readonly (readonly string[])[];
+  /** The submissions by the version of the tests that graded them. Absent if there is only one. */
+  readonly versions?: readonly (readonly string[])[];
+  /** The name under which this grading kept a grades.csv that may have been edited. */
+  readonly keptCsv?: string;
   readonly roster?: {
     readonly students: number;
     readonly matched: number;

@@ -10,6 +10,7 @@ import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
 import { requireWorkingMachine } from './blame/probe.ts';
 import { capacityFor, lanesOf } from './capacity.ts';
+import { loadDecisions, type Decisions } from './decisions/load.ts';
 import type { MatchedRoster } from './exports/entries.ts';
 import {
   loadRoster,
@@ -27,7 +28,7 @@ import { runsWithin, withRuns } from './rubrics/budget.ts';
 import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
-import { retainedGrades, sortedByName } from './scoring/gradebook.ts';
+import { carriedOver, retainedGrades, sortedByName } from './scoring/gradebook.ts';
 import { reconcile, shareOf } from './scoring/reconcile.ts';
 import {
   assignRubrics,
@@ -36,7 +37,7 @@ import {
   type GradableSubmission,
 } from './submissions/assignRubrics.ts';
 import { findSubmissions, type FoundClass } from './submissions/classDownload.ts';
-import { requirePaths, selectByName, type SubmissionSource } from './submissions/discover.ts';
+import { requirePaths, type SubmissionSource } from './submissions/discover.ts';
 import { isFolder, namesIn } from './submissions/folders.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
 import { withSubmitters } from './submissions/gradescopeExport.ts';
@@ -48,6 +49,7 @@ import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
 import { machineHiding } from '../runtime/sandbox/bubblewrap.ts';
 import { keepingSecret } from '../runtime/sandbox/secretPaths.ts';
 import type { Machine } from '../runtime/sandbox/toolFolders.ts';
+import { selectByName } from './exports/submissionNames.ts';
 import { functionsOf } from './rubrics/functions.ts';
 import { requireReachableCode } from './rubrics/namedPaths.ts';
 import { warningsAbout } from './rubrics/warnings.ts';
@@ -72,8 +74,10 @@ export interface GradeOptions extends JobOptions, RosterOptions {
   readonly deadline?: number;
   /** `number` starts at 1. */
   readonly shard?: { readonly number: number; readonly of: number };
-  /** Comma-separated names. The stored grades of all other submissions are kept. */
+  /** Comma-separated names of submissions, students or teams. The stored grades of all other submissions are kept. */
   readonly only?: string;
+  /** The teacher's table of decisions. By default the one that was last applied to `out`. */
+  readonly decisions?: string;
   readonly rerunFailed?: boolean;
   readonly unsafeNoSandbox?: boolean;
   /** Treat the path as a single submission, even if it appears to hold a whole class. */
@@ -110,6 +114,7 @@ export interface Survey {
   /** The gradebook in the output folder. */
   readonly stored: Gradebook | undefined;
   readonly roster: MatchedRoster | undefined;
+  readonly decisions: Decisions | undefined;
   readonly teacher: TeacherFiles | undefined;
   readonly toolchain: Toolchain;
   /** What sandboxes are made from. Undefined without a sandbox. */
@@ -137,15 +142,16 @@ export async function surveyClass(
     submissions.length === 1 &&
     options.submissions.every((path) => isFolder(path) && namesIn(path).length === 0);
   if (submissions.length === 0 || isEmptyClass) throw nothingToGrade(found);
-  const named = only === undefined ? submissions : selectByName(only, submissions);
-  const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
   const stored = readGradebook(out);
 
-  // Reject a bad roster or reporter now, not after hours of grading.
+  // Reject a bad roster, table of decisions or reporter now, not after hours of grading.
   const names = submissions.map(({ name }) => name);
   const kept = only === undefined ? [] : (stored?.submissions ?? []);
   const earlier = kept.filter(({ name }) => !names.includes(name));
   const roster = loadRoster(options, submissions, earlier);
+  const decisions = loadDecisions(options.decisions, new Map([[out, stored]]), submissions);
+  const named = only === undefined ? submissions : selectByName(only, submissions, roster);
+  const selected = shareOf(submissions, shard).filter((source) => named.includes(source));
   if (roster !== undefined)
     onProgress?.({ kind: 'roster', missing: roster.matched.missing, unmatched: roster.matched.unmatched });
   const count = only === undefined ? selected.length : names.length + earlier.length;
@@ -155,7 +161,7 @@ export async function surveyClass(
   const machine = options.unsafeNoSandbox === true ? undefined : machineHiding([...new Set(privateFolders)]);
   if (rubric && teacher) requireReachableCode(rubric, { source: teacher.source, machine });
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
-  return { found, selected, stored, roster, teacher, toolchain, machine };
+  return { found, selected, stored, roster, decisions, teacher, toolchain, machine };
 }
 
 function nothingToGrade({ leftOver }: FoundClass): UsageError {
@@ -235,7 +241,7 @@ async function gradeInto(
   const deadline =
     options.deadline === undefined ? undefined : AbortSignal.timeout(Math.ceil(1000 * options.deadline));
   const survey = await surveyClass({ out, scratch: out }, rubric, options);
-  const { found, selected, stored, roster, teacher } = survey;
+  const { found, selected, stored, roster, decisions, teacher } = survey;
   if (teacher && rubric?.overlay !== undefined && !isDistributed(rubric, options.forGradescope))
     await requireWorkLeft(rubric, { ...survey, teacher, out, deadline, isolation: sandbox.options }, options);
   if (rubric !== undefined) await checkSolution(rubric, survey, { out, deadline }, sandbox.options, options);
@@ -250,11 +256,12 @@ async function gradeInto(
     gradeAll(pending, { out, deadline }, sandbox.options, options),
   );
   const rubrics = all.map((submission) => submission.rubric);
-  const upgraded = (stored?.submissions ?? []).map((old) => upgradeHash(old, rubrics));
+  const upgraded = carriedOver(stored, codeIdentity()).map((old) => upgradeHash(old, rubrics));
   const retained = retainedGrades(upgraded, pending, { keepOthers: only !== undefined }).filter(
     (old) => !grades.some(({ name }) => name === old.name),
   );
-  const graded = sortedByName([...retained, ...grades]).map((one) => withSubmitters(one, found.submissions));
+  const fresh = rubric === undefined ? grades : grades.map(withGivenRubric);
+  const graded = sortedByName([...retained, ...fresh]).map((one) => withSubmitters(one, found.submissions));
   const book: Gradebook = {
     version: 1,
     release: codeIdentity(),
@@ -262,7 +269,11 @@ async function gradeInto(
     submissions: graded,
     ...reconcile({ found, selected, graded, stored, shard, keepsOthers: only !== undefined }),
   };
-  return writeGrades(out, book, { language, roster, onProgress });
+  return writeGrades(out, book, { language, roster, decisions, classmates: found.submissions, onProgress });
+}
+
+function withGivenRubric(grade: SubmissionGrade): SubmissionGrade {
+  return { ...grade, rubric: { ...grade.rubric, isGiven: true } };
 }
 
 interface Sandbox {

@@ -5,6 +5,7 @@ import { orElse } from '../base/orElse.ts';
 import { UsageError } from '../contract/exit.ts';
 import type { Gradebook } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
+import { loadDecisions } from './decisions/load.ts';
 import {
   loadRoster,
   readGradebook,
@@ -16,7 +17,8 @@ import type { GradeOptions } from './grade.ts';
 import { mergeGradebooks } from './scoring/gradebook.ts';
 import { reconcileMerged, requireAllShards } from './scoring/reconcile.ts';
 
-export interface MergeOptions extends RosterOptions, Pick<GradeOptions, 'language' | 'out' | 'onProgress'> {
+export interface MergeOptions
+  extends RosterOptions, Pick<GradeOptions, 'decisions' | 'language' | 'out' | 'onProgress'> {
   /** The `out` folder of each shard. */
   readonly folders: readonly string[];
 }
@@ -29,18 +31,16 @@ export async function mergeGrades(options: MergeOptions): Promise<Gradebook> {
   const merged = mergeGradebooks(books);
   requireAllShards(shards);
   return withGradeFolder(options, (out) => {
-    const accounts = reconcileMerged(
-      books,
-      merged.submissions,
-      orElse(() => readGradebook(out), undefined),
-    );
+    const stored = orElse(() => readGradebook(out), undefined);
+    const accounts = reconcileMerged(books, merged.submissions, stored);
+    const decisions = loadDecisions(options.decisions, new Map([[out, stored], ...shards]));
     const ungraded = (accounts.reconciliation?.ungraded ?? []).map((name) => ({ name }));
     const roster = loadRoster(options, [...merged.submissions, ...ungraded]);
     for (const grade of merged.submissions) {
       const shard = folders.find((folder) => shards.get(folder)?.submissions.includes(grade)) ?? out;
       replaceFolder(resolve(shard, 'submissions', grade.name), join(out, 'submissions', grade.name));
     }
-    return writeGrades(out, { ...merged, ...accounts }, { language, roster, onProgress });
+    return writeGrades(out, { ...merged, ...accounts }, { language, roster, decisions, onProgress });
   });
 }
 

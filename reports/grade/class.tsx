@@ -1,13 +1,17 @@
 /** The instructor's overview of a class: scores, common mistakes, what is left over, items that need review, and submissions that do not run. */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { isUnscored, textIn, type Gradebook, type SubmissionGrade } from '../../harness/contract/grading.ts';
+import { pendingItems } from '../../harness/contract/decisions.ts';
+import { textIn, type Gradebook, type SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { headline, visible } from '../data/text.ts';
 import { documentOf } from '../page/document.ts';
 import { Panel } from '../page/panel.tsx';
 import { pageOf, type Part } from './classPart.ts';
 import { CommonMistakes, mistakesOf } from './commonMistakes.tsx';
+import { ClassDecisions } from './decisionPanels.tsx';
+import { rowsToAdd } from './decisions.ts';
+import { decisionWords } from './decisionWords.ts';
 import { Matrix } from './matrix.tsx';
 import { accountOf, type Account } from './reconciliation.ts';
 import { sorting } from './sorting.ts';
@@ -30,7 +34,8 @@ export function renderClass(book: Gradebook, language: string): string {
       ))}
       <CommonMistakes {...part} />
       <Reconciliation {...account} />
-      <ManualReview {...part} />
+      <ManualReview {...part} book={book} />
+      <ClassDecisions {...part} />
       <NotRunning {...part} />
     </main>,
   );
@@ -45,16 +50,18 @@ function Overview({
   account,
 }: Part & { readonly account: Account }): JSX.Element {
   const shares = submissions
-    .filter((grade) => grade.max > 0 && !isUnscored(grade))
+    .filter((grade) => grade.max > 0 && !grade.needsPerson)
     .map(({ score, max }) => score / max);
   const leftOver = new Set(account.lists.flatMap(({ names }) => names)).size;
-  const mean = shares.length === 0 ? 0 : shares.reduce((sum, share) => sum + share, 0) / shares.length;
+  const mean =
+    shares.length === 0 ? undefined : shares.reduce((sum, share) => sum + share, 0) / shares.length;
   return (
     <header class="verdict score overview">
       <div>
         <h1>{words.class.title}</h1>
         <p class="story">
-          {words.class.submissions(submissions.length)} · {words.class.mean} {Math.round(100 * mean)} %
+          {words.class.submissions(submissions.length)}
+          {mean !== undefined && ` · ${words.class.mean} ${Math.round(100 * mean)} %`}
         </p>
         {new Set(submissions.map(({ max }) => max)).size > 1 && (
           <p class="reason">{words.class.maximaDiffer}</p>
@@ -151,11 +158,16 @@ function Reconciliation({ title, totals, lists }: Account): JSX.Element {
 }
 
 /** The withheld items, as a checklist. */
-function ManualReview({ submissions, words, language }: Part): JSX.Element | null {
-  const withheld = submissions.flatMap((grade) =>
-    grade.items.filter(({ status }) => status === 'withheld').map((item) => ({ grade, item })),
-  );
+function ManualReview({
+  submissions,
+  words,
+  language,
+  book,
+}: Part & { readonly book: Gradebook }): JSX.Element | null {
+  const withheld = submissions.flatMap((grade) => pendingItems(grade).map((item) => ({ grade, item })));
   if (withheld.length === 0) return null;
+  const { add, file } = decisionWords(language);
+  const table = book.decisions?.file.split('/').at(-1) ?? file;
   return (
     <Panel id="review" title={words.class.needsPerson} gist={String(withheld.length)}>
       <ul>
@@ -166,6 +178,8 @@ function ManualReview({ submissions, words, language }: Part): JSX.Element | nul
           </li>
         ))}
       </ul>
+      <p>{add(visible(table))}</p>
+      <pre>{rowsToAdd(book, language).join('\n')}</pre>
     </Panel>
   );
 }

@@ -1,5 +1,6 @@
 /** The items that most of a class got wrong, so that the teacher knows what to explain again. */
 import type { JSX } from 'preact';
+import { originalItem } from '../../harness/contract/decisions.ts';
 import {
   decidingTrial,
   textIn,
@@ -15,7 +16,7 @@ import { pageOf, type Part } from './classPart.ts';
 interface Mistake {
   readonly item: ItemGrade;
   readonly madeBy: readonly SubmissionGrade[];
-  /** How many submissions have this item. */
+  /** How many submissions have a result for this item. */
   readonly outOf: number;
   /** The likely cause that most of their reports give, if any gives one. */
   readonly cause: { readonly text: string; readonly count: number } | undefined;
@@ -27,7 +28,9 @@ const examplesMax = 3;
 /** Most common first. Only a failed test shows a mistake: an item that was blocked, withheld or never ran does not. */
 export function mistakesOf(submissions: readonly SubmissionGrade[], language: string): readonly Mistake[] {
   const failures = submissions.flatMap((grade) =>
-    grade.items.filter(({ status }) => status === 'failed').map((item) => ({ grade, item })),
+    grade.items
+      .filter((item) => item.status === 'failed' && originalItem(item).status === 'failed')
+      .map((item) => ({ grade, item })),
   );
   return largestFirst(failures, ({ grade, item }) => `${grade.rubric.hash} ${item.id}`).map((alike) => {
     const { grade, item } = alike[0]!;
@@ -36,7 +39,10 @@ export function mistakesOf(submissions: readonly SubmissionGrade[], language: st
     return {
       item,
       madeBy: alike.map((failure) => failure.grade),
-      outOf: submissions.filter(({ rubric }) => rubric.hash === grade.rubric.hash).length,
+      outOf: submissions
+        .filter(({ rubric }) => rubric.hash === grade.rubric.hash)
+        .filter(({ items }) => !items.some(({ id, status }) => id === item.id && status === 'withheld'))
+        .length,
       cause: commonest && { text: commonest[0]!, count: commonest.length },
     };
   });

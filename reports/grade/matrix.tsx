@@ -1,7 +1,6 @@
 /** The scores of the submissions that share a rubric: a column for each unit or, without units, for each item. */
 import type { JSX } from 'preact';
 import {
-  isUnscored,
   sumOf,
   textIn,
   type ItemGrade,
@@ -16,6 +15,9 @@ interface Column {
   /** As graded in any one submission. */
   readonly items: readonly ItemGrade[];
 }
+
+/** Sorts withheld points apart from zeros. */
+const unknownRank = -1;
 
 const columnOf = (item: ItemGrade): Column => ({ title: item.title, items: [item] });
 
@@ -68,10 +70,6 @@ function Table({
       {visible(text, 200)}
     </button>
   );
-  const fullShare = (column: Column): number => {
-    const full = submissions.filter((grade) => stateOf(itemsIn(column, grade)) === 'full');
-    return full.length / submissions.length;
-  };
   return (
     <div class="scroll">
       <table class="matrix">
@@ -95,8 +93,9 @@ function Table({
                 {hasScore && <Copies grade={grade} words={words} />}
               </th>
               {hasScore && (
-                <td data-value={grade.score}>
-                  <b>{isUnscored(grade) ? '?' : grade.score}</b> / {grade.max}
+                <td data-value={grade.needsPerson ? unknownRank : grade.score}>
+                  <b>{grade.needsPerson ? '?' : grade.score}</b> / {grade.max}
+                  {grade.decision && ' *'}
                 </td>
               )}
               {columns.map((column, at) => (
@@ -110,13 +109,21 @@ function Table({
             <th scope="row">{words.class.passed}</th>
             {hasScore && <td />}
             {columns.map((column, at) => (
-              <td key={at}>{Math.round(100 * fullShare(column))} %</td>
+              <td key={at}>{passRate(column, submissions)}</td>
             ))}
           </tr>
         </tfoot>
       </table>
     </div>
   );
+}
+
+/** The share with full points, among the submissions whose points are known. */
+function passRate(column: Column, submissions: readonly SubmissionGrade[]): string {
+  const states = submissions.map((grade) => stateOf(itemsIn(column, grade)));
+  const known = states.filter((state) => state !== 'open' && state !== 'absent');
+  if (known.length === 0) return symbols.absent;
+  return `${Math.round((100 * known.filter((state) => state === 'full').length) / known.length)} %`;
 }
 
 /** Names the unit only if the submission is made of several. */
@@ -147,13 +154,20 @@ function stateOf(items: readonly ItemGrade[]): keyof typeof symbols {
 function Points({ items, words, language }: Part & { readonly items: readonly ItemGrade[] }): JSX.Element {
   const state = stateOf(items);
   const points = sumOf(items, 'points');
-  const reasons = items.map(({ title, status, why }) => {
+  const reasons = items.map(({ title, status, why, decision }) => {
     const verdict = words.statuses[status];
-    return items.length > 1 ? `${textIn(title, language)}: ${verdict}` : textIn(why ?? verdict, language);
+    return items.length > 1
+      ? `${textIn(title, language)}: ${verdict}`
+      : textIn(decision?.reason ?? why ?? verdict, language);
   });
   return (
-    <td class={state} data-value={points} title={reasons.map((reason) => visible(reason, 300)).join('\n')}>
-      {symbols[state]} {items.some(({ status }) => status !== 'withheld') && points}
+    <td
+      class={state}
+      data-value={state === 'open' ? unknownRank : points}
+      title={reasons.map((reason) => visible(reason, 300)).join('\n')}
+    >
+      {symbols[state]} {state !== 'open' && state !== 'absent' && points}
+      {items.some(({ decision }) => decision) && ' *'}
     </td>
   );
 }

@@ -1,7 +1,11 @@
 /** The account that ends a grading, in words. The terminal and the class page show the same one. */
+import { hasDecision, staleDecisions } from '../../harness/contract/decisions.ts';
 import type { Gradebook, NotEntered, SubmissionGrade } from '../../harness/contract/grading.ts';
+import { localized } from '../../harness/contract/messages/index.ts';
 import { plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
+import { decisionsOf } from './decisions.ts';
+import { decisionWords } from './decisionWords.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
 import { withheldGroups, withheldWords } from './withheld.ts';
 
@@ -112,18 +116,41 @@ function neverRanText({ name, problem }: SubmissionGrade): readonly string[] {
   return [module === undefined ? name : `${name} (import ${module})`];
 }
 
-/** A gradebook of an earlier release records only the missing students. */
-export function accountOf(
-  { submissions, shard, missing = [], reconciliation }: Gradebook,
+/** What may make a mark other than the teacher intends: decisions, edits to grades.csv, and mixed versions of the tests. */
+function warningsOf(
+  { submissions, decisions, reconciliation }: Gradebook,
   language: string,
-): Account {
+): readonly AccountList[] {
+  const words = decisionWords(language);
+  const { versions = [], keptCsv } = reconciliation ?? {};
+  return [
+    ...versions.map((names, at) => ({
+      label: words.version(at + 1, versions.length),
+      names,
+      ...(at === versions.length - 1 && { remedy: words.versionRemedy }),
+    })),
+    ...localized(decisions?.rejected ?? [], language).map(({ row, why }) => ({
+      label: words.rejected(row),
+      names: [why],
+    })),
+    {
+      ...words.stale,
+      names: submissions.flatMap((grade) => staleDecisions(grade).map((id) => `${grade.name} (${id})`)),
+    },
+    { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
+  ];
+}
+
+/** A gradebook of an earlier release records only the missing students. */
+export function accountOf(book: Gradebook, language: string): Account {
+  const { submissions, shard, missing = [], reconciliation } = book;
   const words = language === 'es' ? spanish : english;
   const { files, leftOver = [], ungraded = [], dropped = [], roster } = reconciliation ?? {};
   const notEntered = (wanted: NotEntered['why']): readonly string[] =>
     (roster?.notEntered ?? []).flatMap(({ student, why }) => (why === wanted ? [student] : []));
   const lists: Readonly<Record<List, readonly string[]>> = {
     ungraded,
-    neverRan: submissions.flatMap(neverRanText),
+    neverRan: submissions.filter((grade) => !hasDecision(grade)).flatMap(neverRanText),
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),
@@ -152,6 +179,7 @@ export function accountOf(
       .map(({ name, score }) => `${name} (${score})`),
   }));
   const others = Object.entries(lists).map(([list, names]) => ({ label: words.lists[list as List], names }));
+  const decided = submissions.flatMap((grade) => decisionsOf(grade, language)).length;
   const found = reconciliation?.submissions ?? submissions.length;
   return {
     title: words.title,
@@ -160,8 +188,9 @@ export function accountOf(
       words.submissions(found, submissions.length) + (shard ? words.shard(shard.number, shard.of) : ''),
       ...(roster === undefined ? [] : [words.students(roster.students, roster.matched, roster.entered)]),
       ...(roster?.scale === undefined ? [] : [scaleText(roster.scale, language)]),
+      ...(book.decisions === undefined ? [] : [decisionWords(language).applied(decided)]),
     ],
-    lists: [...withheld, ...unequal, ...others]
+    lists: [...withheld, ...unequal, ...others, ...warningsOf(book, language)]
       .filter(({ names }) => names.length > 0)
       .map((list) => ({ ...list, names: list.names.map((name) => visible(name, nameLengthMax)) })),
   };

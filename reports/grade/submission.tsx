@@ -4,9 +4,9 @@
  */
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { originalItem, pendingItems } from '../../harness/contract/decisions.ts';
 import {
   decidingTrial,
-  sumOf,
   textIn,
   toolLabel,
   type Gradebook,
@@ -28,6 +28,9 @@ import { VerdictIcon } from '../panels/validity.tsx';
 import { AdviceRow } from '../panels/advice.tsx';
 import { Patterns } from '../plots/patterns.tsx';
 import { groupsByCause, type CauseGroup } from './causes.ts';
+import { StudentDecisions } from './decisionPanels.tsx';
+import { hiddenText, scoreText } from './decisions.ts';
+import { decisionWords } from './decisionWords.ts';
 import { Picture, proofIn, expectedValue, type Evidence, type Proof } from './evidence.tsx';
 import { fittingHints } from './hints.ts';
 import { evidenceLine, rowsFor, whyNative, whyNotSimulated } from './itemEvidence.ts';
@@ -59,7 +62,7 @@ export function renderSubmission(page: SubmissionPage): string {
   const visibleItems = grade.items.filter(({ visibility }) => visibility === 'visible');
   const hidden = grade.items.filter(({ visibility }) => visibility !== 'visible');
   const lost = visibleItems
-    .filter(({ points, max }) => points < max)
+    .filter((item) => needsExplaining(item, grade))
     .map((item, at) => shown(item, at + 1, evidence, language));
   const earned = visibleItems.filter(({ points, max }) => points === max);
   const broken = visibleItems.flatMap(({ trials }) => trials).find(({ outcome }) => outcome === 'broken');
@@ -74,6 +77,7 @@ export function renderSubmission(page: SubmissionPage): string {
       <Patterns faults={[...faults.values()]} />
       <main>
         <Score grade={grade} {...part} />
+        <StudentDecisions grade={grade} language={language} />
         {grade.problem !== undefined && (
           <section>
             <h2>{words.notTested}</h2>
@@ -98,7 +102,7 @@ export function renderSubmission(page: SubmissionPage): string {
           </>
         )}
         <Uncharged items={visibleItems} {...part} />
-        <Earned earned={earned} hidden={hidden} {...part} />
+        <Earned earned={earned} hidden={hiddenText(grade, language)} {...part} />
         <Omitted
           omitted={(grade.omitted ?? []).filter(({ id }) => !hidden.some((item) => item.id === id))}
           {...part}
@@ -108,11 +112,18 @@ export function renderSubmission(page: SubmissionPage): string {
     </PageLanguage.Provider>,
   );
   return documentOf({
-    title: `${visible(grade.student ?? grade.name, 80)}: ${words.of(grade.score, grade.max)}`,
+    title: `${visible(grade.student ?? grade.name, 80)}: ${scoreText(grade, language)}`,
     body,
     style,
     language,
   });
+}
+
+/** Points that only the teacher took have no evidence to show. Their reason is with the decision. */
+function needsExplaining(item: ItemGrade, grade: SubmissionGrade): boolean {
+  const { status } = item.decision?.original ?? item;
+  if (item.points === item.max || status === 'passed') return false;
+  return status !== 'withheld' || pendingItems(grade).includes(item);
 }
 
 function shown(
@@ -124,7 +135,8 @@ function shown(
   const trial = decidingTrial(item.trials, item.status === 'withheld');
   // Another item's mistake, or a request that was not served, proves nothing against this item.
   const isProof =
-    item.status !== 'blocked' && (trial?.isUnavailable !== true || trial.outcome === 'violated');
+    originalItem(item).status !== 'blocked' &&
+    (trial?.isUnavailable !== true || trial.outcome === 'violated');
   const run = evidence.get(trial?.evidence ?? '');
   const proof = run && isProof ? proofIn(run, number, language) : undefined;
   const failedNs = proof?.found.timeNs ?? Infinity;
@@ -144,13 +156,17 @@ function Score({ grade, words, language }: Part & { readonly grade: SubmissionGr
       <div class="verdict-head">
         <ScoreIcon grade={grade} size={56} />
         <div>
-          <h1>{words.of(grade.score, grade.max)}</h1>
+          <h1>{grade.needsPerson ? unknownOf(grade.max, words) : words.of(grade.score, grade.max)}</h1>
           <p class="story">
             {visible(grade.student ?? grade.name, 100)} · {visible(textIn(grade.rubric.title, language), 200)}
           </p>
         </div>
       </div>
-      {grade.needsPerson && <p class="note">{words.provisional}</p>}
+      {grade.needsPerson && (
+        <p class="note">
+          {scoreText(grade, language)}. {words.provisional}
+        </p>
+      )}
       <details open={isFull}>
         <summary>{words.byItem}</summary>
         <ul class="points">
@@ -210,8 +226,11 @@ function Earned({
   hidden,
   words,
   language,
-}: Part & Readonly<Record<'earned' | 'hidden', readonly ItemGrade[]>>): JSX.Element | null {
-  if (earned.length + hidden.length === 0) return null;
+}: Part & {
+  readonly earned: readonly ItemGrade[];
+  readonly hidden: string | undefined;
+}): JSX.Element | null {
+  if (earned.length === 0 && hidden === undefined) return null;
   return (
     <Panel id="earned" title={words.earned}>
       <ul class="earned">
@@ -219,12 +238,14 @@ function Earned({
           <li key={item.id}>
             <VerdictIcon valid={true} size={18} /> {visible(textIn(item.title, language))}{' '}
             <small>{words.of(item.points, item.max)}</small>
-            <small class="evidence">{evidenceLine(item, words)}</small>
+            <small class="evidence">
+              {item.decision ? decisionWords(language).decided : evidenceLine(item, words)}
+            </small>
           </li>
         ))}
-        {hidden.length > 0 && (
+        {hidden !== undefined && (
           <li>
-            {words.hidden} <small>{words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}</small>
+            {words.hidden} <small>{hidden}</small>
           </li>
         )}
       </ul>
@@ -357,8 +378,11 @@ function Repeat({
 
 /** A withheld item shows `?` instead of 0, since its points are pending, not lost. */
 function pointsOf({ status, points, max }: ItemGrade, words: GradeWords): string {
-  const text = words.of(points, max);
-  return status === 'withheld' ? text.replace(/^0/, '?') : text;
+  return status === 'withheld' ? unknownOf(max, words) : words.of(points, max);
+}
+
+function unknownOf(max: number, words: GradeWords): string {
+  return words.of(0, max).replace(/^0/, '?');
 }
 
 function Method({

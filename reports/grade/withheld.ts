@@ -1,4 +1,5 @@
 /** Groups the submissions that have withheld items by cause, and says what to do about each. */
+import { pendingItems } from '../../harness/contract/decisions.ts';
 import {
   textIn,
   type Cause,
@@ -12,9 +13,8 @@ import { headline, truncated } from '../data/text.ts';
 /** In the order in which they first occur. Items without a known cause are grouped by their reason. */
 export function withheldGroups(submissions: readonly SubmissionGrade[]): readonly WithheldGroup[] {
   const groups = new Map<string, WithheldGroup>();
-  for (const { name, items } of submissions)
-    for (const { status, cause, coded, why = '' } of items) {
-      if (status !== 'withheld') continue;
+  for (const grade of submissions)
+    for (const { cause, coded, why = '' } of pendingItems(grade)) {
       const key = JSON.stringify(cause ?? headline(textIn(why, 'en')));
       const group = groups.get(key) ?? {
         ...(cause && { cause }),
@@ -22,7 +22,7 @@ export function withheldGroups(submissions: readonly SubmissionGrade[]): readonl
         ...(coded && { coded }),
         submissions: [],
       };
-      groups.set(key, { ...group, submissions: [...new Set([...group.submissions, name])] });
+      groups.set(key, { ...group, submissions: [...new Set([...group.submissions, grade.name])] });
     }
   return [...groups.values()];
 }
@@ -37,8 +37,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   import: {
     remedy: {
-      en: 'If the course allows that package or version, install it and grade again. Otherwise enter the grade yourself',
-      es: 'Si el curso permite ese paquete o esa versión, instálalo y vuelve a calificar. Si no, pon tú la nota',
+      en: 'If the course allows that package or version, install it and grade again. Otherwise add a decision',
+      es: 'Si el curso permite ese paquete o esa versión, instálalo y vuelve a calificar. Si no, añade una decisión',
     },
   },
   toolchain: {
@@ -101,8 +101,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
   },
   build: {
     remedy: {
-      en: "Read the build's output in the report. Repair this machine and grade again, or enter the grade yourself",
-      es: 'Lee la salida de la compilación en el informe. Repara esta máquina y vuelve a calificar, o pon tú la nota',
+      en: "Read the build's output in the report. Repair this machine and grade again, or add a decision",
+      es: 'Lee la salida de la compilación en el informe. Repara esta máquina y vuelve a calificar, o añade una decisión',
     },
   },
   link: {
@@ -111,8 +111,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'hay un enlace a otra entrega',
     }),
     remedy: {
-      en: 'Check whose work it is. Enter the grade yourself, or remove the link and grade again',
-      es: 'Comprueba de quién es el trabajo. Pon tú la nota, o quita el enlace y vuelve a calificar',
+      en: 'Check whose work it is. Add a decision, or remove the link and grade again',
+      es: 'Comprueba de quién es el trabajo. Añade una decisión, o quita el enlace y vuelve a calificar',
     },
   },
   adapter: {
@@ -127,8 +127,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: `la rúbrica nombra ${name}, que los nodos no pueden alcanzar`,
     }),
     remedy: {
-      en: `If the course supplies it, put it in the rubric's "overlay" and grade again. Otherwise enter the grade yourself`,
-      es: 'Si lo proporciona el curso, ponlo en el "overlay" de la rúbrica y vuelve a calificar. Si no, pon tú la nota',
+      en: `If the course supplies it, put it in the rubric's "overlay" and grade again. Otherwise add a decision`,
+      es: 'Si lo proporciona el curso, ponlo en el "overlay" de la rúbrica y vuelve a calificar. Si no, añade una decisión',
     },
   },
   overlay: {
@@ -153,8 +153,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: `el programa no atendió una solicitud que necesita la prueba ${name}`,
     }),
     remedy: {
-      en: 'The report names that request. Judge the item by reading the program, and enter the grade yourself',
-      es: 'El informe indica esa solicitud. Evalúa el criterio leyendo el programa, y pon tú la nota',
+      en: 'The report names that request. Judge the item by reading the program, and add a decision',
+      es: 'El informe indica esa solicitud. Evalúa el criterio leyendo el programa, y añade una decisión',
     },
   },
   storm: {
@@ -163,8 +163,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'el programa provocó una avalancha de solicitudes o de hilos',
     }),
     remedy: {
-      en: 'The report says what was seen. Ask for a corrected program, or read this one and enter the grade yourself',
-      es: 'El informe indica qué se observó. Pide un programa corregido, o lee este y pon tú la nota',
+      en: 'The report says what was seen. Ask for a corrected program, or read this one and add a decision',
+      es: 'El informe indica qué se observó. Pide un programa corregido, o lee este y añade una decisión',
     },
   },
   machine: {
@@ -173,8 +173,8 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
 };
 
 const otherRemedy: Text = {
-  en: 'Grade again. If that does not decide it, read the report and enter the grade yourself',
-  es: 'Vuelve a calificar. Si eso no lo resuelve, lee el informe y pon tú la nota',
+  en: 'Grade again. If that does not decide it, read the report and add a decision',
+  es: 'Vuelve a calificar. Si eso no lo resuelve, lee el informe y añade una decisión',
 };
 
 const reasonLengthMax = 300;

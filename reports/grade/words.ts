@@ -122,7 +122,7 @@ const english: GradeWords = {
     files: 'files (SHA-256)',
     rubric: 'rubric',
   },
-  pure: 'The score depends only on the rubric and the recorded test results.',
+  pure: 'Ordeal’s result depends only on the rubric and the recorded test results.',
   evidence: {
     sim: 'Simulated',
     process: 'Real processes',
@@ -161,7 +161,7 @@ const english: GradeWords = {
     maximaDiffer:
       'Maximum scores differ, so the scores are not comparable. Grade with one --rubric to give everyone the same items.',
     signs:
-      '✓ full points, ~ partial, ✗ none, ⊘ blocked by another item, ? needs manual review. Click a column heading to sort.',
+      '✓ full points, ~ partial, ✗ none, ⊘ blocked by another item, ? needs manual review, * your decision. Click a column heading to sort.',
   },
 };
 
@@ -215,7 +215,7 @@ const spanish: GradeWords = {
     files: 'archivos (SHA-256)',
     rubric: 'rúbrica',
   },
-  pure: 'La nota depende solo de la rúbrica y de los resultados registrados.',
+  pure: 'El resultado de Ordeal depende solo de la rúbrica y de los resultados registrados.',
   evidence: {
     sim: 'Simulado',
     process: 'Procesos reales',
@@ -254,7 +254,7 @@ const spanish: GradeWords = {
     maximaDiffer:
       'Las notas máximas difieren, así que las notas no son comparables. Usa una sola --rubric para que todos tengan los mismos criterios.',
     signs:
-      '✓ puntuación completa, ~ parcial, ✗ cero, ⊘ bloqueado por otro criterio, ? requiere revisión manual. Haz clic en un encabezado para ordenar.',
+      '✓ puntuación completa, ~ parcial, ✗ cero, ⊘ bloqueado por otro criterio, ? requiere revisión manual, * decisión tuya. Haz clic en un encabezado para ordenar.',
   },
 };
 

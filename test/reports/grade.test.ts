@@ -286,7 +286,7 @@ describe('the index of a class', () => {
     const [units, quorums] = page
       .match(/<table.*?<\/tbody>/gs)!
       .map((table) => table.replaceAll(/(<("[^"]*"|[^>"])*>)+/g, '|'));
-    assert.equal(units, '|entrega|nota|Quórums|sobre 20|Contador|sobre 20|ana|20| / 40|~ 10|? 10|');
+    assert.equal(units, '|entrega|nota|Quórums|sobre 20|Contador|sobre 20|ana|?| / 40|~ 10|? |');
     assert.equal(quorums, '|entrega|Lecturas al día|sobre 10|Writes stay|sobre 10|ana|✗ 0|✓ 10|');
   });
 
@@ -297,7 +297,7 @@ describe('the index of a class', () => {
       return submissionGrade(status, [itemGrade('writes', 0, { status }), reads]);
     });
     const page = renderClass({ ...book, submissions }, 'en');
-    assert.match(page, /4 of 4 failed:<\/b> reads<p>Likely cause in 3: usual.*1 of 4 failed:<\/b> writes/);
+    assert.match(page, /4 of 4 failed:<\/b> reads<p>Likely cause in 3: usual.*1 of 3 failed:<\/b> writes/);
   });
 
   it('shows why a program does not run, with a hint', () => {

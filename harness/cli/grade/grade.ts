@@ -6,6 +6,7 @@ import { jsonLine, truncated } from '../../../reports/data/text.ts';
 import { namesOf } from '../../text/choice.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { shellCommand } from '../../text/shellQuote.ts';
+import { decideGrades } from '../../grading/decisions/decide.ts';
 import { dryRun } from '../../grading/dryRun.ts';
 import { grade, type GradeOptions } from '../../grading/grade.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
@@ -62,7 +63,10 @@ export function gradeCommand(): Command {
       flag('out').default('grades'),
     ],
     'What to grade:': [
-      new Option('--only <names>', 'grade only these comma-separated submissions and keep the other grades'),
+      new Option(
+        '--only <names>',
+        'grade only these comma-separated submissions, students or teams and keep the other grades',
+      ),
       new Option(
         '--rerun-failed',
         'when resuming, rerun trials that failed without a counterexample, such as by timing out',
@@ -81,11 +85,19 @@ export function gradeCommand(): Command {
       ).argParser(secondsWithUnit),
       new Option('--unsafe-no-sandbox', 'run submissions with your own permissions'),
     ],
-    'Output:': [columnOption(), outOfOption(), replaceOption(), reporterFlag('gradescope'), flag('json')],
+    'Output:': [
+      decisionsOption(),
+      columnOption(),
+      outOfOption(),
+      replaceOption(),
+      reporterFlag('gradescope'),
+      flag('json'),
+    ],
   })
     .addHelpText('after', examples)
     .enablePositionalOptions()
     .action(runGrade)
+    .addCommand(decideCommand())
     .addCommand(mergeCommand())
     .addCommand(calibrateCommand())
     .addCommand(initCommand())
@@ -120,11 +132,30 @@ async function runDry(options: GradeOptions & GradeOutput): Promise<void> {
   );
 }
 
+function decideCommand(): Command {
+  return new Command('decide')
+    .description('Apply your own points to a graded class, without running anything')
+    .argument('<file>', 'CSV with the columns submission, item, points and reason')
+    .addOption(flag('out').default('grades'))
+    .addOption(rosterOption())
+    .addOption(columnOption())
+    .addOption(outOfOption())
+    .addOption(replaceOption())
+    .addOption(reporterFlag('gradescope'))
+    .addOption(flag('json'))
+    .action(async (decisions: string, flags: GradeOutput) => {
+      const forGradescope = flags.reporter.some(({ kind }) => kind === 'gradescope');
+      const onProgress = (event: GradingProgress): void => printNotice(event, flags.language);
+      printGrades(await decideGrades({ ...flags, decisions, forGradescope, onProgress }), flags);
+    });
+}
+
 function mergeCommand(): Command {
   return new Command('merge')
     .description('Combine the results of several shards')
     .argument('<folders...>', 'the --out folder of each shard')
     .addOption(flag('out').default('grades'))
+    .addOption(decisionsOption())
     .addOption(rosterOption())
     .addOption(columnOption())
     .addOption(outOfOption())
@@ -179,6 +210,13 @@ function runInit(flags: HandoutOptions & Pick<GradeOutput, 'language'>): Promise
       for (const path of handoutListing(folder)) print(`  ${truncated(path, Infinity)}`);
     },
     language,
+  );
+}
+
+function decisionsOption(): Option {
+  return new Option(
+    '--decisions <file>',
+    'CSV with your own points; later gradings into the same folder remember it',
   );
 }
 

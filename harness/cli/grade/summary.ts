@@ -1,5 +1,5 @@
 /** Prints grades for the terminal, as JSON, or for a reporter. */
-import { resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
   runtimeOf,
@@ -8,76 +8,99 @@ import {
   whyNotSimulated,
 } from '../../../reports/grade/itemEvidence.ts';
 import { headline, legible, truncated } from '../../../reports/data/text.ts';
+import { decisionsOf, decisionText, rowsToAdd, scoreText } from '../../../reports/grade/decisions.ts';
+import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { accountOf, type AccountList } from '../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
+import { staleDecisions, undecidedItems } from '../../contract/decisions.ts';
 import { exitCodes } from '../../contract/exit.ts';
-import {
-  isUnscored,
-  textIn,
-  type Gradebook,
-  type ItemGrade,
-  type SubmissionGrade,
-} from '../../contract/grading.ts';
+import { textIn, type Gradebook, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { localized } from '../../contract/messages/index.ts';
+import type { RosterOptions } from '../../grading/exports/gradeFolder.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
 import { suitesOf } from '../../grading/exports/suites.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
+import { commandIn } from '../../text/commandIn.ts';
+import { shellCommand } from '../../text/shellQuote.ts';
 import { reportTo, type OutputFlags } from '../reporters.ts';
+import { spelled } from '../spelling.ts';
 import { print } from '../terminal.ts';
 import { noticeWords } from './words.ts';
 
-export interface GradeOutput extends OutputFlags {
+export interface GradeOutput extends OutputFlags, RosterOptions {
   readonly out: string;
 }
 
+type SummaryFlags = Pick<GradeOutput, 'out' | 'language'> & RosterOptions;
+
 /** Also sets the exit code. */
-export function printGrades(book: Gradebook, { out, language, reporter, json }: GradeOutput): void {
+export function printGrades(book: Gradebook, flags: GradeOutput): void {
+  const { language, reporter, json } = flags;
   const { submissions, reconciliation } = book;
   reportTo(reporter, 'grades', suitesOf(submissions, language));
   const [only] = submissions;
   for (const { kind, file } of reporter)
     if (kind === 'gradescope' && file !== undefined && only !== undefined)
       writeAtomically(file, `${JSON.stringify(gradescopeResults(only, language), null, 2)}\n`);
-  const scores = submissions.map(({ name, student, score, max, items }) => ({
+  const scores = submissions.map(({ name, student, score, max, needsPerson, decision, items }) => ({
     name,
     student,
     score,
     max,
-    items: items.map(({ id, status, points, max: most, trials }) => ({
-      id,
-      status,
-      points,
-      max: most,
-      runtimes: [...new Set(trials.map(runtimeOf))],
-    })),
+    needsPerson,
+    decision,
+    items: items.map(itemJson),
   }));
-  if (json === true) process.stdout.write(`${JSON.stringify({ submissions: scores, reconciliation })}\n`);
-  else print(gradesSummary(book, { out, language }));
+  const rejectedDecisions = book.decisions?.rejected;
+  if (json === true)
+    process.stdout.write(`${JSON.stringify({ submissions: scores, reconciliation, rejectedDecisions })}\n`);
+  else print(gradesSummary(book, flags));
   process.exitCode = exitCodeOf(book);
 }
 
-/** Success means that there are grades, and that every selected submission has its final one. */
-export function exitCodeOf({ submissions, unfinished = [] }: Gradebook): number {
+function itemJson({ id, status, points, max, trials, decision }: ItemGrade): object {
+  return { id, status, points, max, runtimes: [...new Set(trials.map(runtimeOf))], decision };
+}
+
+/** Success means that there are grades, that every selected submission has its final one, and that no decision is in doubt. */
+export function exitCodeOf({ submissions, unfinished = [], decisions }: Gradebook): number {
+  const doubtful = [...(decisions?.rejected ?? []), ...submissions.flatMap(staleDecisions)];
+  if (doubtful.length > 0) return exitCodes.unknown;
   const isComplete = unfinished.length === 0 && !submissions.some(({ needsPerson }) => needsPerson);
   return isComplete && submissions.length > 0 ? exitCodes.valid : exitCodes.unknown;
 }
 
 /** The scores, the reconciliation and a link to the class report. */
-export function gradesSummary(
-  book: Gradebook,
-  { out, language }: Pick<GradeOutput, 'out' | 'language'>,
-): string {
+export function gradesSummary(book: Gradebook, flags: SummaryFlags): string {
+  const { out, language } = flags;
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
-  const account = [...totals, ...lists.flatMap(listLines)];
+  const account = [...totals, ...lists.flatMap(listLines), ...howToDecide(book, flags)];
   return `${legible(gradeTable(localized(book.submissions, language), language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
+}
+
+/** The rows that would settle what is withheld, and the command that applies them. */
+function howToDecide(book: Gradebook, flags: SummaryFlags): readonly string[] {
+  const { out, language, roster, column, outOf, replaceGrades } = flags;
+  const rows = rowsToAdd(book, language);
+  if (rows.length === 0) return [];
+  const words = decisionWords(language);
+  const file = book.decisions === undefined ? words.file : relative('.', resolve(out, book.decisions.file));
+  const values = Object.entries({ '--out': out, '--roster': roster, '--column': column, '--out-of': outOf });
+  const args = shellCommand([
+    file,
+    ...values.flatMap(([flag, value]) => (value === undefined ? [] : [flag, String(value)])),
+    ...(replaceGrades === true ? ['--replace-grades'] : []),
+  ]);
+  const command = commandIn(spelled(`npm run grade -- decide ${args}`), language);
+  return [words.add(file), ...rows, `${words.apply} ${command}`].map(legible);
 }
 
 function listLines({ label, names, remedy }: AccountList): readonly string[] {
   return [`  ${label}: ${names.join('; ')}`, ...(remedy === undefined ? [] : [`    ${remedy}.`])];
 }
 
-/** One line per submission, then one per item that lost points, or one for their common cause. */
+/** One line per submission, then one per decision and per item that lost points, or one for their common cause. */
 function gradeTable(submissions: readonly SubmissionGrade[], language: string): string {
   const words = gradeWords(language);
   const width = Math.max(0, ...submissions.map(({ name }) => name.length));
@@ -87,16 +110,18 @@ function gradeTable(submissions: readonly SubmissionGrade[], language: string): 
       status === 'withheld' ? words.withheld(max) : `${words.of(points, max)}, ${words.statuses[status]}`;
     return `${id}: ${result}${reason}`;
   };
-  const scoreLine = (grade: SubmissionGrade): string => {
-    const score = isUnscored(grade) ? words.withheld(grade.max) : words.of(grade.score, grade.max);
-    return `${truncated(grade.name, Infinity).padEnd(width)}  ${score}`;
-  };
+  const headingLines = (grade: SubmissionGrade): readonly string[] => [
+    `${truncated(grade.name, Infinity).padEnd(width)}  ${scoreText(grade, language)}`,
+    ...decisionsOf(grade, language).map(
+      (one) => `  ${one.item?.id ?? 'total'}: ${headline(decisionText(one, language))}`,
+    ),
+  ];
   return submissions
-    .map((grade) => ({ ...grade, heading: scoreLine(grade) }))
-    .flatMap(({ heading, items, problem, omitted = [] }) => [
-      heading,
+    .map((grade) => ({ ...grade, heading: headingLines(grade), undecided: undecidedItems(grade) }))
+    .flatMap(({ heading, items, undecided, problem, omitted = [] }) => [
+      ...heading,
       ...(problem === undefined
-        ? items.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
+        ? undecided.filter((item) => item.points < item.max).map((item) => `  ${lossLine(item)}`)
         : [`  ${headline(problem.explanation)}`]),
       ...unchargedLines(items, words, language).map((line) => `  ${headline(line)}`),
       ...whyNative(items)

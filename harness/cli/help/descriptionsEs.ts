@@ -186,8 +186,8 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'lista de la clase en CSV; grades.csv conserva sus filas y columnas',
   'only show whose each file is, the grade column, missing packages and the estimated time':
     'solo muestra de quién es cada archivo, la columna de la nota, los paquetes que faltan y el tiempo estimado',
-  'grade only these comma-separated submissions and keep the other grades':
-    'califica solo estas entregas, separadas por comas, y conserva las demás notas',
+  'grade only these comma-separated submissions, students or teams and keep the other grades':
+    'califica solo estas entregas, estudiantes o equipos, separados por comas, y conserva las demás notas',
   'when resuming, rerun trials that failed without a counterexample, such as by timing out':
     'al reanudar, repite las pruebas que fallaron sin contraejemplo, como las que agotaron su tiempo',
   'submissions to grade in parallel': 'entregas que se califican en paralelo',
@@ -200,6 +200,12 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'la columna de la lista donde va la nota, como una tarea de Canvas',
   "the maximum of the roster's grade column": 'la nota máxima de esa columna de la lista',
   'replace grades that the roster already has': 'sustituye las notas que ya tenga la lista',
+  'Apply your own points to a graded class, without running anything':
+    'Aplica tus propios puntos a una clase calificada, sin ejecutar nada',
+  'CSV with the columns submission, item, points and reason':
+    'CSV con las columnas entrega, criterio, puntos y motivo',
+  'CSV with your own points; later gradings into the same folder remember it':
+    'CSV con tus propios puntos; se recuerda al volver a calificar en la misma carpeta',
   'the --out folder of each shard': 'la carpeta --out de cada parte',
   'Test a rubric against correct and buggy programs':
     'Pone a prueba una rúbrica con programas correctos y con errores',

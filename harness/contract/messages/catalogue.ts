@@ -9,6 +9,7 @@ import { checkMessages } from './areas/check.ts';
 import { circumstanceMessages } from './areas/circumstance.ts';
 import { commandLineMessages } from './areas/commandLine.ts';
 import { debuggerMessages } from './areas/debugger.ts';
+import { decisionMessages } from './areas/decisions.ts';
 import { doctorMessages } from './areas/doctor.ts';
 import { gapMessages } from './areas/gap.ts';
 import { generalMessages } from './areas/general.ts';
@@ -61,6 +62,7 @@ const entries = {
   ...generalMessages,
   ...gradingMessages,
   ...autograderMessages,
+  ...decisionMessages,
   ...guestMessages,
   ...historyMessages,
   ...hostMessages,

@@ -31,6 +31,11 @@ export interface Clues {
 const groupName =
   /^(group|team|grupo|equipo|gruppe|groupe|gruppo|groep|grupp?|grupa|skupina|ryhmä|группа)([ _]?name)?$/iu;
 
+/** The column of groups, or -1. */
+export function groupColumn({ columns }: ClassRoster): number {
+  return columns.findIndex((column) => groupName.test(column.trim()));
+}
+
 /** Spreadsheets drop the leading zeros of a number, and data tools append `.0`. */
 export function idOf(text: string): string {
   return text
@@ -51,10 +56,10 @@ export class ClueReader {
   private readonly prefix: string | undefined;
 
   constructor(roster: ClassRoster, submissions: readonly NamedSubmission[]) {
-    const { columns, rows } = roster;
+    const { rows } = roster;
     this.roster = roster;
     this.submissions = submissions;
-    this.group = columns.findIndex((column) => groupName.test(column.trim()));
+    this.group = groupColumn(roster);
     this.login = githubColumn(roster);
     this.students = new RowIndex(rows, namesIn);
     this.groups = new RowIndex(rows, (row) => [row[this.group] ?? '']);
@@ -161,7 +166,7 @@ export class ClueReader {
  * Strings that may identify a row: any cell, two adjacent cells (first and last name), or the local part of an email
  * address.
  */
-function namesIn(row: Row): readonly string[] {
+export function namesIn(row: Row): readonly string[] {
   const cells = row.filter((cell) => /[\p{L}\d]{2}/u.test(cell));
   const pairs = cells.slice(1).map((cell, at) => `${cells[at]} ${cell}`);
   const addresses = cells.flatMap((cell) => /^([^@\s]+)@/.exec(cell.trim())?.[1] ?? []);

@@ -1,37 +1,35 @@
 /** Plain-text feedback for a student: each item that lost points, what happened and how to fix it. */
-import {
-  decidingTrial,
-  sumOf,
-  textIn,
-  type ItemGrade,
-  type SubmissionGrade,
-} from '../../contract/grading.ts';
+import { decidingTrial, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { asSentence, capitalised } from '../../../reports/data/format.ts';
+import { decisionsOf, decisionText, hiddenText, itemDecision } from '../../../reports/grade/decisions.ts';
 import { adviceFor, unchargedLines } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
+import { undecidedItems } from '../../contract/decisions.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { isFunction } from '../rubrics/functions.ts';
 
-/** One line per item. Hidden items are summed in a single line. */
-export function feedbackOf({ items, problem }: SubmissionGrade, language: string): string {
+/** One line per decision, then one per item. Hidden items are summed in a single line. */
+export function feedbackOf(grade: SubmissionGrade, language: string): string {
+  const { items, problem } = grade;
   const words = gradeWords(language);
   const shown = items.filter(({ visibility }) => visibility === 'visible');
-  const hidden = items.filter(({ visibility }) => visibility !== 'visible');
-  const lines = shown
-    .filter(({ points, max }) => points < max)
+  const hidden = hiddenText(grade, language);
+  const lines = undecidedItems(grade)
+    .filter((item) => shown.includes(item) && item.points < item.max)
     .map((item) => `${textIn(item.title, language)}: ${itemFeedback(item, language)}`);
   return [
+    ...decisionsOf(grade, language).map((one) => `${one.title}: ${decisionText(one, language)}`),
     ...(problem === undefined ? [] : [localized(problem, language).explanation]),
     ...(problem === undefined ? lines : []),
     ...unchargedLines(localized(shown, language), words, language),
-    ...(hidden.length === 0
-      ? []
-      : [`${words.hidden}: ${words.of(sumOf(hidden, 'points'), sumOf(hidden, 'max'))}`]),
+    ...(hidden === undefined ? [] : [`${words.hidden}: ${hidden}`]),
   ].join('\n');
 }
 
 /** The points, the reason and the suggested fix. */
 export function itemFeedback(item: ItemGrade, language: string): string {
+  const decision = itemDecision(item, language);
+  if (decision !== undefined) return decisionText(decision, language);
   const words = gradeWords(language);
   const why =
     item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { withheldGroups } from '../../../reports/grade/withheld.ts';
+import { hasDecision } from '../../contract/decisions.ts';
 import { joined, message, phraseOfError } from '../../contract/messages/index.ts';
 import { schemaMessages } from '../../contract/schemas/validate.ts';
 import { textOf } from '../../text/encoding.ts';
@@ -10,7 +11,10 @@ import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/
 import { makeFolder } from '../../store/makeFolder.ts';
 import { writeAtomically } from '../../store/runFolder.ts';
 import { withFolderLock } from '../../runtime/process/folderLock.ts';
+import { applyDecisions } from '../decisions/apply.ts';
+import type { Decisions } from '../decisions/load.ts';
 import type { JobOptions } from '../jobs.ts';
+import { testVersions } from '../scoring/gradebook.ts';
 import { unequalMarks } from '../scoring/reconcile.ts';
 import type { NamedSubmission } from './clues.ts';
 import { withEarlierSentences } from './earlierSentences.ts';
@@ -19,7 +23,9 @@ import { gradeColumns, type ColumnChoice } from './gradeColumns.ts';
 import { gradesCsv } from './gradesCsv.ts';
 import { matchRoster } from './matchRoster.ts';
 import { writePages } from './pages.ts';
+import { replaceCsv } from './replaceCsv.ts';
 import { labelOf, readRoster } from './roster.ts';
+import { SubmissionNames } from './submissionNames.ts';
 
 const gradebookName = 'gradebook.json';
 
@@ -43,15 +49,27 @@ export function withGradeFolder<T>(
 interface Output extends Pick<JobOptions, 'onProgress'> {
   readonly language: string;
   readonly roster?: MatchedRoster | undefined;
+  readonly decisions?: Decisions | undefined;
+  /** The whole class, if the gradebook may hold only a part. A name in a decision must be unique in all of it. */
+  readonly classmates?: readonly NamedSubmission[];
 }
 
-/** Returns the gradebook as written, which includes the roster's names and its part of the reconciliation. */
+/** Returns the gradebook as written, which includes the decisions, and the roster's names and part of the reconciliation. */
 export function writeGrades(
   out: string,
-  book: Gradebook,
-  { language, roster: given, onProgress }: Output,
+  marked: Gradebook,
+  { language, roster: given, decisions, classmates = [], onProgress }: Output,
 ): Gradebook {
-  const roster = given && { ...given, entered: book.entered };
+  const roster = given && { ...given, entered: marked.entered };
+  const book =
+    decisions === undefined
+      ? marked
+      : applyDecisions(
+          marked,
+          decisions,
+          new SubmissionNames([...marked.submissions, ...classmates], roster),
+          out,
+        );
   const named = {
     ...withGroups(book),
     submissions: book.submissions.map((grade) => withStudent(grade, roster)),
@@ -59,23 +77,42 @@ export function writeGrades(
   const gradebook = roster === undefined ? named : withEntries(named, roster, language);
   const maxima = [...new Set(book.submissions.map(({ max }) => max))].sort((one, other) => one - other);
   if (maxima.length > 1) onProgress?.({ kind: 'maxima', maxima });
-  writeGradebook(out, gradebook);
-  writePages(out, gradebook, language);
-  writeAtomically(join(out, 'grades.csv'), gradesCsv(gradebook.submissions, language, roster));
-  return gradebook;
+  const keptCsv = replaceCsv(out, gradesCsv(gradebook.submissions, language, roster));
+  const { reconciliation } = gradebook;
+  const written =
+    keptCsv !== undefined && reconciliation
+      ? { ...gradebook, reconciliation: { ...reconciliation, keptCsv } }
+      : gradebook;
+  writeGradebook(out, written);
+  writePages(out, written, language);
+  return written;
 }
 
 export function writeGradebook(out: string, book: Gradebook): void {
   writeAtomically(join(out, gradebookName), `${JSON.stringify(book, null, 2)}\n`);
 }
 
-/** Adds the groups of submissions that the teacher has to look at. */
+/** Adds the groups of submissions that the teacher has to look at, in place of the remarks from an earlier writing. */
 function withGroups(book: Gradebook): Gradebook {
   if (book.reconciliation === undefined) return book;
   const withheld = withheldGroups(book.submissions);
-  const unequal = unequalMarks(book.submissions);
-  const groups = { ...(withheld.length > 0 && { withheld }), ...(unequal.length > 0 && { unequal }) };
-  return { ...book, reconciliation: { ...book.reconciliation, ...groups } };
+  const versions = testVersions(book);
+  const unequal = versions.flatMap((names) =>
+    unequalMarks(book.submissions.filter((grade) => names.includes(grade.name) && !hasDecision(grade))),
+  );
+  const {
+    withheld: _withheld,
+    unequal: _unequal,
+    versions: _versions,
+    keptCsv: _keptCsv,
+    ...counts
+  } = book.reconciliation;
+  const groups = {
+    ...(withheld.length > 0 && { withheld }),
+    ...(unequal.length > 0 && { unequal }),
+    ...(versions.length > 1 && { versions }),
+  };
+  return { ...book, reconciliation: { ...counts, ...groups } };
 }
 
 function withStudent(grade: SubmissionGrade, roster: MatchedRoster | undefined): SubmissionGrade {

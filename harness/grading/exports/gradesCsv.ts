@@ -3,7 +3,7 @@
  * that exported the roster can import the file. Otherwise it writes one row per submission.
  */
 import { csvLine, plainText } from '../../text/spreadsheet.ts';
-import { isUnscored, type SubmissionGrade } from '../../contract/grading.ts';
+import type { SubmissionGrade } from '../../contract/grading.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { entryFor, type MatchedRoster } from './entries.ts';
@@ -37,7 +37,7 @@ function plainLines(submissions: readonly SubmissionGrade[], language: string): 
     ...submissions.map((grade) =>
       csvLine([
         plainText(legible(grade.name)),
-        isUnscored(grade) ? '' : String(grade.score),
+        grade.needsPerson ? '' : String(grade.score),
         String(grade.max),
         ...pointsIn(grade, ids),
         feedbackCell(grade, language),
@@ -118,5 +118,6 @@ function itemIds(submissions: readonly SubmissionGrade[]): readonly string[] {
 }
 
 function pointsIn({ items }: SubmissionGrade, ids: readonly string[]): readonly string[] {
-  return ids.map((id) => String(items.find((item) => item.id === id)?.points ?? ''));
+  const judged = items.filter(({ status }) => status !== 'withheld');
+  return ids.map((id) => String(judged.find((item) => item.id === id)?.points ?? ''));
 }

@@ -6,6 +6,7 @@ import {
   type SubmissionGrade,
   type Visibility,
 } from '../../contract/grading.ts';
+import { decisionText, scoreText, totalDecision } from '../../../reports/grade/decisions.ts';
 import { evidenceLine } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
 import { commandIn } from '../../text/commandIn.ts';
@@ -19,16 +20,12 @@ const visibilities: Readonly<Record<Visibility, string>> = {
 };
 
 export function gradescopeResults(grade: SubmissionGrade, language: string): object {
-  const { score, seconds, problem, items, needsPerson } = grade;
+  const { score, seconds, items, needsPerson } = grade;
   return {
+    // Gradescope requires a total unless every test has a score, so a provisional one cannot be left out.
     score,
     execution_time: Math.round(seconds),
-    output:
-      problem !== undefined
-        ? feedbackOf(grade, language)
-        : needsPerson
-          ? gradeWords(language).provisional
-          : '',
+    output: remarkOn(grade, language),
     output_format: 'text',
     visibility: 'visible',
     // The grader's output may reveal hidden tests.
@@ -36,6 +33,13 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
     extra_data: { needsPerson },
     tests: items.map((item) => testOf(item, language)),
   };
+}
+
+function remarkOn(grade: SubmissionGrade, language: string): string {
+  if (grade.problem !== undefined) return feedbackOf(grade, language);
+  if (grade.needsPerson) return `${scoreText(grade, language)}. ${gradeWords(language).provisional}`;
+  const total = totalDecision(grade, language);
+  return total === undefined ? '' : decisionText(total, language);
 }
 
 function testOf(item: ItemGrade, language: string): object {
@@ -51,7 +55,9 @@ function testOf(item: ItemGrade, language: string): object {
       status: points === max ? 'passed' : 'failed',
     }),
     output: [
-      ...(points === max ? [] : [itemFeedback(item, language), repeat && commandIn(repeat, language)]),
+      ...(points === max && item.decision === undefined
+        ? []
+        : [itemFeedback(item, language), repeat && commandIn(repeat, language)]),
       evidenceLine(item, gradeWords(language)),
     ]
       .filter(Boolean)

@@ -7,6 +7,7 @@ import {
   type SubmissionGrade,
 } from '../../contract/grading.ts';
 import type { Case, CaseOutcome, Suite } from '../../../reports/ci/cases.ts';
+import { decisionText, totalDecision } from '../../../reports/grade/decisions.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { itemFeedback } from './feedback.ts';
 
@@ -20,10 +21,18 @@ const outcomes: Readonly<Record<ItemStatus, CaseOutcome>> = {
 };
 
 export function suitesOf(submissions: readonly SubmissionGrade[], language: string): readonly Suite[] {
-  return submissions.map(({ name, items }) => ({
-    name,
-    cases: items.map((item) => caseOf(item, language)),
+  return submissions.map((grade) => ({
+    name: grade.name,
+    cases: [...grade.items.map((item) => caseOf(item, language)), ...decidedTotal(grade, language)],
   }));
+}
+
+/** The reporters have no scores, so a total that the teacher set is one more case. */
+function decidedTotal(grade: SubmissionGrade, language: string): readonly Case[] {
+  const total = totalDecision(grade, language);
+  if (total === undefined) return [];
+  const outcome = grade.score === grade.max ? 'passed' : 'failed';
+  return [{ name: 'total', outcome, seconds: 0, message: decisionText(total, language) }];
 }
 
 function caseOf(item: ItemGrade, language: string): Case {

@@ -67,3 +67,25 @@ export function retainedGrades(
     return current.hash === grade.hash && hash === grade.rubric.hash && filesHash === grade.rubric.filesHash;
   });
 }
+
+/** The grades of `stored`, for a gradebook of `release`. Each remembers which release made it, since built-in tests change. */
+export function carriedOver(stored: Gradebook | undefined, release: string): readonly SubmissionGrade[] {
+  if (stored === undefined) return [];
+  return stored.submissions.map((grade) =>
+    stored.release === release ? grade : { release: stored.release, ...grade },
+  );
+}
+
+/** The names of the submissions, grouped by the rubric, the teacher's files and the release that graded them. */
+export function testVersions(book: Gradebook): readonly (readonly string[])[] {
+  // Without `--rubric`, each program has a rubric fitted to it, so their differences mean nothing.
+  const hasOneRubric = book.submissions.some(
+    ({ rubric }) => rubric.isGiven === true || rubric.filesHash !== undefined,
+  );
+  const groups = new Map<string, readonly string[]>();
+  for (const { name, rubric, release = book.release } of book.submissions) {
+    const key = JSON.stringify(hasOneRubric ? [release, rubric.hash, rubric.filesHash] : [release]);
+    groups.set(key, [...(groups.get(key) ?? []), name]);
+  }
+  return [...groups.values()];
+}

@@ -167,31 +167,3 @@ export function withUniqueNames(found: readonly SubmissionSource[]): readonly Su
     return { ...one, name };
   });
 }
-
-/** Resolves a comma-separated list. Names may contain commas, so the longest match wins. Throws UsageError. */
-export function selectByName(
-  list: string,
-  submissions: readonly SubmissionSource[],
-): readonly SubmissionSource[] {
-  const parts = list.split(',');
-  const chosen: SubmissionSource[] = [];
-  for (let from = 0; from < parts.length;) {
-    let to = parts.length;
-    let found: SubmissionSource | undefined;
-    for (; to > from; to--) {
-      const name = parts.slice(from, to).join(',').trim();
-      found = submissions.find((one) => one.name === name);
-      if (found !== undefined) break;
-    }
-    if (found === undefined)
-      throw new UsageError(
-        message('no-such-submission', {
-          name: parts[from]?.trim() ?? '',
-          names: submissions.map(({ name }) => name).join('; '),
-        }),
-      );
-    chosen.push(found);
-    from = to;
-  }
-  return chosen;
-}

@@ -12,13 +12,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { selectByName } from '../../../../harness/grading/exports/submissionNames.ts';
 import { findSubmissions } from '../../../../harness/grading/submissions/classDownload.ts';
 import { hashFolder } from '../../../../harness/grading/submissions/contentHash.ts';
-import {
-  discoverSubmissions,
-  selectByName,
-  withUniqueNames,
-} from '../../../../harness/grading/submissions/discover.ts';
+import { discoverSubmissions, withUniqueNames } from '../../../../harness/grading/submissions/discover.ts';
 import { layoutOf } from '../../../../harness/grading/submissions/layout.ts';
 import { BadArchive, unpack } from '../../../../harness/grading/submissions/unpack.ts';
 import { missingProgram, needs } from '../../../programs.ts';

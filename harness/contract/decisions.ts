@@ -1,0 +1,42 @@
+/** The teacher's decisions in a gradebook. A decided grade has the teacher's points, and keeps Ordeal's own result beside them. */
+import { sumOf, type ItemGrade, type SubmissionGrade } from './grading.ts';
+
+export function hasDecision({ decision, items }: SubmissionGrade): boolean {
+  return decision !== undefined || items.some((item) => item.decision !== undefined);
+}
+
+/** The item as Ordeal marked it. */
+export function originalItem({ decision, ...item }: ItemGrade): ItemGrade {
+  return { ...item, ...decision?.original };
+}
+
+/** The grade as Ordeal marked it. */
+export function withoutDecisions(grade: SubmissionGrade): SubmissionGrade {
+  return hasDecision(grade) ? withItems(grade, grade.items.map(originalItem)) : grade;
+}
+
+/** The grade that these items add up to. */
+export function withItems(
+  { decision: _, ...grade }: SubmissionGrade,
+  items: readonly ItemGrade[],
+): SubmissionGrade {
+  const needsPerson = items.some(({ status }) => status === 'withheld');
+  return { ...grade, items, score: sumOf(items, 'points'), needsPerson };
+}
+
+/** The withheld items that still wait for the teacher. A decision about the total settles them all. */
+export function pendingItems({ decision, items }: SubmissionGrade): readonly ItemGrade[] {
+  return decision === undefined ? items.filter(({ status }) => status === 'withheld') : [];
+}
+
+/** The items that no decision has settled, so that Ordeal's result is the one to show. */
+export function undecidedItems({ decision, items }: SubmissionGrade): readonly ItemGrade[] {
+  return items.filter(
+    (item) => item.decision === undefined && (decision === undefined || item.status !== 'withheld'),
+  );
+}
+
+/** The ids of the items, and `total`, whose decisions were made about other work. */
+export function staleDecisions({ decision, items }: SubmissionGrade): readonly string[] {
+  return [...items, { id: 'total', decision }].filter((one) => one.decision?.isStale).map(({ id }) => id);
+}

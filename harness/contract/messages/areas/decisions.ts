@@ -1,0 +1,97 @@
+/** What can be wrong with the teacher's table of decisions, or with a name in it. */
+import { entry, type Texts } from '../message.ts';
+
+export const decisionMessages = {
+  'decisions.no-header': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `${file} is not a table of decisions. Save it as CSV, with the headings submission, item, points and reason`,
+    es: ({ file }) =>
+      `${file} no es una tabla de decisiones. Guárdala como CSV, con los encabezados entrega, criterio, puntos y motivo`,
+  }),
+  'decisions.bad-row': entry<Texts<'file' | 'why'> & { row: number }>({
+    en: ({ file, row, why }) => `${file}, row ${row}: ${why}`,
+    es: ({ file, row, why }) => `${file}, fila ${row}: ${why}`,
+  }),
+  'decisions.quotes': entry({
+    en: () => 'a cell starts with a quote, but does not end with one',
+    es: () => 'una celda empieza con comillas, pero no termina con ellas',
+  }),
+  'decisions.extra-cells': entry({
+    en: () => 'it has more cells than the header. Put quotes around a cell that contains the separator',
+    es: () => 'tiene más celdas que el encabezado. Pon entre comillas las celdas que contengan el separador',
+  }),
+  'decisions.empty-cell': entry<Texts<'column'>>({
+    en: ({ column }) =>
+      `the column "${column}" is empty. Fill it in, and separate the cells as in the header`,
+    es: ({ column }) =>
+      `la columna "${column}" está vacía. Rellénala y separa las celdas como en el encabezado`,
+  }),
+  'decisions.not-points': entry<Texts<'text'>>({
+    en: ({ text }) => `"${text}" is not a number of points. Write the points earned, such as 4.5`,
+    es: ({ text }) => `"${text}" no es un número de puntos. Escribe los puntos obtenidos, por ejemplo 4,5`,
+  }),
+  'decisions.not-a-reason': entry<Texts<'text'>>({
+    en: ({ text }) =>
+      `the reason "${text}" has no words. Write one for the student, and put quotes around points with a decimal comma`,
+    es: ({ text }) =>
+      `el motivo "${text}" no tiene palabras. Escribe uno para tu estudiante y pon entre comillas los puntos con coma decimal`,
+  }),
+  'decisions.handed-in': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `${file} is among a student's files. Keep your decisions outside the submissions, and name them with --decisions`,
+    es: ({ file }) =>
+      `${file} está entre los archivos de un estudiante. Guarda tus decisiones fuera de las entregas e indícalas con --decisions`,
+  }),
+  'decisions.file-gone': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `these grades have decisions from ${file}, which is no longer there. Name the table with --decisions`,
+    es: ({ file }) =>
+      `estas notas tienen decisiones de ${file}, que ya no existe. Indica la tabla con --decisions`,
+  }),
+  'decisions.several-files': entry<Texts<'file' | 'other'>>({
+    en: ({ file, other }) =>
+      `these grades have decisions from both ${file} and ${other}. Put them in one table, and name it with --decisions`,
+    es: ({ file, other }) =>
+      `estas notas tienen decisiones de ${file} y de ${other}. Reúnelas en una tabla e indícala con --decisions`,
+  }),
+  'decisions.not-graded': entry<Texts<'folder'>>({
+    en: ({ folder }) =>
+      `${folder} has no gradebook.json. Grade the class first, or name its results with --out`,
+    es: ({ folder }) =>
+      `${folder} no tiene gradebook.json. Califica primero la clase o indica sus resultados con --out`,
+  }),
+  'decisions.repeat-flag': entry<Texts<'flag'>>({
+    en: ({ flag }) =>
+      `this class was graded with ${flag}. Give it again, so that grades.csv keeps its layout and scale`,
+    es: ({ flag }) =>
+      `esta clase se calificó con ${flag}. Indícalo de nuevo para que grades.csv conserve su formato y su escala`,
+  }),
+  'decisions.no-submission': entry<Texts<'name'>>({
+    en: ({ name }) => `no graded submission belongs to "${name}"`,
+    es: ({ name }) => `ninguna entrega calificada corresponde a "${name}"`,
+  }),
+  'decisions.member': entry<Texts<'name' | 'team'>>({
+    en: ({ name, team }) =>
+      `"${name}" is in a team. Write "${team}" to decide for all of it, or put one member's grade in the roster`,
+    es: ({ name, team }) =>
+      `"${name}" está en un equipo. Escribe "${team}" para decidir sobre todo el equipo, o pon la nota individual en la lista`,
+  }),
+  'decisions.no-item': entry<Texts<'item' | 'ids'>>({
+    en: ({ item, ids }) => `there is no item "${item}". Write total, or one of: ${ids}`,
+    es: ({ item, ids }) => `no existe el criterio "${item}". Escribe total o uno de estos: ${ids}`,
+  }),
+  'decisions.above-max': entry<{ points: number; max: number }>({
+    en: ({ points, max }) => `${points} is more than the rubric's maximum of ${max}`,
+    es: ({ points, max }) => `${points} supera el máximo de la rúbrica, que es ${max}`,
+  }),
+  'decisions.conflict': entry<{ row: number }>({
+    en: ({ row }) => `row ${row} decides the same thing. Keep one of them`,
+    es: ({ row }) => `la fila ${row} decide lo mismo. Conserva solo una`,
+  }),
+  'names.ambiguous': entry<Texts<'name' | 'names'>>({
+    en: ({ name, names }) =>
+      `"${name}" is ambiguous. Write the full name of the submission. It can mean: ${names}`,
+    es: ({ name, names }) =>
+      `"${name}" es ambiguo. Escribe el nombre completo de la entrega. Puede ser: ${names}`,
+  }),
+};

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { parseDecisions } from '../../../../harness/grading/decisions/table.ts';
+import { textOf } from '../../../../harness/text/encoding.ts';
+
+describe('a table of decisions', () => {
+  const reason = 'Sí, “vale”';
+  const saved = {
+    'commas and quotes': Buffer.from(`submission,item,points,reason\nÍñigo,reads,"4,5","${reason}"`),
+    'Windows-1252': Buffer.from(
+      'Entrega;Ítem;Puntos;Razón\r\nÍñigo;reads;4,5;Sí, \x93vale\x94\r\n;;;\r\n',
+      'latin1',
+    ),
+    'UTF-16 and tabs': Buffer.from(
+      `\ufeffteam\titem\tpoints\treason\r\nÍñigo\treads\t4.50\t${reason}`,
+      'utf16le',
+    ),
+    'a byte order mark, a title and other columns': Buffer.from(
+      `\ufeffsep=;\rLab 3, appeals\r\rMotivo;Fecha;Puntos;Criterio;Entrega\r${reason};ayer; 4,5 ;reads;Íñigo`,
+    ),
+  };
+  for (const [form, bytes] of Object.entries(saved))
+    it(`is read with ${form}`, () => {
+      const rows = parseDecisions(textOf(bytes), 'd.csv').rows.map(({ row: _, ...cells }) => cells);
+      assert.deepEqual(rows, [{ submission: 'Íñigo', item: 'reads', points: 4.5, reason }]);
+    });
+
+  it('is refused with the row and the cause, where it could be misread', () => {
+    const errors = {
+      'ana,reads,4,5,fine': /row 3: it has more cells/,
+      'ana,reads,4,5': /row 3: the reason "5"/,
+      'ana,reads,,fine': /row 3: the column "points" is empty/,
+      'ana,,4,fine': /row 3: the column "item" is empty/,
+      'ana,reads,POINTS,REASON': /row 3: "POINTS" is not a number/,
+      'ana,reads,-2,late': /row 3: "-2" is not a number/,
+      'ana,reads,04-may,fine': /row 3: "04-may" is not a number/,
+      'ana,reads,4,"fine\nbo,reads,4,fine': /row 3: a cell starts with a quote/,
+    };
+    for (const [row, error] of Object.entries(errors))
+      assert.throws(() => parseDecisions(`submission,item,points,reason\n\n${row}`, 'd.csv'), error);
+    assert.throws(() => parseDecisions('ana,reads,4,fine', 'd.csv'), /with the headings/);
+  });
+});
