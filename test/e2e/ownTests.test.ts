@@ -124,7 +124,9 @@ describe('a user’s own test', () => {
   });
 
   it('runs its hook after each start, and survives an uncaught error of its driver', async () => {
-    const file = write(`connect: (node) => (connect(1, node.address), node.url),`);
+    // Node's first fetch never settles if its connection closes while the HTTP parser loads. So it is made before the kill.
+    const file = write(`connect: (node) => (connect(1, node.address), node.url),
+      setup: async (url) => void (await (await fetch(url)).text()),`);
     const schedule = join(folder(), 'schedule.json');
     writeFileSync(
       schedule,
