@@ -83,14 +83,25 @@ describe('the grade of a directed test', () => {
     ['is withheld after a refusal if it must be simulated', refused, held, 'withheld, sim undecided'],
   ]);
 
-  it('is withheld after a storm, like those of later tests, and earlier points stay', async () => {
+  it('is withheld after a storm, whose run is stored, and other items are still graded', async () => {
     const items = [starts, durable, item('later', { tests: ['stale-read'] })];
     const stormsOnce: Simulate = (task) =>
       task.options.test === 'forgets-after-kill' ? stormy(task) : correct(task);
     const grades = await gradeWith({ items }, stormsOnce, held);
-    assert.deepEqual(statuses(grades), ['passed', 'withheld', 'withheld']);
-    assert.equal(grades[2]!.why, 'testing stopped at forgets-after-kill, because of a storm');
-    assert.deepEqual(grades[2]!.cause, { kind: 'storm' });
+    assert.deepEqual(statuses(grades), ['passed', 'withheld', 'passed']);
+    assert.equal(grades[1]!.why, 'testing stopped at forgets-after-kill, because of a storm');
+    assert.deepEqual(grades[1]!.cause, { kind: 'storm' });
+    assert.notEqual(grades[1]!.trials[0]!.evidence, undefined);
+  });
+
+  it('is withheld after three storms in other tests', async () => {
+    const storming = ['one-node-away', 'one-node-silent', 'forgets-after-kill'];
+    const items = [starts, ...[...storming, 'stale-read'].map((test) => item(test, { tests: [test] }))];
+    const simulate: Simulate = (task) =>
+      storming.includes(task.options.test!) ? stormy(task) : correct(task);
+    const grades = await gradeWith({ items }, simulate, held);
+    assert.deepEqual(statuses(grades), ['passed', 'withheld', 'withheld', 'withheld', 'withheld']);
+    assert.equal(grades[4]!.why, 'testing stopped at forgets-after-kill, because of a storm');
   });
 
   it('names the native guest in a failure that was found there', async () => {
