@@ -65,6 +65,7 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
 
 /** The window without the operations that only give context. */
 export function decidingPart(window: ViolationWindow, found: FoundAnomaly): ViolationWindow {
+  if (isAssertion(found.anomaly)) return { ...window, shown: window.shown.slice(-1) };
   const { witness } = found.diagnosis;
   const deciding = new Set(witness.kind === 'other' ? found.offending : mentionedIn(found));
   if (witness.kind === 'stale' && witness.overwritten) deciding.add(witness.overwritten.operation);

@@ -15,7 +15,7 @@ import {
   violationWindowOf,
   type ViolationWindow,
 } from '../data/violationWindow.ts';
-import { SwimLanes } from '../plots/swimLanes.tsx';
+import { fittingEnd, SwimLanes } from '../plots/swimLanes.tsx';
 import type { Witness } from '../story/witness.ts';
 import type { GradeWords } from './words.ts';
 
@@ -54,7 +54,9 @@ export function Picture({
   // The read alone would not show what it lacks.
   const needsSurroundings = found.anomaly.kind === 'not-repaired' && lostWrite === undefined;
   const minimal = needsSurroundings ? undefined : minimalWindowOf(found);
-  const window = including(lostWrite, minimal ?? violationWindowOf(view, found));
+  const whole = including(lostWrite, minimal ?? violationWindowOf(view, found));
+  // This page has no script that would scroll to the last request.
+  const window = isAssertion(found.anomaly) ? fittingEnd({ view, found, window: whole }) : whole;
   if (window.shown.length === 0) return null;
   const of = minimal === undefined ? 'surroundings' : 'minimal';
   return (

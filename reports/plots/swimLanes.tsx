@@ -67,7 +67,20 @@ export function SwimLanes(props: SwimLanesProps): JSX.Element {
   );
 }
 
-function layoutOf({ view: { language = 'en' }, window, found }: SwimLanesProps, screen: Screen): LaneLayout {
+type Drawn = Pick<SwimLanesProps, 'view' | 'window' | 'found'>;
+
+/** The window without as many of its first operations as would push the last one out of sight. */
+export function fittingEnd(drawn: Drawn): ViolationWindow {
+  let { window } = drawn;
+  while (
+    window.shown.length > 1 &&
+    Math.floor(layoutOf({ ...drawn, window }, 'wide').width) > drawingWidthMin
+  )
+    window = { ...window, shown: window.shown.slice(1) };
+  return window;
+}
+
+function layoutOf({ view: { language = 'en' }, window, found }: Drawn, screen: Screen): LaneLayout {
   const tagWidth = ({ index }: TimedOperation): number => (tagOf(found.anomaly, index) === '' ? 0 : 36);
   const first = (found.anomaly.dependencies ?? []).flatMap(({ from }) =>
     window.shown.filter(({ index }) => index === from),
