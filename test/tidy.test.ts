@@ -124,6 +124,7 @@ const mayImport: Record<string, readonly string[]> = {
     'nodes/host/',
     ...modules('base', 'contract', 'text', 'latency', 'faults', 'run', 'build', 'wire', 'simulator'),
     'node:',
+    '@babel/parser',
   ],
   'harness/guests': [
     ...modules('base', 'contract', 'text', 'faults', 'run', 'build', 'wire', 'simulator', 'runtime'),

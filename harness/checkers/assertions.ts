@@ -35,7 +35,10 @@ function whyUnknown(ending: TestEnding | undefined): Phrase | undefined {
   return message(`function.${cause}`, { place, detail });
 }
 
-function describeFailure({ message: sentence, comparison, place }: FailedAssertion): Phrase {
+function describeFailure(failure: FailedAssertion): Phrase {
+  const { message: sentence, comparison, caller } = failure;
+  const place =
+    caller === undefined ? failure.place : message('function.called-from', { place: failure.place, caller });
   const what = sentence?.replace(/[.:]$/, '') ?? message('function.assertion');
   if (comparison === undefined) return message('function.at', { what, place });
   const { relation, ...values } = comparison;

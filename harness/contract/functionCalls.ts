@@ -24,7 +24,7 @@ export type NodeCall =
   | ({ readonly kind: 'start'; readonly node: NodeId } & Start);
 
 export type LinkCall =
-  | ({ readonly kind: 'partition'; readonly nodes: readonly NodeId[] } & Required<PartitionOptions>)
+  | { readonly kind: 'partition'; readonly nodes: readonly NodeId[]; readonly mode: PartitionOptions['mode'] }
   | { readonly kind: 'heal' };
 
 /** What the run does for the function. A `quiet` sleep is no step of the test. */

@@ -43,6 +43,8 @@ export type ErrorCause =
 export type FailedAssertion = {
   readonly outcome: 'failed';
   readonly place: string;
+  /** If the assertion stands in a function that others call: the place of the outermost call. */
+  readonly caller?: string;
   /** The sentence that the test gave to the assertion. */
   readonly message?: string;
   /** Absent if the assertion compared nothing. The values are written as JavaScript prints them. */

@@ -23,11 +23,12 @@ export interface LinkRule {
   /**
    * - `pass`: deliver after the delay;
    * - `hold`: buffer messages, and deliver them when the link passes again;
+   * - `silent`: discard messages, but reset the connections that carried them only when the rule ends;
    * - `drop`: discard whole messages, and reset the connection that carried them;
    * - `reset`: reset existing connections immediately, and every new one;
    * - `refuse`: refuse new connections and reset existing ones.
    */
-  readonly mode: 'pass' | 'hold' | 'drop' | 'reset' | 'refuse';
+  readonly mode: 'pass' | 'hold' | 'silent' | 'drop' | 'reset' | 'refuse';
   /** Added to every message. Order is preserved. */
   readonly delayMs: number;
   /** A uniform extra delay in [0, jitterMs). */

@@ -75,7 +75,10 @@ export interface StartOptions {
 }
 
 export interface PartitionOptions {
-  /** `drop` (the default) loses messages, `hold` delivers them after healing, and `reset` fails connections at once. */
+  /**
+   * Without a mode, the links are silent, and nothing sent meanwhile arrives later. `hold` is silent too, but delivers after
+   * healing. `drop` resets a connection as soon as something is sent on it, and `reset` fails all connections at once.
+   */
   readonly mode?: 'drop' | 'hold' | 'reset';
 }
 

@@ -48,6 +48,7 @@ const rejoinMs = 500;
 
 export class Attempts implements Director {
   readonly readsAll: true | undefined;
+  readonly skipsHealing: boolean;
   private readonly test: DirectedTest;
   private readonly run: DirectedRun;
   private readonly options: AttemptsOptions;
@@ -69,6 +70,7 @@ export class Attempts implements Director {
     this.run = run;
     this.options = options;
     this.readsAll = test.readsAll;
+    this.skipsHealing = test.steps.some((step) => 'staysAway' in step);
     const seeksLeader = options.leadership === 'observed' && test.isLeaderGiven !== true;
     this.aim = seeksLeader ? aimOf(test, options.hasFixedLeader) : 'nobody';
     this.lateReads = options.waitsForWrites ? new LateReads(stretchOf(options.pace)) : null;

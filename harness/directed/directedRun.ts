@@ -3,6 +3,7 @@ import type { Claim } from '../contract/claim.ts';
 import { testsReferenceModel } from '../contract/config.ts';
 import { paceOf } from '../contract/pace.ts';
 import { replicationOf } from '../contract/replication.ts';
+import { applies } from '../contract/revisions.ts';
 import type { System } from '../contract/system.ts';
 import { expectations } from '../checkers/expectations.ts';
 import type { Workload } from '../generator/workload.ts';
@@ -62,6 +63,7 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
     conditions: conditionsOf(options),
     modelOptions: values,
   } as const;
+  const played = withoutNeedlessRestart(test, options);
   return new Runner({
     ...options,
     // If no level is checked, the run need not wait for replicas to converge.
@@ -73,9 +75,17 @@ export function directedRun(test: DirectedTest, options: DirectedOptions): Runne
     timings: { ...options.timings, attemptTimeoutMs: timeoutMs, operationTimeoutMs: timeoutMs },
     lead: (run) => {
       const probe = profile?.writesAtFirst === true ? undefined : run.firstWrite;
-      return new Attempts(test, run, { ...behaviour, assumed: leader, probe, waitsForWrites });
+      return new Attempts(played, run, { ...behaviour, assumed: leader, probe, waitsForWrites });
     },
   });
+}
+
+/** A program that is not durable promises nothing about a restart. A test that ends with a single turn can do without one. */
+function withoutNeedlessRestart(test: DirectedTest, { config, revision }: DirectedOptions): DirectedTest {
+  if (config.submission?.manifest.durable !== false || !applies('no-needless-restart', revision)) return test;
+  const last = test.steps.at(-1)!;
+  if (!('withoutEachNode' in last) || last.isOnce !== true) return test;
+  return { ...test, steps: test.steps.with(-1, { ...last, staysAway: true }), waivesRecovery: true };
 }
 
 function conditionsOf({ config, sampling }: DirectedOptions): readonly RunCondition[] {

@@ -148,6 +148,8 @@ export interface Turns {
   readonly sparesLeader?: true;
   /** Only the first turn is played, so that the test does not depend on how its node recovers. */
   readonly isOnce?: true;
+  /** The fault of that one turn is not ended. */
+  readonly staysAway?: true;
   readonly steps: readonly OperationStep[];
 }
 

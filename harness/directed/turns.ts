@@ -9,7 +9,7 @@ const rejoining: Step = { wait: 300, isPaced: true };
 
 /** A leader that is spared is node 1. */
 export function stepsOfTurns(
-  { withoutEachNode: fault, steps, sparesLeader, isOnce }: Turns,
+  { withoutEachNode: fault, steps, sparesLeader, isOnce, staysAway }: Turns,
   nodes: number,
   hasLeader: boolean,
   hasFixedLeader: boolean,
@@ -24,6 +24,7 @@ export function stepsOfTurns(
   const isSpared = hasFixedLeader || (hasLeader && sparesLeader === true);
   const candidates = numbers.slice(isSpared ? 1 : 0);
   const turns = isOnce === true ? candidates.slice(0, 1) : candidates;
+  const returning: readonly Step[] = [{ stop: fault.start }, ...(hasLeader ? [rejoining] : [])];
   return turns.flatMap((away): readonly Step[] => [
     { ...fault, nodes: [away] },
     ...steps.map((step, position) => ({
@@ -31,7 +32,6 @@ export function stepsOfTurns(
       ...(typeof step.value === 'number' && { value: step.value + valueStep * away }),
       at: targetOf(away, position),
     })),
-    { stop: fault.start },
-    ...(hasLeader ? [rejoining] : []),
+    ...(staysAway === true ? [] : returning),
   ]);
 }

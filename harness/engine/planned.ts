@@ -42,6 +42,7 @@ export function runnerOf(
     profile,
     state,
     hasLiteralFaults,
+    revision: plan.revision,
     stalls,
     awaitsCatchUp,
     ...target.runnerOptions?.(config),

@@ -45,6 +45,7 @@ export interface Plan<Model extends System = System> extends RunPlan<Model> {
   readonly defaultFaults?: readonly string[] | undefined;
   /** See `RunnerOptions`. */
   readonly hasLiteralFaults?: boolean;
+  readonly revision?: number;
   readonly stalls?: StallSearch | undefined;
   /** As in `RunnerOptions`. */
   readonly awaitsCatchUp?: boolean | undefined;

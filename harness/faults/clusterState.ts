@@ -62,7 +62,7 @@ function moreSevere(a: DownMode, b: DownMode): DownMode {
   return severity.indexOf(a) >= severity.indexOf(b) ? a : b;
 }
 
-const strictness: readonly LinkRule['mode'][] = ['pass', 'hold', 'drop', 'reset', 'refuse'];
+const strictness: readonly LinkRule['mode'][] = ['pass', 'hold', 'silent', 'drop', 'reset', 'refuse'];
 
 /**
  * Combines two rules on one link: the stricter mode, summed delays, independent probabilities, the lower bandwidth.

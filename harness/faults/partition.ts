@@ -1,11 +1,12 @@
 /**
  * Cuts the links between groups of nodes; clients still reach every node. Held messages arrive after healing, dropped
- * messages never arrive, and a reset fails the connection immediately. A one-way cut `from` → `to` affects every
- * message in that direction, including responses to requests from `to`.
+ * messages never arrive and reset their connection, and a reset fails every connection immediately. A one-way cut
+ * `from` → `to` affects every message in that direction, including responses to requests from `to`.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { Prng } from '../base/prng.ts';
 import { message } from '../contract/messages/index.ts';
+import type { LinkRule } from '../contract/runtime.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import type { ClusterView, Fault, FaultEffect, Unavailable } from './fault.ts';
 import { namedLinks, namesLinks, withinRole } from './roles.ts';
@@ -65,14 +66,14 @@ export const partition: Fault = {
 export function isolating(
   group: readonly NodeId[],
   nodes: readonly NodeId[],
-  mode: (typeof modes)[number],
+  mode: LinkRule['mode'],
 ): FaultEffect {
   return effectOf(cutOff(nodes, group), mode, { target: 'named', shape: 'named' });
 }
 
 function effectOf(
   { links, resolved }: Cut,
-  mode: (typeof modes)[number],
+  mode: LinkRule['mode'],
   aim: { readonly target: string; readonly shape: string },
 ): FaultEffect {
   return {

@@ -5,6 +5,7 @@ import type { LocatedFunction } from '../contract/functionName.ts';
 import { FunctionHost } from '../runtime/functions/host.ts';
 import { functionIn } from '../runtime/functions/load.ts';
 import type { World } from '../runtime/functions/world.ts';
+import { frameAt } from '../runtime/watch/userPlace.ts';
 import type { LibraryGuest } from './javascript/libraryGuest.ts';
 import type { Guest, Machine } from './machine.ts';
 import type { Reach } from './transport.ts';
@@ -62,16 +63,16 @@ export class FunctionProcess {
     // The end of this process must not count as the crash of a node.
     const exit: Machine['exit'] = (why) => host.onExit(new Error(`the test ${why}`));
     const library = test.create({ ...machine, exit });
-    const { environment, exported, framesIn } = library;
-    const frameIn: World['frameIn'] = (stack) => {
-      const frame = framesIn(stack).find((one) => !one.includes('node_modules/'));
-      return frame && resolve(test.folder, frame.replace(/:\d+$/, ''));
+    const { environment, exported } = library;
+    const framesIn: World['framesIn'] = (stack) => {
+      const own = library.framesIn(stack).filter((place) => !place.includes('node_modules/'));
+      return own.map((place) => frameAt(resolve(test.folder, place)));
     };
     const deliver = (message: FromFunction): void => simulation.report({ kind: 'from-function', message });
     const host: FunctionHost = new FunctionHost({
       test,
       load: async () => functionIn(await exported, test),
-      world: { ...this.reach(environment), json: environment.realm.global.JSON, frameIn },
+      world: { ...this.reach(environment), json: environment.realm.global.JSON, framesIn },
       report: (message) => simulation.scheduler.after(0, deliver, message),
     });
     // The host reports it when the test begins.

@@ -35,6 +35,8 @@ export interface Director {
   readonly warnings: readonly Phrase[];
   /** Whether it performs all necessary reads itself. If so, final reads are skipped unless convergence is checked. */
   readonly readsAll?: boolean | undefined;
+  /** Whether the run ends as soon as it is done, with its faults in place. */
+  readonly skipsHealing?: boolean;
 }
 
 /** The parts of a run that a `Director` controls. */

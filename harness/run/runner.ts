@@ -408,6 +408,7 @@ export class Runner implements Run {
 
   private heal(): void {
     this.director?.onEnd?.(this.interrupted);
+    if (this.director?.skipsHealing === true) return this.finish();
     this.situations?.onEnd();
     this.phase = 'heal';
     this.port.timers.set('phase', null);

@@ -29,6 +29,8 @@ export interface RunnerOptions {
   readonly leader?: NodeId;
   /** For scenarios without `observesNodes`, whose failures depend on it: faults guess the leader, and wait for restarts. */
   readonly hasLiteralFaults?: boolean;
+  /** That of a stored scenario (contract/revisions.ts). Default: the newest. */
+  readonly revision?: number | undefined;
   /** Overrides the nodes that clients connect to. */
   readonly entrances?: readonly NodeId[];
   /** The service's API. Defaults to the built-in key–value profile. */

@@ -107,6 +107,8 @@ interface Link {
   readonly legs: Legs | null;
   /** Messages stalled by a rule in `hold` mode, in order. */
   held: Packet[];
+  /** Messages lost to a rule in `silent` mode, whose senders must not learn of it yet. */
+  unnoticed: Packet[];
   /** With limited bandwidth: the time until which earlier messages occupy the link. */
   busyUntilUs: number;
   /** When the last message of an ordered link arrives. */
@@ -167,6 +169,8 @@ export class SimNetwork {
     const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive, kind };
     const { prng, rule } = link;
     if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
+    // It must not arrive even if the link heals while it would be in flight.
+    if (rule.mode === 'silent') return this.stop('dropped', packet);
     const { lossRatio, duplicateRatio } = this.personality;
     if (lossRatio > 0 && prng.chance(lossRatio)) return this.record('dropped', packet);
     if (rule.resetRatio > 0 && isMessage(content) && prng.chance(rule.resetRatio))
@@ -197,6 +201,8 @@ export class SimNetwork {
     const link = this.link(from, to);
     if (rule !== link.rule) this.onRule?.(from, to, rule);
     link.rule = rule;
+    if (rule.mode !== 'silent')
+      for (const { content } of link.unnoticed.splice(0)) this.onFault(from, to, 'dropped', content);
     if (rule.mode === 'hold') return;
     const held = link.held;
     link.held = [];
@@ -212,7 +218,10 @@ export class SimNetwork {
 
   private stop(fate: 'held' | 'dropped', packet: Packet): void {
     this.record(fate, packet);
-    this.onFault(packet.link.from, packet.link.to, fate, packet.content);
+    const { link, content } = packet;
+    // Only sockets tell a sender about a loss.
+    if (link.rule.mode === 'silent' && content instanceof Opaque) link.unnoticed.push(packet);
+    else this.onFault(link.from, link.to, fate, content);
   }
 
   private record(fate: MessageRecord['fate'], { link, sentUs, content }: Packet): void {
@@ -299,7 +308,17 @@ export class SimNetwork {
       const prng = this.prng.fork(`${from}-${to}`);
       const { travel } = this.personality;
       const legs = travel === undefined ? null : legsBetween(travel, from, to);
-      link = { from, to, rule: openLink, prng, legs, held: [], busyUntilUs: 0, lastArrivalUs: 0 };
+      link = {
+        from,
+        to,
+        rule: openLink,
+        prng,
+        legs,
+        held: [],
+        unnoticed: [],
+        busyUntilUs: 0,
+        lastArrivalUs: 0,
+      };
       outgoing.set(to, link);
     }
     return link;

@@ -44,6 +44,7 @@ const aims: Names = {
       'minority-third': 'un tercio',
       'one-way': 'unidireccional',
       hold: 'retiene',
+      silent: 'silencia',
       drop: 'descarta',
       reset: 'rechaza',
       pass: 'deja pasar',

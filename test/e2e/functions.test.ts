@@ -1,6 +1,6 @@
 /** `--test FILE:NAME` of `jepsen` and `sim`. harness/runtime/functions/host.test.ts has the rules for a function's endings. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SimResult } from '../../harness/campaign/result.ts';
 import { runCommand } from '../command.ts';
@@ -65,6 +65,16 @@ describe('a test function', function () {
         assert(!report.includes('<b>hi'));
       });
 
+      it('names the call of a shared assertion', async () => {
+        const output = await run(1, command, 'wrong.mjs:shared', echo, '--nodes', '1');
+        assertSays(output, `(${placeOf('expectColour')}, called from ${placeOf('shared')})`);
+      });
+
+      it('gives no verdict for an assertion that lacks an await', async () => {
+        const output = await run(2, command, 'wrong.mjs:hasty', echo, '--nodes', '1');
+        assertSays(output, `load() at ${placeOf('hasty')}: add an await`);
+      });
+
       it('gives no verdict for an assertion that fails in the background', async () => {
         assertSays(await run(2, command, 'wrong.mjs:background', echo), placeOf('background'));
       });
@@ -85,6 +95,14 @@ describe('a test function', function () {
     ]);
     assert.match(first.hash, /^\w+$/);
     assert.equal((JSON.parse(stdout) as SimResult).hash, first.hash);
+  });
+
+  it('resets connections by default in a scenario of the first revision', async () => {
+    assertSays(await run(1, 'sim', 'wrong.mjs:alone', echo), "but got ''");
+    const file = join(folder(), 'latest', 'scenario.json');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/"revision": ?\d+,/, ''));
+    const { stdout } = await runCommand(['sim', '--replay', file, '--no-store']);
+    assertSays(stdout, "but got 'failed'");
   });
 
   it('tests a simulated reference model', () => run(0, 'sim', 'right.ts:raftFailsOver', '--model', 'raft'));

@@ -3,6 +3,7 @@ import type { System } from '../../contract/system.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import { choose } from '../../text/choice.ts';
 import type { Op } from '../../contract/event.ts';
+import { firstRevision, newestRevision } from '../../contract/revisions.ts';
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
 import { losesPower } from '../../faults/disk.ts';
@@ -36,6 +37,8 @@ export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
   readonly seed: number;
   readonly profile: string;
+  /** See contract/revisions.ts. Default: the first. */
+  readonly revision?: number;
   /** Selects the random latencies and timeouts. 0 selects those of the seed. */
   readonly timing: number;
   readonly nodes: number;
@@ -119,6 +122,7 @@ export function recordSeed<Model extends System>(
     scenarioOf: (history) => ({
       seed,
       profile: plan.simProfile.name,
+      ...(campaign.test !== undefined && { revision: newestRevision }),
       timing: 0,
       nodes: config.nodes,
       concurrency: config.concurrency,
@@ -163,7 +167,7 @@ export function planScenario<Model extends System>(
     syncsDirectWrites: scenario.losesDirectWrites !== true,
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
   };
-  return { ...plan, personality };
+  return { ...plan, personality, revision: scenario.revision ?? firstRevision };
 }
 
 function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campaign<Model> {

@@ -10,6 +10,7 @@ import {
   type RunCall,
 } from '../../contract/functionCalls.ts';
 import { functionEvents, type TestEnding } from '../../contract/functionEvents.ts';
+import { applies } from '../../contract/revisions.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
 import type { Command, Report } from '../../contract/runtime.ts';
 import type { RunView } from '../../contract/runView.ts';
@@ -29,6 +30,7 @@ export class FunctionRun implements PlannedRun {
   private readonly faults: FaultCalls;
   private readonly nodes: readonly Participant[];
   private readonly requestTimeoutMs: number;
+  private readonly keepsCaller: boolean;
   /** The calls that are under way, oldest first. */
   private readonly scripts = new Set<Waits>();
   private timeoutMs: number = functionLimits.timeoutDefaultMs;
@@ -37,7 +39,7 @@ export class FunctionRun implements PlannedRun {
   private isOver = false;
 
   constructor(
-    { config, model, timings }: RunnerOptions,
+    { config, model, timings, revision }: RunnerOptions,
     whyNotInjectable: FaultCallsOptions['whyNotInjectable'],
   ) {
     const roster = rosterOf(model, config.options, config.nodes);
@@ -45,10 +47,12 @@ export class FunctionRun implements PlannedRun {
     this.nodes = participantsOf(roster);
     this.requestTimeoutMs = Math.max(requestTimeoutMinMs, attemptTimeoutMs);
     this.place = config.test!;
+    this.keepsCaller = applies('assertion-callers', revision);
     this.faults = new FaultCalls({
       port: this.port,
       nodes: roster.all,
       timeoutMs: performTimeoutMs,
+      defaultMode: applies('silent-partitions', revision) ? 'silent' : 'drop',
       whyNotInjectable,
       record: (event) => this.recorder.nemesis(event),
     });
@@ -115,7 +119,7 @@ export class FunctionRun implements PlannedRun {
       case 'received':
         return this.recorder.received(message.id, message.response);
       case 'ended':
-        return this.end(message.ending);
+        return this.end(this.keepsCaller ? message.ending : withoutCaller(message.ending));
     }
   }
 
@@ -173,4 +177,10 @@ function participantsOf({ all, fronts, roles }: Roster): readonly Participant[] 
     role: Object.keys(roles).find((role) => roles[role]!.includes(name))!,
     isProxy: fronts.includes(name),
   }));
+}
+
+function withoutCaller(ending: TestEnding): TestEnding {
+  if (ending.outcome !== 'failed') return ending;
+  const { caller: _, ...rest } = ending;
+  return rest;
 }

@@ -80,9 +80,9 @@ export function startOptionsOf(options: unknown): Start {
   return { env, emptyDisk };
 }
 
-export function modeOf(options: unknown): Required<PartitionOptions>['mode'] {
-  const { mode = 'drop' } = optionsOf(options, ['mode']);
-  if (mode === 'drop' || mode === 'hold' || mode === 'reset') return mode;
+export function modeOf(options: unknown): PartitionOptions['mode'] {
+  const { mode } = optionsOf(options, ['mode']);
+  if (mode === undefined || mode === 'drop' || mode === 'hold' || mode === 'reset') return mode;
   throw wrongArgument('mode', "'drop', 'hold' or 'reset'", mode);
 }
 

@@ -4,7 +4,9 @@ import { dirname, join, relative } from 'node:path';
 import { functionLimits, type FromFunction, type RunCall } from '../../contract/functionCalls.ts';
 import type { ErrorCause, TestEnding, TestError } from '../../contract/functionEvents.ts';
 import type { LocatedFunction } from '../../contract/functionName.ts';
+import type { UserFrame } from '../watch/userPlace.ts';
 import { declarationOf } from './load.ts';
+import { missingAwaitIn } from './missingAwait.ts';
 import { guardResponse, PendingCall } from './pendingCall.ts';
 import { assertionIn, failureOf, summaryOf } from './thrown.ts';
 import type { World } from './world.ts';
@@ -27,18 +29,26 @@ export class Calls {
   private readonly file: string;
   /** Stack traces have the real paths of files. */
   private readonly realPath: string;
-  private readonly world: Pick<World, 'frameIn'>;
+  private readonly world: Pick<World, 'framesIn'>;
   private readonly report: (message: FromFunction) => void;
   /** Those that may still turn out to lack an `await`. */
   private readonly unfinished = new Set<Call>();
   private readonly waiting = new Map<number, (nowMs: number) => void>();
+  /** The stack traces of all calls so far. */
+  private readonly stacks = new Set<string>();
+  /** The latest error that a call passed on, as `eventually` does. Its own stack trace ends before the callers of that call. */
+  private passedOn: { readonly error: unknown; readonly callers: readonly UserFrame[] } | undefined;
   private count = 0;
   private ended = 0;
   private ids = 0;
   private hasOwnClient = false;
   private isOver = false;
 
-  constructor(test: LocatedFunction, world: Pick<World, 'frameIn'>, report: (message: FromFunction) => void) {
+  constructor(
+    test: LocatedFunction,
+    world: Pick<World, 'framesIn'>,
+    report: (message: FromFunction) => void,
+  ) {
     this.file = test.file;
     this.realPath = realpathSync(test.path);
     this.world = world;
@@ -49,7 +59,9 @@ export class Calls {
 
   /** Makes a call of the function's. `act` throws at once if the arguments are wrong. After the end, a call never returns. */
   make<Result>(name: string, act: () => Promise<Result>): Promise<Result> {
-    const place = this.placeOf(new Error());
+    const origin = new Error();
+    const place = this.placeOf(origin);
+    this.stacks.add(String(origin.stack));
     this.lastPlace = place;
     this.tell({ kind: 'reached', place });
     if (++this.count > functionLimits.calls)
@@ -58,6 +70,9 @@ export class Calls {
     const acting = this.checking(act).finally(() => {
       this.ended++;
       if (promise.isAwaited) this.unfinished.delete(call);
+    });
+    acting.catch((error: unknown) => {
+      this.passedOn = { error, callers: this.framesOf(origin).slice(1) };
     });
     const promise: PendingCall<Result> = new PendingCall((resolve) => resolve(acting));
     const call: Call = { name, place, promise, endedBefore: this.ended };
@@ -123,11 +138,26 @@ export class Calls {
   onThrow(error: unknown): void {
     const assertion = assertionIn(error);
     if (assertion === undefined) return this.endWith('threw', error);
+    const forgotten = this.forgottenCall();
+    if (forgotten !== undefined) return this.end(notAwaited(forgotten));
+    const place = this.placeOf(assertion);
+    const caller = this.callerOf(assertion) ?? place;
+    this.end({ ...failureOf(assertion, place), ...(caller !== place && { caller }) });
+  }
+
+  private forgottenCall(): Pick<Call, 'name' | 'place'> | undefined {
+    const missing = missingAwaitIn([...this.stacks].map((stack) => this.world.framesIn(stack)));
+    if (missing !== undefined) return { name: missing.name, place: this.placeAt(missing.frame) };
     // A test may well keep a request open, and await it after the assertion.
-    const forgotten = [...this.unfinished].find(
-      ({ name, promise }) => name !== 'request' && !promise.isAwaited,
-    );
-    this.end(forgotten === undefined ? failureOf(assertion, this.placeOf(assertion)) : notAwaited(forgotten));
+    return [...this.unfinished].find(({ name, promise }) => name !== 'request' && !promise.isAwaited);
+  }
+
+  /** `FILE:LINE` of the outermost frame that led to an error. */
+  private callerOf(error: unknown): string | undefined {
+    const { passedOn } = this;
+    const beyond = passedOn !== undefined && passedOn.error === error ? passedOn.callers : [];
+    const frame = [...this.framesOf(error), ...beyond].at(-1);
+    return frame && this.placeAt(frame);
   }
 
   endWith(cause: ErrorCause, error: unknown, place = this.placeOf(error)): void {
@@ -140,10 +170,17 @@ export class Calls {
 
   /** `FILE:LINE` of an error, or else where the function was last seen. */
   placeOf(error: unknown): string {
-    const frame = this.world.frameIn(String((Object(error) as Error).stack));
-    if (frame === undefined) return this.lastPlace;
-    if (frame.startsWith(`${this.realPath}:`)) return this.file + frame.slice(this.realPath.length);
-    return join(dirname(this.file), relative(dirname(this.realPath), frame));
+    const [frame] = this.framesOf(error);
+    return frame === undefined ? this.lastPlace : this.placeAt(frame);
+  }
+
+  private framesOf(error: unknown): readonly UserFrame[] {
+    return this.world.framesIn(String((Object(error) as Error).stack));
+  }
+
+  private placeAt({ path, line }: UserFrame): string {
+    if (path === this.realPath) return `${this.file}:${line}`;
+    return `${join(dirname(this.file), relative(dirname(this.realPath), path))}:${line}`;
   }
 
   private end(ending: TestEnding): void {
@@ -152,7 +189,7 @@ export class Calls {
   }
 }
 
-function notAwaited({ name, place }: Call): TestError {
+function notAwaited({ name, place }: Pick<Call, 'name' | 'place'>): TestError {
   return testError('not-awaited', place, `${name}()`);
 }
 

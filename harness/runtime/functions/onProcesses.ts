@@ -7,7 +7,7 @@ import type { LocatedFunction } from '../../contract/functionName.ts';
 import type { Endpoint, GrpcService } from '../process/nodeClient.ts';
 import { isInUserCode, onUncaughtOf, runAsUser } from '../userCode.ts';
 import { originOfFile } from '../userModule.ts';
-import { userFrameIn } from '../watch/userPlace.ts';
+import { userFramesIn } from '../watch/userPlace.ts';
 import { FunctionHost } from './host.ts';
 import { loadFunction } from './load.ts';
 import { send } from './send.ts';
@@ -65,6 +65,6 @@ function worldOf({ endpoint, knownAs, grpc }: ReachedCluster): World {
     },
     send: (node, request) => send(endpoint(node), request, { net, timers: globalThis, grpc }),
     json: JSON,
-    frameIn: userFrameIn,
+    framesIn: userFramesIn,
   };
 }

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { NoResponse } from '../../contract/functionCalls.ts';
 import type { ClusterNode, NodeResponse } from '../../contract/testFunction.ts';
+import type { UserFrame } from '../watch/userPlace.ts';
 
 export interface Request {
   readonly method: string;
@@ -19,6 +20,6 @@ export interface World {
   send(node: NodeId, request: Request): Promise<Outcome>;
   /** That of the function's realm. `assert.deepEqual` tells equal objects of different realms apart. */
   readonly json: JSON;
-  /** The innermost frame of a stack trace in the user's own files, as `PATH:LINE`. */
-  frameIn(stack: string): string | undefined;
+  /** The frames of a stack trace in the user's own files, innermost first. */
+  framesIn(stack: string): readonly UserFrame[];
 }

@@ -2,20 +2,33 @@
 import { unescape } from 'node:querystring';
 import { projectFile } from '../../build/projectFile.ts';
 
-/** The innermost frame in the user's own files, as ` (at FILE:LINE)`. Empty if there is none. */
-export function userPlaceIn(stack: string): string {
-  const frame = userFrameIn(stack);
-  return frame === undefined ? '' : ` (at ${frame})`;
+/** Lines and columns count from 1. */
+export interface UserFrame {
+  readonly path: string;
+  readonly line: number;
+  readonly column: number;
 }
 
-/** The same, as `PATH:LINE`. */
-export function userFrameIn(stack: string): string | undefined {
-  const frames = stack.matchAll(/^ +at (?:.*? \(|async )?((?:file:\/\/)?\/.*:\d+):\d+\)?$/gm);
+/** The innermost frame in the user's own files, as ` (at FILE:LINE)`. Empty if there is none. */
+export function userPlaceIn(stack: string): string {
+  const [frame] = userFramesIn(stack);
+  return frame === undefined ? '' : ` (at ${frame.path}:${frame.line})`;
+}
+
+/** All such frames, innermost first. */
+export function userFramesIn(stack: string): readonly UserFrame[] {
+  const frames = stack.matchAll(/^ +at (?:.*? \(|async )?((?:file:\/\/)?\/.*:\d+:\d+)\)?$/gm);
   const ours = ['harness', 'nodes', 'workloads', 'dist'].map((name) => projectFile(`${name}/`));
   const isUsers = (place: string): boolean =>
     !['/node_modules/', ...ours].some((part) => place.includes(part));
   const places = [...frames].map(([, found = '']) =>
     found.startsWith('file:') ? unescape(found.slice('file://'.length)) : found,
   );
-  return places.find(isUsers);
+  return places.filter(isUsers).map(frameAt);
+}
+
+/** `place` is `PATH:LINE:COLUMN`. */
+export function frameAt(place: string): UserFrame {
+  const parts = place.split(':');
+  return { path: parts.slice(0, -2).join(':'), line: Number(parts.at(-2)), column: Number(parts.at(-1)) };
 }

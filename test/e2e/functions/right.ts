@@ -54,6 +54,26 @@ async function partitions(t: TestContext) {
   );
 }
 
+async function modes(t: TestContext) {
+  const [a, b] = t.nodes;
+  for (const [mode, reply, note] of [
+    ['hold', 'told', 'hold'],
+    [undefined, 'failed', 'before'],
+  ] as const) {
+    await t.eventually(async () => assert.equal((await a.request('POST', '/tell', 'before')).text, 'told'));
+    await t.partition([a], mode && { mode });
+    const open = a.request('POST', '/tell', String(mode), { timeoutMs: 30_000 });
+    // By the time that this later request has timed out at the node, the first has been sent.
+    const later = a.request('POST', '/reach', 1);
+    assert.equal((await Promise.race([open, later])).text, 'no', 'the link must be silent');
+    await t.heal();
+    assert.equal((await open).text, reply);
+    assert.equal((await b.request('GET', '/load')).text, note);
+  }
+  await t.partition([a], { mode: 'drop' });
+  assert.equal((await a.request('POST', '/tell', 'drop')).text, 'failed');
+}
+
 export async function view({ nodes }: TestContext): Promise<void> {
   const addresses = nodes.map(({ peerAddress }) => peerAddress);
   for (const node of nodes) assert.deepEqual((await node.request('GET', '/view')).body, addresses);
@@ -61,7 +81,7 @@ export async function view({ nodes }: TestContext): Promise<void> {
 
 export async function everything(t: TestContext): Promise<void> {
   await t.sleep(Math.random() * 10);
-  for (const part of [requests, restarts, pauses, partitions]) await part(t);
+  for (const part of [requests, restarts, pauses, partitions, modes]) await part(t);
 }
 
 export async function startsAfterExit(t: TestContext): Promise<void> {

@@ -1,6 +1,14 @@
 // Functions that the program in echo/ does not pass. A comment with a function's name marks the line that its ending names.
 import assert from 'node:assert/strict';
 
+/** @typedef {import('../../../harness/index.ts').TestContext} TestContext */
+
+/** @param {TestContext} t @param {string} colour */
+async function expectColour(t, colour) {
+  const check = async () => assert.equal((await t.nodes[0].request('GET', '/colour')).text, colour); // expectColour
+  await t.eventually(check, { withinMs: 0 });
+}
+
 /** @type {Record<string, import('../../../harness/index.ts').TestFunction>} */
 const tests = {
   async forgets(t) {
@@ -22,6 +30,22 @@ const tests = {
 
   async typo({ nodes: [a] }) {
     assert.ok((await a.request('GET', '/echo')).body.headrs.valueOf()); // typo
+  },
+
+  async shared(t) {
+    await expectColour(t, 'red');
+    await expectColour(t, 'blue'); // shared
+  },
+
+  async hasty({ nodes: [a] }) {
+    const load = async () => (await a.request('GET', '/load')).text;
+    await load();
+    assert.equal(load(), 'nothing'); // hasty
+  },
+
+  async alone(t) {
+    await t.partition([t.nodes[0]]);
+    assert.equal((await t.nodes[0].request('POST', '/tell', 'hi')).text, 'told');
   },
 
   background(t) {

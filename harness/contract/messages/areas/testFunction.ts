@@ -14,6 +14,10 @@ const endings = {
     es: () => 'falló una aserción',
   }),
   // Without a message, an anomaly would be described by its kind, and lose the test's sentence.
+  'function.called-from': entry<Texts<'place' | 'caller'>>({
+    en: ({ place, caller }) => `${place}, called from ${caller}`,
+    es: ({ place, caller }) => `${place}, llamada desde ${caller}`,
+  }),
   'function.at': entry<Texts<'what' | 'place'>>({
     en: ({ what, place }) => `${what} (${place})`,
     es: ({ what, place }) => `${what} (en ${place})`,

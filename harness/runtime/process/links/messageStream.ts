@@ -63,6 +63,8 @@ export class MessageStream implements RuleWatcher {
   private wakeAtMs = Infinity;
   /** The last frame that a gate counted or let through as part of a burst, and the gate's total after it. */
   private last: { gate: MessageGate; total: number; arrivedMs: number } | undefined;
+  /** A silent link has lost something, so the connection is reset when that rule ends. */
+  private hasGap = false;
   private isBlocked = false;
   private isClosed = false;
 
@@ -81,6 +83,8 @@ export class MessageStream implements RuleWatcher {
     const travelMs = item.kind === 'frame' ? this.link.travelMs(this.legOf(item.frame)) : 0;
     this.queue.push({ item, bytes, arrivedMs: now(), travelMs, jitterShare, held: false });
     this.queuedBytes += bytes;
+    // A blocked outlet would keep the item queued until the link has healed.
+    this.hasGap ||= this.kind !== 'datagrams' && this.link.rule.mode === 'silent';
     this.pump();
     if (this.queuedBytes > queuedBytesMax) this.outlet.backPressure(true);
   }
@@ -104,6 +108,7 @@ export class MessageStream implements RuleWatcher {
    */
   onRule(): void {
     if (this.kind === 'requests' && closesConnections(this.link.rule)) return this.dropAll();
+    if (this.hasGap && this.link.rule.mode !== 'silent') return this.dropAll();
     this.pump();
   }
 
@@ -170,8 +175,11 @@ export class MessageStream implements RuleWatcher {
   }
 
   private lose(head: Queued): void {
-    if (this.kind !== 'datagrams') return this.dropAll();
-    this.link.traffic.dropped += 1;
+    if (this.kind !== 'datagrams') {
+      if (this.link.rule.mode !== 'silent') return this.dropAll();
+      this.hasGap = true;
+    }
+    if (head.item.kind === 'frame') this.link.traffic.dropped += 1;
     this.link.note('dropped', head.item);
     this.remove(head);
   }

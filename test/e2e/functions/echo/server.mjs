@@ -14,6 +14,11 @@ const routes = {
   '/view': () => JSON.stringify(view.split(',')),
   '/save': (_, body) => writeFileSync(file, body),
   '/load': () => (existsSync(file) ? readFileSync(file) : 'nothing'),
+  '/tell': (_, note) =>
+    fetch(`http://${view.split(',')[1]}/save`, { method: 'POST', body: note }).then(
+      () => 'told',
+      () => 'failed',
+    ),
   '/exit': () => process.exit(0),
   '/reach': (_, peer) =>
     fetch(`http://${view.split(',')[Number(peer)]}/colour`, { signal: AbortSignal.timeout(1000) }).then(

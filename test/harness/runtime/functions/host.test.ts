@@ -12,9 +12,12 @@ import { runnerOf } from '../../../../harness/engine/planned.ts';
 import { resultsOf } from '../../../../harness/engine/results.ts';
 import { FunctionHost } from '../../../../harness/runtime/functions/host.ts';
 import { failureOf } from '../../../../harness/runtime/functions/thrown.ts';
-import { userFrameIn } from '../../../../harness/runtime/watch/userPlace.ts';
+import { userFramesIn } from '../../../../harness/runtime/watch/userPlace.ts';
 import { Scheduler } from '../../../../harness/simulator/scheduler.ts';
 import { submissionTarget } from '../../../../harness/targets/submission/target.ts';
+import { violationWindowOf } from '../../../../reports/data/violationWindow.ts';
+import { proofIn } from '../../../../reports/grade/evidence.tsx';
+import { fittingEnd } from '../../../../reports/plots/swimLanes.tsx';
 import { stepRows } from '../../../../reports/story/assertion.ts';
 
 async function play(test: TestFunction, command = ['x', '{peers}']) {
@@ -32,7 +35,7 @@ async function play(test: TestFunction, command = ['x', '{peers}']) {
     report: (message) => scheduler.after(0, report, { kind: 'from-function', message }),
     world: {
       json: JSON,
-      frameIn: userFrameIn,
+      framesIn: userFramesIn,
       addressOf: (address) => ({ address, port: 1, peerAddress: address }),
       send: (_, { path }) =>
         path === '/unfit'
@@ -63,7 +66,15 @@ async function play(test: TestFunction, command = ['x', '{peers}']) {
   const judged = (more = {}) =>
     resultsOf(plan, { history, failure: null, observed: { ...observed, ...more } });
   const steps = stepRows(history, 'en').map(({ text }) => text);
-  return { history, actions, steps, ending: endingIn(history.at(-1)), results: judged(), judged };
+  return {
+    config: plan.config,
+    history,
+    actions,
+    steps,
+    ending: endingIn(history.at(-1)),
+    results: judged(),
+    judged,
+  };
 }
 
 describe('the ending of a test function', () => {
@@ -220,6 +231,18 @@ describe('the calls of a test function', () => {
       for (let ms = 0; ms < 60; ms++) await (ms === 30 ? t.nodes[0].kill() : t.sleep(ms));
     });
     assert.deepEqual(steps.slice(8, 11), ['22 more steps', 'kill n1', '13 more steps']);
+  });
+
+  it("are drawn from the end in a student's report, as far as they fit", async () => {
+    const run = await play(async ({ nodes: [a] }) => {
+      for (let key = 0; key < 12; key++) await a.request('GET', `/a/rather/long/path/${key}`);
+      assert.fail();
+    });
+    const { view, found } = proofIn(run, 1, 'en')!;
+    const window = violationWindowOf(view, found);
+    const { shown } = fittingEnd({ view, found, window });
+    assert.ok(shown.length > 1 && shown.length < window.shown.length);
+    assert.equal(shown.at(-1), window.culprit);
   });
 
   it('leave a well-formed history, whose steps fold polling', async () => {
