@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
-import type { Gradebook, Rubric } from '../contract/grading.ts';
+import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';

@@ -56,7 +56,7 @@ export function decisionText({ points, original, reason }: ShownDecision, langua
   return `${points}, ${decisionWords(language).decided} (Ordeal: ${original}): ${reason}`;
 }
 
-/** As in `4 of 4, 6 points withheld for manual review`: withheld points are neither earned nor lost. */
+/** As in `4 of 4; 6 points withheld for manual review`: withheld points are neither earned nor lost. */
 export function sumText(items: readonly ItemGrade[], language: string, { isSettled = false } = {}): string {
   const words = gradeWords(language);
   const judged = items.filter(({ status }) => status !== 'withheld');
@@ -64,7 +64,7 @@ export function sumText(items: readonly ItemGrade[], language: string, { isSettl
   const known = words.of(sumOf(judged, 'points'), sumOf(judged, 'max'));
   if (withheld.length === 0) return known;
   const open = (isSettled ? decisionWords(language).notJudged : words.withheld)(sumOf(withheld, 'max'));
-  return judged.length === 0 ? open : `${known}, ${open}`;
+  return judged.length === 0 ? open : `${known}; ${open}`;
 }
 
 export function scoreText({ needsPerson, items, score, max }: SubmissionGrade, language: string): string {

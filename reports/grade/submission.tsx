@@ -386,7 +386,7 @@ function unknownOf(max: number, words: GradeWords): string {
 }
 
 function Method({
-  grade: { rubric, hash, items, toolchain = [] },
+  grade: { rubric, hash, release, items, toolchain = [] },
   book,
   words,
   language,
@@ -401,7 +401,7 @@ function Method({
     ...toolchain.map((tool) => [facts.toolchain, toolLabel(tool)] as const),
     ...whyNative(disclosed).map((why) => [evidence.native, why] as const),
     ...whyNotSimulated(disclosed).map((why) => [evidence.notSimulated, why] as const),
-    [facts.release, book.release],
+    [facts.release, release ?? book.release],
     [facts.files, hash],
   ] as const;
   return (
