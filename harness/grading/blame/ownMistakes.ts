@@ -48,6 +48,8 @@ const failedCommand = /\bCalledProcessError\b|\bError: Command failed\b/;
 const stackFrame = /^\s*(?:at |File ")/;
 /** A compiler's remark names a line that does compile. Rust has that place on the next line. */
 const remark = /^(?:warning|note|help)\b.*\n *--> .*|^.*:\d+: note: .*/gm;
+/** Maven prints its own stack, whose files may have the name of a student's, such as Launcher.java. */
+const toolFrame = /^\s*at (?:java|jdk|org\.(?:apache|codehaus|eclipse))\./;
 
 function pointsToOwnLine(output: string, program: FailedProgram): boolean {
   const names = new Set(program.files.map((file) => basename(file)));
@@ -58,7 +60,7 @@ function pointsToOwnLine(output: string, program: FailedProgram): boolean {
     .replaceAll(remark, '')
     .split('\n')
     .filter((line) => !makeSummary.test(line) && !/\bwarning\b|node_modules\/|-packages\//i.test(line))
-    .filter((line) => !(ranCommand && stackFrame.test(line)))
+    .filter((line) => !toolFrame.test(line) && !(ranCommand && stackFrame.test(line)))
     .some(
       (line) =>
         namesOwnFile(line, sourceLine) || (scriptMistake.test(line) && namesOwnFile(line, scriptLine)),

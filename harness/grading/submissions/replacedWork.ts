@@ -1,12 +1,12 @@
 /** Finds what the overlay takes away from a submission. If that is all its source, a mark would be the overlay's. */
 import { lstatSync, readFileSync, realpathSync } from 'node:fs';
-import { extname, join, relative } from 'node:path';
+import { extname, join, relative, sep } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Rubric } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
-import type { FileCopy } from '../../targets/submission/overlay.ts';
+import type { FileCopies, FileCopy } from '../../targets/submission/overlay.ts';
 import { textOf } from '../../text/encoding.ts';
 import { visible } from '../../../reports/data/text.ts';
 import type { RubricFiles } from '../rubrics/rubricFiles.ts';
@@ -42,19 +42,40 @@ export function replacementsIn(
   if (overlay.size === 0) return [];
   return [...submission.programFolders].map(([program, folder]) => {
     const supplied = overlayFor(overlay, rubric, program);
-    const named = pathsIn(programsOf(rubric).get(program)!);
+    const rules = programsOf(rubric).get(program)!;
+    const named = pathsIn(rules);
     const isProgramText = (path: string): boolean =>
       named.includes(path) || isSource(path) || otherSourceEndings.includes(extname(path));
     const replaced = [...supplied.keys()].filter((path) => differs(folder, path, supplied.get(path)));
+    const entry = rules.build === undefined ? named.find((path) => replaced.includes(path)) : undefined;
+    const mayRun = (path: string): boolean =>
+      !published.files.has(path) && !isTestFile(path) && !isCutOff(path, entry, [supplied, starter]);
     const keepsSource = ownFilesIn(folder)
       .filter((path) => isProgramText(path) && !supplied.has(path))
-      .filter((path) => named.includes(path) || !(published.files.has(path) || isTestFile(path)))
+      .filter((path) => named.includes(path) || mayRun(path))
       .some((path) => differs(folder, path, starter.get(join(program ?? '', path))));
     const files = replaced.map((path) => relative(submission.folder, join(folder, path)));
     if (keepsSource) return { program, files, source: 'kept' };
     const losesSource = replaced.some((path) => isProgramText(path) || isCode(path));
     return { program, files, source: losesSource ? 'replaced' : 'none' };
   });
+}
+
+/** How Python and JavaScript load code whose name they do not spell out. */
+const loadsAnyFile =
+  /runpy|importlib|pkgutil|__import__|subprocess|child_process|worker_threads|os\.system|\b(?:exec|eval|spawn)|\b(?:import|require)\((?!['"][^'"]*['"]\))/;
+
+/** Whether a student's module can no longer be loaded, once the teacher's code has replaced the `entry` script. */
+function isCutOff(path: string, entry: string | undefined, given: readonly FileCopies[]): boolean {
+  const isScript = (file: string): boolean => /\.(?:py|[cm]?js)$/.test(file);
+  if (entry === undefined || !isScript(entry) || !isScript(path)) return false;
+  const names = path.slice(0, -extname(path).length).split(sep);
+  const mention = new RegExp(
+    `(?<!\\w)(?:${names.map((name) => name.replaceAll(/\W/g, '.')).join('|')})(?!\\w)`,
+  );
+  return given
+    .flatMap((files) => [...files.values()].map(({ content }) => textOf(content)))
+    .every((text) => !loadsAnyFile.test(text) && !mention.test(text));
 }
 
 /** Whether the student has the file, with other text than the teacher's copy. Without a copy, any text differs. */

@@ -36,6 +36,15 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
     'limit',
     { files: {}, printed: 'invalid syntax', ending: { kind: 'signal', signal: 'SIGKILL' } },
   ],
+  [
+    "a stack of Maven's with the name of a student's file",
+    'build',
+    {
+      files: { 'Launcher.java': '' },
+      build: make,
+      printed: '    at org.codehaus.plexus.Launcher.main (Launcher.java:348)',
+    },
+  ],
   ['a kill under a shell', 'limit', { files: {}, printed: '', ending: { kind: 'exit', code: 137 } }],
   ['a broken interpreter', 'machine', { files: {}, printed: '', ending: { kind: 'no-interpreter' } }],
   [

@@ -18,12 +18,14 @@ interface Project {
 }
 
 const debianRepository = '/usr/share/maven-repo';
-const hasPlugins = ['compiler', 'resources'].every((name) =>
-  existsSync(`${debianRepository}/org/apache/maven/plugins/maven-${name}-plugin`),
-);
+const hasPlugins = [
+  'apache/maven/plugins/maven-compiler-plugin',
+  'apache/maven/plugins/maven-resources-plugin',
+  'junit/junit-bom',
+].every((path) => existsSync(join(debianRepository, 'org', path)));
 const missingForMaven = [
   ...missingProgram('mvn'),
-  ...(hasPlugins ? [] : ['its plugins (apt-get install libmaven-{compiler,resources}-plugin-java)']),
+  ...(hasPlugins ? [] : ['its plugins (apt-get install libmaven-{compiler,resources}-plugin-java junit5)']),
 ];
 const mirrorAt = (folder: string): string =>
   `<settings><mirrors><mirror><id>debian</id><mirrorOf>*</mirrorOf><url>file://${folder}</url></mirror></mirrors></settings>`;

@@ -78,6 +78,15 @@ describe('the copy of a submission that is graded', () => {
     });
   });
 
+  it("is refused if the overlay's script replaces the student's, unless it may load their other files", async () => {
+    create('overlay/start.js', 'class/ana/start.js', 'class/ana/store.js');
+    await assert.rejects(prepared(launched), /replaces all the source of every submission \(start\.js\)/);
+    for (const launcher of ["require('./store')", 'import(process.env.MAIN)', "require('./' + name)"]) {
+      filesIn(folder(), { 'overlay/start.js': launcher });
+      assert.deepEqual(await prepared(launched), { ana: ['start.js store.js'] });
+    }
+  });
+
   it('loses a file that has left the overlay', async () => {
     create('overlay/start.js', 'overlay/old.js', 'next/start.js', 'class/ana/a.js');
     await prepared(launched);
