@@ -23,7 +23,7 @@ import { ownFilesIn } from './submissions/ownFiles.ts';
 import { prepareSubmission } from './submissions/prepare.ts';
 import { filesOf } from './submissions/replacedWork.ts';
 import { buildFiles, isSource } from './submissions/sourceFiles.ts';
-import { Toolchain } from './toolchain/toolchain.ts';
+import { Toolchain, type EquippedSubmission } from './toolchain/toolchain.ts';
 import type { TrialContext } from './trials/runTrial.ts';
 import { networkOf, type TrialOptions } from './trials/trialOptions.ts';
 import { isUnit } from './units/index.ts';
@@ -53,7 +53,6 @@ export function isDistributed({ overlay, solution }: Rubric, forGradescope = fal
 export async function requireWorkLeft(rubric: Rubric, grading: Grading, options: Options): Promise<void> {
   const { teacher, toolchain, machine, isolation, deadline } = grading;
   const { jobs, signal, language = 'en', onProgress } = options;
-  onProgress?.({ kind: 'rubric', note: message('rubric.checking-handout') });
   // Its runs show the hidden functions' requests, so they are kept where no submission can read them.
   const out = join(solutionOutput(grading.out), 'handout');
   const source = { name: 'handout', path: join(out, 'files'), isArchive: false };
@@ -61,6 +60,8 @@ export async function requireWorkLeft(rubric: Rubric, grading: Grading, options:
   layOver(source.path, untouchedFiles(rubric, teacher));
   const prepared = await prepareSubmission(source, rubric, out, networkOf(isolation), [], teacher);
   const untouched = toolchain.equip({ ...prepared, rubric, teacher }, machine);
+  if (lacksScript(untouched)) return;
+  onProgress?.({ kind: 'rubric', note: message('rubric.checking-handout') });
   const [graded] = await keepingSecret(teacher.secrets, () =>
     gradeAll([untouched], { out, deadline }, isolation, { jobs, signal, language, untilLoss: true }),
   );
@@ -120,6 +121,16 @@ async function requireSolutionKept(rubric: Rubric, { teacher, out }: Grading): P
   const { replacements = [] } = await prepareSubmission(source, rubric, out, 'links', [], teacher);
   const lost = replacements.find((one) => one.source === 'replaced');
   if (lost !== undefined) throw new UsageError(message('rubric.replaces-solution', { files: filesOf(lost) }));
+}
+
+/** Whether an interpreter would be given a script that students have yet to write. No run is needed to see that fail. */
+function lacksScript({ programs }: EquippedSubmission): boolean {
+  return [...programs.values()].some(({ program: { folder, commands } }) => {
+    const [interpreter = '', script = ''] = commands.run;
+    const runsScript =
+      /^(?:python[\d.]*|node)$/.test(interpreter) && /^\w[\w./-]*$/.test(script) && isSource(script);
+    return runsScript && commands.build === undefined && !isFile(join(folder, script));
+  });
 }
 
 function warnUnchecked(why: Phrase, { onProgress }: Options): void {
