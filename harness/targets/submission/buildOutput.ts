@@ -1,5 +1,4 @@
 /** Chooses the lines of a failed build's output that are shown and judged. Pure. */
-import { stripVTControlCharacters } from 'node:util';
 
 const tailLines = 20;
 /** Later errors often follow from the first ones. */
@@ -7,6 +6,8 @@ const errorsMax = 3;
 /** Python names the file three lines above an error, and Rust on the line below it. */
 const context = { before: 3, after: 2 };
 const lineLengthMax = 1000;
+/** A colour can come between a file and its line number. Other escape sequences are shown as text. */
+const colour = /(?!\s)\p{Cc}\[[\d;]*[mK]/gu;
 
 /** `error:`, `error TS2304:`, `error[E0425]:`, `SyntaxError:`, Maven's `[ERROR]`, or Go's `main.go:3:5:`. */
 const errorLine = /(?:\berror|Error)(?: \w+|\[\w+\])?:|^\[ERROR\]|\.go:\d+:\d+: /;
@@ -35,6 +36,6 @@ export function excerptOf(log: string, stderrTail: string): string {
 }
 
 function linesOf(output: string): readonly string[] {
-  const text = stripVTControlCharacters(output).trimEnd();
+  const text = output.replaceAll(colour, '').trimEnd();
   return text === '' ? [] : text.split(/\r?\n/).map((line) => line.slice(0, lineLengthMax));
 }
