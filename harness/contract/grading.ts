@@ -87,9 +87,9 @@ export interface RubricItem {
   readonly random?: RandomRuns;
   /** Rules that every request of the search has to keep. */
   readonly promises?: readonly StatedPromise[];
-  /** Overrides the rubric's, if the item has passed its other trials. */
+  /** Overrides the rubric's, for the search of all the program's promises. */
   readonly conditions?: Conditions;
-  /** The rules that a mistake in it may break. If it is lost, the search checks only the others. Default: all. */
+  /** The rules that a mistake in it may break. Breaking one costs another item only what that is worth beyond this loss. Default: all. */
   readonly excuses?: readonly RuleName[];
   /** The guarantee to check; by default the model's claim. */
   readonly guarantee?: Guarantee;
@@ -135,7 +135,7 @@ export interface GradedTrial extends Coded {
   readonly outcome: TrialOutcome;
   /** Absent in older gradebooks, whose trials all ran on real processes. */
   readonly runtime?: Runtime;
-  /** For a real run that takes the place of a simulated one. */
+  /** For a real run that takes the place of a simulated one, and for a search that was cut short. */
   readonly whyNotSimulated?: string;
   /** For Python or JavaScript that was simulated at its system calls: the feature that needed this. */
   readonly whyNative?: string;
@@ -145,6 +145,12 @@ export interface GradedTrial extends Coded {
   readonly brokenInvariant?: string;
   /** For a search that failed. */
   readonly brokenPromise?: Pick<ItemPromise, 'rule' | 'item'>;
+  /** For a search that failed: the seed of that run. */
+  readonly seed?: number;
+  /** For a search in which a node crashed by itself: the error. */
+  readonly crashOutput?: string;
+  /** A step failed that only prepares its directed test. This is the test that asks for such steps. */
+  readonly failedStepOf?: string;
   /** What was wrong in the history of a directed test. If the outcome is `held`, this item does not ask about that. */
   readonly symptoms?: readonly Symptom[];
   /** The level and expectations of its directed test held. Another guarantee broke, or the program did not recover after the steps. */
@@ -196,6 +202,7 @@ export interface Doubt {
  * - `link`: the submission links into another;
  * - `path`: the rubric names the path `name`, which the nodes cannot reach;
  * - `function`: the teacher's function `name` threw something other than a failed assertion, or did not end;
+ * - `crash`: a node crashed in a generated run, and no item promises responses or the simulator may be the cause;
  * - `unserved`: the program did not serve a request that the directed test `name` needs, but does not demand.
  */
 export interface Cause {
@@ -218,6 +225,7 @@ export interface Cause {
     | 'overlay'
     | 'function'
     | 'storm'
+    | 'crash'
     | 'unserved';
   readonly name?: string;
 }

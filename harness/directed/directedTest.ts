@@ -24,6 +24,11 @@ export interface DirectedTest {
   readonly shownBy?: readonly Symptom[];
   /** The symptom that is the bug itself. A rubric's item with this test pays for it, in whichever test it is seen. */
   readonly owns?: Symptom;
+  /**
+   * The tests that ask for what this one only needs as preparation: that `updates` are served, and their `delivery` to other nodes.
+   * If such a step fails, a rubric's item with that test pays.
+   */
+  readonly reliesOn?: { readonly updates?: string; readonly delivery?: string };
   /** The models that get the test by default. By name, it runs on any program that has its operations. */
   readonly models: readonly string[];
   /** The minimum number of nodes. Default: `nodesMinDefault`. */

@@ -7,6 +7,7 @@ import {
   type ItemGrade,
   type Runtime,
 } from '../../harness/contract/grading.ts';
+import { searchName } from '../../harness/contract/statement.ts';
 import { en } from '../story/en.ts';
 import { checkLabel } from './invariants.ts';
 import type { GradeWords } from './words.ts';
@@ -18,14 +19,26 @@ export function evidenceLine({ trials }: ItemGrade, { evidence }: GradeWords): s
   if (trials.length === 0) return '';
   const places = runtimes.flatMap((runtime) => {
     const names = trials
-      .filter((trial) => runtimeOf(trial) === runtime)
+      .filter((trial) => runtimeOf(trial) === runtime && !isUnfinishedSearch(trial))
       .map(({ name }) => evidence.trial(name));
     return names.length === 0 ? [] : [`${evidence[runtime]}: ${names.join(', ')}.`];
   });
   const setAside = trials.filter(({ isSetAside }) => isSetAside === true).map(({ name }) => name);
   if (setAside.length > 0) places.push(`${evidence.setAside}: ${setAside.join(', ')}.`);
+  if (trials.some(isUnfinishedSearch)) places.push(evidence.notSearched);
   const hasInvariants = trials.some(({ invariants = [] }) => invariants.length > 0);
   return [...places, hasInvariants ? evidence.historyAndState : evidence.history].join(' ');
+}
+
+function isUnfinishedSearch({ name, outcome }: GradedTrial): boolean {
+  return name === searchName && outcome === 'undecided';
+}
+
+/** Whether the item has kept points that a complete search might have taken. */
+export function wasSearchCutShort({ points, trials }: ItemGrade): boolean {
+  return (
+    points > 0 && trials.some((trial) => isUnfinishedSearch(trial) && trial.whyNotSimulated !== undefined)
+  );
 }
 
 /** An item's rows up to what the student should check. A row after that is about another violation. */

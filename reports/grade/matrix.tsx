@@ -147,7 +147,7 @@ function stateOf(items: readonly ItemGrade[]): keyof typeof symbols {
   if (items.length === 0) return 'absent';
   if (items.some(({ status }) => status === 'withheld')) return 'open';
   if (items.every(({ points, max }) => points === max)) return 'full';
-  if (items.every(({ status }) => status === 'blocked')) return 'blocked';
+  if (items.every(({ status, points }) => status === 'blocked' && points === 0)) return 'blocked';
   return sumOf(items, 'points') === 0 ? 'lost' : 'part';
 }
 

@@ -6,6 +6,7 @@ import { plural } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { decisionsOf } from './decisions.ts';
 import { decisionWords } from './decisionWords.ts';
+import { wasSearchCutShort } from './itemEvidence.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
 import { withheldGroups, withheldWords } from './withheld.ts';
 
@@ -28,6 +29,7 @@ type List =
   | 'beside'
   | 'ungraded'
   | 'neverRan'
+  | 'cutShort'
   | 'dropped'
   | 'unmatched'
   | 'missing'
@@ -63,6 +65,7 @@ const english: Words = {
     beside: 'Handed in, but not graded',
     ungraded: 'Not graded yet',
     neverRan: 'No points, because the program does not build or start',
+    cutShort: 'The mark may be too high, because the search was cut short (the report says why)',
     dropped: 'Earlier grades removed, because their submissions were not in this grading',
     unmatched: 'No unique match in the roster for',
     missing: 'No submission from',
@@ -94,6 +97,8 @@ const spanish: Words = {
     beside: 'Entregados, pero no calificados',
     ungraded: 'Aún sin calificar',
     neverRan: 'Sin puntos, porque el programa no compila o no arranca',
+    cutShort:
+      'La nota puede ser demasiado alta, porque la búsqueda no se completó (el informe indica por qué)',
     dropped: 'Notas anteriores eliminadas, porque sus entregas no estaban en esta evaluación',
     unmatched: 'Sin coincidencia única en la lista',
     missing: 'Sin entrega',
@@ -151,6 +156,7 @@ export function accountOf(book: Gradebook, language: string): Account {
   const lists: Readonly<Record<List, readonly string[]>> = {
     ungraded,
     neverRan: submissions.filter((grade) => !hasDecision(grade)).flatMap(neverRanText),
+    cutShort: submissions.filter(({ items }) => items.some(wasSearchCutShort)).map(({ name }) => name),
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),

@@ -157,6 +157,16 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'El informe indica esa solicitud. Evalúa el criterio leyendo el programa, y añade una decisión',
     },
   },
+  crash: {
+    because: () => ({
+      en: 'a node crashed in a generated run',
+      es: 'un nodo se cayó en una ejecución generada',
+    }),
+    remedy: {
+      en: 'The report has a command that repeats the crash. Decide whether the program is at fault',
+      es: 'El informe incluye un comando que repite la caída. Decide si el fallo es del programa',
+    },
+  },
   storm: {
     because: () => ({
       en: 'the program caused a storm of requests or threads',

@@ -43,6 +43,7 @@ export interface GradeWords {
       | 'repeats'
       | 'native'
       | 'notSimulated'
+      | 'notSearched'
       | 'setAside'
       | 'uncharged'
       | 'where'
@@ -134,6 +135,7 @@ const english: GradeWords = {
     setAside: 'Not counted, because the situation did not arise',
     native: 'needed --native',
     notSimulated: 'not simulated',
+    notSearched: 'The search of its promises was not completed.',
     where: 'Run it in your own folder, which has the files of the hand-out and Ordeal installed.',
     rules:
       '--rules sets the fields of submission.json that the rubric requires, and the measured pace of a slow program.',
@@ -227,6 +229,7 @@ const spanish: GradeWords = {
     setAside: 'No se cuenta, porque la situación no llegó a darse',
     native: 'necesitó --native',
     notSimulated: 'sin simular',
+    notSearched: 'La búsqueda no terminó de comprobar sus promesas.',
     where: 'Ejecútalo en tu carpeta, con los archivos del enunciado y Ordeal instalado.',
     rules:
       '--rules fija los campos de submission.json que exige la rúbrica, y el ritmo medido de un programa lento.',

@@ -153,6 +153,7 @@ export const gCounterTests: readonly DirectedTest[] = [
   {
     name: 'increments-count-once',
     mistake: message('mistake-increments-count-once'),
+    reliesOn: { delivery: 'increments-arrive-in-time' },
     ...withoutLevel,
     waivesRecovery: true,
     steps: onceSteps,
@@ -160,6 +161,7 @@ export const gCounterTests: readonly DirectedTest[] = [
   {
     name: 'increments-arrive-in-time',
     mistake: message('mistake-increments-arrive-in-time'),
+    reliesOn: { updates: 'increments-add-up' },
     owns: 'diverged',
     ...withoutLevel,
     steps: [

@@ -252,6 +252,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'reads-need-quorum',
     mistake: message('mistake-reads-need-quorum'),
+    reliesOn: { updates: 'serves-without-each-node' },
     owns: 'stale-read',
     ...ofQuorums,
     options: majority,
@@ -283,6 +284,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'read-repairs-copies',
     mistake: message('mistake-read-repairs-copies'),
+    reliesOn: { updates: 'serves-without-each-node' },
     ...withoutLevel,
     options: { ...majority, n: 0, readRepair: 'sync' },
     steps: [3, 1].flatMap((away) => [
@@ -357,6 +359,7 @@ const tests: readonly DirectedTest[] = [
   {
     name: 'hands-off-in-time',
     mistake: message('mistake-hands-off-in-time'),
+    reliesOn: { updates: 'serves-without-each-node' },
     ...withoutLevel,
     options: { ...majority, n: 0, handoff: 'on' },
     steps: handoffSteps,

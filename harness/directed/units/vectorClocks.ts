@@ -202,10 +202,15 @@ function revivals(first: number, last: number, values: readonly [number, number,
 
 const withoutLevel = { models: ['eventual'], workload: 'register', level: 'none', readsAll: true } as const;
 
+/** The tests on which the others rely. */
+const updates = 'each-serves-alone';
+const delivery = 'agrees-in-time';
+
 export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'each-serves-alone',
     mistake: message('mistake-each-serves-alone'),
+    reliesOn: { delivery },
     ...withoutLevel,
     // A node that tells the others nothing has no trouble serving without them.
     steps: [write(1, 'x', 1), ...arrives(2, 'x', 1), ...nodes.flatMap(servesAlone)],
@@ -213,6 +218,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'agrees-in-time',
     mistake: message('mistake-agrees-in-time'),
+    reliesOn: { updates },
     owns: 'diverged',
     ...withoutLevel,
     steps: [
@@ -228,6 +234,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'later-write-wins',
     mistake: message('mistake-later-write-wins'),
+    reliesOn: { updates, delivery },
     ...withoutLevel,
     steps: [
       ...overwriteSteps,
@@ -239,6 +246,7 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'conflicts-settle',
     mistake: message('mistake-conflicts-settle'),
+    reliesOn: { updates, delivery },
     models: ['eventual'],
     workload: 'register',
     level: 'no-lost-writes',
@@ -253,6 +261,8 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'clocks-compare',
     mistake: message('mistake-clocks-compare'),
+    shownBy: ['wrong-result'],
+    reliesOn: { updates, delivery },
     ...withoutLevel,
     steps: [
       ...isolateAll,

@@ -50,8 +50,9 @@ function failedToRename(output: string, program: FailedProgram): boolean {
 
 /** What the program printed or responded. A trial that held has no run folder, and quotes nothing. */
 function printedIn(trial: GradedTrial, out: string): readonly string[] {
-  const { why, problem, evidence } = trial;
+  const { why, problem, evidence, crashOutput = '' } = trial;
   const quoted = [
+    crashOutput,
     typeof why === 'string' ? quotationsIn(phraseOf(trial, why)) : '',
     problem === undefined ? '' : failureBehind(problem).output,
   ];

@@ -5,15 +5,15 @@ import { withheldItem } from './itemGrade.ts';
 import { mark } from './mark.ts';
 import type { Marking, Paper, TrialRecord } from './paper.ts';
 
-/** Like `mark`, but once a finished item has lost a point, the items that still need trials are withheld. */
+/** Like `mark`, but once a finished item has lost a point, the items that still need trials are withheld, and nothing is searched. */
 export function markUntilLoss(paper: Paper, records: readonly TrialRecord[]): Marking {
   const marking = mark(paper, records);
   if ('grades' in marking) return marking;
   const plans = new Map(paper.plans);
   for (const item of paper.rubric.items)
-    if (marking.needed.some((trial) => trial.item === item.id))
+    if (marking.needed.some((trial) => trial.item === item.id && trial.search === undefined))
       plans.set(item.id, withheldItem(item, message('calibrate.stopped-at-loss')));
-  const early = mark({ ...paper, plans }, records);
+  const early = mark({ ...paper, plans, searchable: [] }, records);
   return 'grades' in early && early.grades.some(isLoss) ? early : marking;
 }
 

@@ -17,7 +17,14 @@ import {
   type Text,
   type TrialOutcome,
 } from '../../contract/grading.ts';
-import { withCoded, type Message, type Phrase } from '../../contract/messages/index.ts';
+import {
+  inEveryLanguage,
+  message,
+  phraseOf,
+  withCoded,
+  type Message,
+  type Phrase,
+} from '../../contract/messages/index.ts';
 import { isReleaseOf } from '../toolchain/tools.ts';
 
 const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
@@ -96,6 +103,29 @@ export function withheldItem(item: RubricItem, why: Text | Message, cause?: Caus
   });
 }
 
+/** An item that has failed, but keeps some points because the same mistake may have cost them elsewhere. Its reason says so. */
+export function withPointsLeft(lost: ItemGrade, left: number): ItemGrade {
+  const points = inHundredths(left);
+  if (points === 0) return { ...lost, points };
+  const { why = '' } = lost;
+  const reason = typeof why === 'string' ? inEveryLanguage(phraseOf(lost, why)) : why;
+  const translations = Object.entries(inEveryLanguage(message('promise.paid-in-part'))).map(
+    ([language, note]) => [language, `${textIn(reason, language).replace(/\.$/, '')}. ${note}`] as const,
+  );
+  return { ...lost, points, why: Object.fromEntries(translations) };
+}
+
+/** The points of a withheld item are not lost, since it may still pass. */
+export function pointsLostIn(grades: readonly ItemGrade[]): number {
+  const decided = grades.filter(({ status }) => status !== 'withheld');
+  return inHundredths(decided.reduce((sum, { max, points }) => sum + max - points, 0));
+}
+
+/** Removes the error of floating-point arithmetic from a sum or a difference of points. */
+export function inHundredths(points: number): number {
+  return Math.round(points * 100) / 100;
+}
+
 /** Whether the remaining trials can no longer change the score. */
 export function isDecided(
   { policy = 'all' }: RubricItem,
@@ -144,6 +174,11 @@ function statusOf(share: number, isWithheld: boolean, reason: GradedTrial | unde
 
 function count(trials: readonly GradedTrial[], wanted: TrialOutcome): number {
   return trials.filter(({ outcome }) => outcome === wanted).length;
+}
+
+/** The first sign in these trials that the machine made the program fail. */
+export function doubtIn(trials: readonly GradedTrial[], rubric: Rubric): Doubt | undefined {
+  return trials.flatMap(({ doubts = [] }) => doubts).find((doubt) => !isDismissed(doubt, rubric));
 }
 
 /** A program that fails on the versions that the rubric states is at fault. */

@@ -12,22 +12,27 @@
  * 7. A trial is needed as long as it can change those points, prove who owns a violation, or decide rule 4 for another item.
  * 8. What a program lost is withheld if one of those trials has a doubt about the machine. What it earned stands.
  * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
- * 10. Last, a search checks the promises of the items that have passed. The first that breaks costs its item (promises.ts).
+ * 10. A search checks the promises of the items that have earned points, and charges the most costly that breaks (promises.ts).
+ * 11. A failed test that explains other failures gives back no more points than it costs (proofs.ts).
+ *
+ * Together they keep a law: one more failure among the same trials never raises the mark. The exception is a failed test of
+ * durability, after which what happens at a restart no longer counts.
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import { needsPace } from '../trials/plan.ts';
 import {
   blockedItem,
+  doubtIn,
   failedPrerequisite,
   gradeOfItem,
   isDecided,
-  isDismissed,
   withheldItem,
 } from './itemGrade.ts';
 import { runningOrder } from './order.ts';
 import { findingsOf, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
 import { trialNamesOf, type Marking, type NeededTrial, type Paper, type TrialRecord } from './paper.ts';
 import { withSearches } from './promises.ts';
+import { withoutGainsFromProofs } from './proofs.ts';
 import { blockersIn, isPaidFor, obscuredItem, provesUnavailable } from './reporting.ts';
 import { stateFault } from './stateRules.ts';
 
@@ -54,6 +59,15 @@ interface Account {
 
 /** `records` are those of one submission. Every one that the paper plans counts, needed or not. */
 export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
+  const tested = markTests(paper, records);
+  if ('needed' in tested) return tested;
+  const searched = withSearches(paper, records, tested.grades, { shrinks: true });
+  if ('needed' in searched) return searched;
+  return withoutGainsFromProofs(paper, records, searched.grades, (supposed) => markTests(paper, supposed));
+}
+
+/** Marks the directed tests and the random runs: rules 1 to 9. */
+function markTests(paper: Paper, records: readonly TrialRecord[]): Marking {
   const findings = findingsOf(paper, records);
   const accounts: Account[] = [];
   for (const item of runningOrder(paper.rubric))
@@ -62,8 +76,7 @@ export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
   if (needed.length > 0) return { needed };
   const { rubric } = paper;
   const listed = rubric.items.map((item) => accounts.find((account) => account.item === item)!);
-  const grades = listed.map((account) => gradeOf(account, listed, rubric, findings));
-  return withSearches(paper, records, grades);
+  return { grades: listed.map((account) => gradeOf(account, listed, rubric, findings)) };
 }
 
 function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
@@ -124,7 +137,10 @@ function withTrialsOfDurability(accounts: readonly Account[]): readonly Account[
   );
 }
 
-/** By rules 2 and 4. The measurement of the pace adds nothing to an item that another violation has refuted. */
+/**
+ * The violations that ran under other items and count against this one (rules 2 and 4). The measurement of the pace adds nothing to an
+ * item that another violation has refuted.
+ */
 function chargesAgainst(
   item: RubricItem,
   { crashes }: Turn,
@@ -139,7 +155,7 @@ function chargesAgainst(
   return (isRefuted ? ofTests : owned).map(({ trial }) => ({ ...trial, isCharged: true }));
 }
 
-/** A random run is one only if it crashed nodes as the item now demands. */
+/** Whether the record counts among the item's own trials. A random run does only if it crashed nodes as the item now demands. */
 function isOwnTrial(
   { name, isMeasurement, crashes }: TrialRecord,
   { tests = [] }: RubricItem,
@@ -162,7 +178,7 @@ function entryOf(finding: Finding, { isUnavailable }: Turn): GradedTrial {
   return trial;
 }
 
-/** In the order of the turns. A program's pace is measured just before the first trial that needs it. */
+/** The missing trials, in the items' running order. A program's pace is measured just before the first trial that needs it. */
 function neededBy(
   accounts: readonly Account[],
   { rubric, paceTests }: Paper,
@@ -185,7 +201,7 @@ function neededBy(
   return needed;
 }
 
-/** Rules 8 and 9. `accounts` are in the rubric's order. */
+/** An item's standing, withheld if in doubt and blocked if another explains it (rules 8 and 9). `accounts` are in the rubric's order. */
 function gradeOf(
   account: Account,
   accounts: readonly Account[],
@@ -227,9 +243,8 @@ function doubtAbout(
     const blocker = accounts.find((other) => other.item.id === standing.blockedBy);
     return blocker && doubtAbout(blocker, accounts, rubric);
   }
-  return accounts
+  const failures = accounts
     .filter((other) => other.item.program === item.program && other.standing.status !== 'passed')
-    .flatMap((other) => (other.standing.status === 'blocked' ? other.trials : other.standing.trials))
-    .flatMap(({ doubts = [] }) => doubts)
-    .find((doubt) => !isDismissed(doubt, rubric));
+    .flatMap((other) => (other.standing.status === 'blocked' ? other.trials : other.standing.trials));
+  return doubtIn(failures, rubric);
 }

@@ -2,6 +2,7 @@
  * Whose a violation is. One mistake shows in many directed tests, so a violation that is not its test's own goes to the item
  * that it contradicts: the first that claims it and can pay for it (`ownerOf`). Without one, it costs nothing,
  * unless the item in which it was seen has to answer for it (`staysWithoutOwner`).
+ * If a step that only prepares a test fails, the item that asks for that step is the owner.
  * Owners follow from the rubric and the trials, never from a grade.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -33,9 +34,10 @@ const staysWithSource: Attribution = { owners: [], isExcused: false };
  * What an item can own.
  * - `outage`: a request was not served while the pace was measured;
  * - `no-recovery`: the program stopped serving requests after the steps of a test;
+ * - `preparation`: a step failed that the test needs, and that another test asks for;
  * - `lag`: replicas `diverged` in a test about losing writes, so the write has survived at one of them.
  */
-type Breach = Symptom | 'invariant' | 'outage' | 'no-recovery' | 'lag';
+type Breach = Symptom | 'invariant' | 'outage' | 'no-recovery' | 'preparation' | 'lag';
 
 /** A program that fails this test may go wrong in any way after a restart. */
 export const restartTest = 'forgets-after-kill';
@@ -51,7 +53,7 @@ const ambiguous: ReadonlyMap<Symptom, readonly Symptom[]> = new Map([
 /** After these, a test's own observations cannot be trusted. */
 const hiding: readonly Symptom[] = ['lost-write', 'not-refused', 'wrong-result', 'incomplete'];
 
-/** In the order of the turns, whatever that of `records`. Those that the paper does not plan are left out. */
+/** A finding for each record, in the items' running order. Records that the paper does not plan are left out. */
 export function findingsOf(paper: Paper, records: readonly TrialRecord[]): readonly Finding[] {
   const { rubric, paceTests } = paper;
   const recorded = (source: RubricItem, name: string | undefined, isMeasurement: boolean): Finding[] =>
@@ -83,12 +85,15 @@ function asksOnlyForTest(finding: Finding): boolean {
   return !breaksGuarantee && !asksForEverything(finding);
 }
 
+/** Whether all that the item asks of the test has held, whatever else went wrong. */
 function hasMetItem(finding: Finding): boolean {
   return finding.trial.meetsOwnChecks === true && asksOnlyForTest(finding);
 }
 
+/** Whether the failure kept the test from observing what it is about, so that its item cannot pass. */
 function hidesAnswer(finding: Finding): boolean {
-  const { symptoms = [] } = finding.trial;
+  const { symptoms = [], failedStepOf } = finding.trial;
+  if (failedStepOf !== undefined) return true;
   return !hasMetItem(finding) && symptoms.some((symptom) => hiding.includes(symptom));
 }
 
@@ -106,7 +111,7 @@ export function mayProveOwnership(item: RubricItem, test: string, findings: read
     if (record.isMeasurement || trial.outcome !== 'violated' || !anomaliesIn(trial).includes(symptom))
       return false;
     if (source === item) return !finding.isExcused;
-    // The proof would give another item its points back.
+    // The proof would explain another item's failure.
     const isProven = owners.some((owner) => proves(owner, symptom, findings));
     const awaitsOwner = !isProven && foreignBreachesIn(finding).length > 0;
     return awaitsOwner && !hidesAnswer(finding) && canPay(item, source, symptom);
@@ -121,44 +126,26 @@ function attributionOf(finding: Finding, rubric: Rubric, findings: readonly Find
     const owner = ownerOf(breach, finding, rubric, findings);
     if (owner === finding.source && !finding.record.isMeasurement) return staysWithSource;
     if (owner !== undefined) owners.add(owner);
-    else if (staysWithoutOwner(breach, finding, rubric, findings)) return staysWithSource;
+    else if (staysWithoutOwner(breach, finding, rubric)) return staysWithSource;
   }
   return { owners: [...owners], isExcused: breaches.length > 0 && !hidesAnswer(finding) };
 }
 
 /** A broken invariant always costs an item. Anything else stays only if it may be the mistake that the source is about. */
-function staysWithoutOwner(
-  breach: Breach,
-  finding: Finding,
-  rubric: Rubric,
-  findings: readonly Finding[],
-): boolean {
+function staysWithoutOwner(breach: Breach, finding: Finding, rubric: Rubric): boolean {
   if (breach === 'invariant' || !asksOnlyForTest(finding)) return true;
-  return hidesAnswer(finding) || needsProof(breach, finding, rubric, findings);
+  return hidesAnswer(finding) || needsProof(breach, finding, rubric);
 }
 
 /** Whether replicas that differ are the source's own mistake, unless a failed test of repair proves otherwise. */
-function needsProof(
-  breach: Breach,
-  finding: Finding,
-  { items }: Rubric,
-  findings: readonly Finding[],
-): boolean {
-  if (hasMetItem(finding) || isMeasuredUnrepaired(finding.source, findings)) return false;
+function needsProof(breach: Breach, finding: Finding, { items }: Rubric): boolean {
+  if (hasMetItem(finding)) return false;
   // Replicas may differ by how they merge, which is what their tests are about.
   if (breach !== 'lag') return breach === 'diverged';
   // If the tests of repair pass, a replica lags because of the restart. A cluster of two has no such tests.
   const mistakes = ambiguous.get('diverged')!;
   return items.some(
     (item) => canPay(item, finding.source, breach) && mistakes.some((mistake) => owns(item, mistake)),
-  );
-}
-
-/** The pace of replicas is measured with a test of repair, so that proof exists even if no item has such a test. */
-function isMeasuredUnrepaired({ program }: RubricItem, findings: readonly Finding[]): boolean {
-  return findings.some(
-    ({ source, record, trial }) =>
-      record.isMeasurement && source.program === program && isProofOf('diverged', trial),
   );
 }
 
@@ -178,6 +165,8 @@ function foreignBreachesIn(finding: Finding): readonly Breach[] {
   const { outcome, brokenInvariant, isUnavailable } = trial;
   // A random run or a teacher's function answers only to its own item.
   if (test === undefined) return [];
+  if (trial.failedStepOf !== undefined && (outcome === 'violated' || outcome === 'vacuous'))
+    return ['preparation'];
   if (outcome === 'vacuous' && hasMetItem(finding) && !record.isMeasurement) return ['no-recovery'];
   if (outcome !== 'violated') return [];
   if (brokenInvariant !== undefined)
@@ -191,7 +180,7 @@ function foreignBreachesIn(finding: Finding): readonly Breach[] {
   );
 }
 
-/** The best claim comes first. */
+/** The items that the breach contradicts, the most specific first. */
 function claimantsOf(
   breach: Breach,
   finding: Finding,
@@ -199,6 +188,8 @@ function claimantsOf(
   findings: readonly Finding[],
 ): readonly RubricItem[] {
   const { items } = rubric;
+  if (breach === 'preparation')
+    return items.filter(({ tests }) => tests?.includes(finding.trial.failedStepOf!));
   if (breach === 'outage') return items.filter((item) => hasPassedWith(failoverTest, item, findings));
   const catchAlls = catchAllsAfter(finding.source, rubric);
   if (breach === 'invariant' || breach === 'no-recovery') return catchAlls;
@@ -206,7 +197,7 @@ function claimantsOf(
   const mistakes = ambiguous.get(symptom);
   if (mistakes === undefined) return [...items.filter((item) => owns(item, symptom)), ...catchAlls];
   const proven = mistakes.flatMap((mistake) => items.filter((item) => proves(item, mistake, findings)));
-  return needsProof(breach, finding, rubric, findings) ? proven : [...proven, ...catchAlls];
+  return needsProof(breach, finding, rubric) ? proven : [...proven, ...catchAlls];
 }
 
 /** Later items with random runs claim what no directed test does. */
@@ -259,6 +250,11 @@ function proves(item: RubricItem, symptom: Symptom, findings: readonly Finding[]
   return findings.some(
     ({ source, record, trial }) => source === item && !record.isMeasurement && isProofOf(symptom, trial),
   );
+}
+
+/** Whether the trial proves a mistake to which the ambiguous symptoms of other trials are then put down. */
+export function explainsOthers(trial: GradedTrial): boolean {
+  return [...ambiguous.values()].flat().some((mistake) => isProofOf(mistake, trial));
 }
 
 /** A symptom proves its mistake in the test that owns it. One that only that mistake causes also does once it is charged. */

@@ -1,5 +1,6 @@
 /** What the marker (mark.ts) is given, and what it answers. */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import type { ItemPromise } from '../../contract/statement.ts';
 
 /** A rubric as it applies to one submission. */
 export interface Paper {
@@ -12,15 +13,31 @@ export interface Paper {
   readonly searchable?: readonly (string | undefined)[];
 }
 
+/** Stands for all that one item promises under one rule. */
+export type PromiseId = Pick<ItemPromise, 'item' | 'rule'>;
+
+/** One pass over a program's generated runs. It ends at the first promise that breaks. */
+export interface Search {
+  /** The items from whose conditions and deadlines the runs are generated. */
+  readonly items: readonly RubricItem[];
+  /** Those of their promises that are checked. */
+  readonly promises: readonly PromiseId[];
+  /** The seed of a run that has broken them. If present, only that run is made, and it is shrunk. */
+  readonly seedToShrink?: number;
+}
+
+/** Tells one trial of a submission from the others. */
 export interface TrialId {
   /** The item under whose settings it runs. */
   readonly item: string;
-  /** As in the paper. */
+  /** The name of a test, such as `stale-read` or `search`, or of a random run, such as `seed 7`. */
   readonly name: string;
   /** It measures the program's pace, and is none of the item's own trials. */
   readonly isMeasurement: boolean;
   /** Whether the item's random runs may crash nodes. */
   readonly crashes: boolean;
+  /** Present if the trial is a search. */
+  readonly search?: Search;
 }
 
 /** A trial that has ended. Nothing changes it, and it holds all that marking needs to know about it. */
@@ -34,8 +51,6 @@ export interface NeededTrial extends TrialId {
   readonly isUnlocked: boolean;
   /** An earlier item has proven that the program does not serve requests when it must. */
   readonly isUnavailable: boolean;
-  /** For a search: the items whose promises it checks. */
-  readonly searched?: readonly RubricItem[];
 }
 
 /** The grades are in the rubric's order. The first needed trial has to run, and its result may spare any of the others. */

@@ -12,6 +12,7 @@ import {
   type Text,
 } from '../../contract/grading.ts';
 import type { Symptom } from '../../contract/symptom.ts';
+import { isShownBy } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { blockedItem } from './itemGrade.ts';
 import { anomaliesIn, isProofOf, killsNodes, restartTest } from './owners.ts';
@@ -30,7 +31,7 @@ export function provesUnavailable({ trials, points, max }: ItemGrade): boolean {
   return points < max && trials.some(({ outcome, isUnavailable }) => outcome === 'violated' && isUnavailable);
 }
 
-/** By each lost item that another accounts for: that other. `grades` are those of one program, in the rubric's order. */
+/** Maps each lost item that another accounts for to that other. `grades` are those of one program, in the rubric's order. */
 export function blockersIn(grades: readonly ItemGrade[]): ReadonlyMap<ItemGrade, ItemGrade> {
   const blockers = new Map<ItemGrade, ItemGrade>();
   for (const grade of grades) {
@@ -75,16 +76,32 @@ function repeats(trial: GradedTrial, paid: GradedTrial): boolean {
   );
 }
 
+/** The item under which this one's loss is explained, if any. */
 function blockerOf(grade: ItemGrade, grades: readonly ItemGrade[]): ItemGrade | undefined {
   const findIn = (others: readonly ItemGrade[]): ItemGrade | undefined =>
     wasPrevented(grade)
       ? (others.find(provesUnavailable) ?? others.find(wasPrevented))
-      : others.find((other) => explains(other, grade));
+      : (others.find((other) => explains(other, grade)) ??
+        (wasInterrupted(grade) ? others.find(provesUnavailable) : undefined));
   // A student cannot look up an item that is not visible, and must not learn its title.
   const blocker = findIn(grades.filter(({ visibility }) => visibility === 'visible'));
   return blocker ?? (grade.visibility === 'visible' ? undefined : findIn(grades));
 }
 
+/** Whether all the item's failed tests ended early, and found only anomalies that they are not about. */
+function wasInterrupted({ status, points, trials }: ItemGrade): boolean {
+  const violations = trials.filter(({ outcome }) => outcome === 'violated');
+  const isBesideTest = (trial: GradedTrial): boolean => {
+    const test = directedTestNamed(trial.name);
+    const seen = anomaliesIn(trial);
+    if (test === undefined || trial.isCharged === true || trial.symptoms?.includes('incomplete') !== true)
+      return false;
+    return seen.length > 0 && !seen.some((symptom) => isShownBy(test, symptom));
+  };
+  return status === 'failed' && points === 0 && violations.length > 0 && violations.every(isBesideTest);
+}
+
+/** Whether the item has no evidence, because the program did not serve its test's requests. */
 function wasPrevented({ status, trials }: ItemGrade): boolean {
   return status === 'vacuous' && decidingTrial(trials, false)?.isUnavailable === true;
 }

@@ -8,7 +8,7 @@ import type { GradedTrial } from '../../contract/grading.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Symptom } from '../../contract/symptom.ts';
-import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
+import { isShownBy, looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { History } from '../../history/columns/history.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
@@ -25,12 +25,12 @@ const symptomOfExpectation: Readonly<Record<string, Symptom>> = {
 const anomaliesOfLag: readonly string[] = ['diverged', 'lost-write', 'lost', 'missing-write', 'resurrected'];
 const causalLevels: ReadonlySet<string> = new Set<Guarantee>(['cc', 'ccv', 'cm']);
 
-/** Empty if the directed test `name` has passed, or something failed inside the cluster. */
+/** What went wrong in the directed test `name`. Empty if it has passed, or something failed inside the cluster. */
 export function symptomEvidence(
   name: string | undefined,
   results: Results,
   history: readonly Op[],
-): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks'> {
+): Pick<GradedTrial, 'symptoms' | 'meetsOwnChecks' | 'failedStepOf'> {
   const test = directedTestNamed(name ?? '');
   if (test === undefined || results.valid === true || results.internalFailure !== undefined) return {};
   const symptoms = results.valid === false ? symptomsOf(test, results, history) : [];
@@ -38,7 +38,35 @@ export function symptomEvidence(
     !symptoms.some((symptom) => isNamedBy(test, symptom)) &&
     !isOwnDivergence(test, results, history) &&
     meetsOwnChecks(test, results, history);
-  return { ...(results.valid === false && { symptoms }), ...(isMet && { meetsOwnChecks: true }) };
+  const failedStepOf = testOfFailedPreparation(test, results, history);
+  return {
+    ...(results.valid === false && { symptoms }),
+    ...(isMet && { meetsOwnChecks: true }),
+    ...(failedStepOf !== undefined && { failedStepOf }),
+  };
+}
+
+/** If the first step that failed only prepared the test: the name of the test that asks for such steps. */
+function testOfFailedPreparation(
+  test: DirectedTest,
+  results: Results,
+  history: readonly Op[],
+): string | undefined {
+  const [first] = results.checkers[expectations.name]?.anomalies ?? [];
+  if (test.reliesOn === undefined || first === undefined) return undefined;
+  const step = operationsOf(history).find(({ invocation }) => first.ops.includes(invocation.index));
+  if (step === undefined) return undefined;
+  if (first.kind === 'unanswered') return isRead(step) ? undefined : test.reliesOn.updates;
+  if (first.kind !== 'not-repaired') return undefined;
+  const { key, index } = step.invocation;
+  const earlier = operationsOf(history).filter(
+    ({ invocation }) => invocation.key === key && invocation.index < index,
+  );
+  // An update that was not acknowledged need not arrive.
+  if (earlier.filter(isSuccess).every(isRead)) return undefined;
+  // A node that shows some other value may have merged wrongly, which the test may be about.
+  const hasNothing = step.completion?.value === null || step.completion?.value === 0;
+  return hasNothing || !isShownBy(test, 'diverged') ? test.reliesOn.delivery : undefined;
 }
 
 /** A test asks for the absence of a symptom that it names, even one that its level allows. */

@@ -12,7 +12,7 @@ const runLimit: CallLimit = { atStart: 200_000, perSecond: 40_000 };
 /** A list of seeds stands for a single real run, so each of them must be much cheaper than that. */
 const callsPerSeedMax = 50_000;
 /** One of them may cost as much as that run. Virtual time earns it nothing, since a wait for a stall is longer than any real one. */
-const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
+export const seedLimit: CallLimit = { atStart: 400_000, perSecond: 0 };
 /** Only the first seeds are weighed. Giving up later would save little. */
 const weighedSeeds = 5;
 

@@ -2,6 +2,7 @@
 import type { GradedTrial } from '../../contract/grading.ts';
 import type { Language } from '../../contract/language.ts';
 import type { Phrase } from '../../contract/messages/index.ts';
+import { searchName } from '../../contract/statement.ts';
 import type { CampaignOptions } from '../../campaign/campaign.ts';
 import { judgeTrial, trialOf, type Trial } from '../../campaign/trials/trial.ts';
 import type { TrialPlan } from '../../campaign/trials/trialPlan.ts';
@@ -15,6 +16,7 @@ import {
   stateEvidence,
   type SimulatedFinding,
 } from '../trials/outcome.ts';
+import { searchCrashOf } from './searchCrash.ts';
 
 /** One run in virtual time: a directed test, or a seed with random faults. */
 export interface SimRun {
@@ -22,6 +24,8 @@ export interface SimRun {
   readonly seed: number;
   /** A reference model is to be judged by its history alone, like a program that hides its state. */
   readonly hidesState?: true;
+  /** If it is stored, it is stored whole. */
+  readonly skipsShrinking?: true;
   /** Present if real processes can take over. */
   readonly callLimit?: CallLimit | undefined;
 }
@@ -36,7 +40,17 @@ export interface SimTask extends SimRun {
 export interface SimFinding
   extends
     SimulatedFinding,
-    Pick<GradedTrial, 'advice' | 'invariants' | 'pace' | 'symptoms' | 'meetsOwnChecks' | 'brokenPromise'> {
+    Pick<
+      GradedTrial,
+      | 'advice'
+      | 'invariants'
+      | 'pace'
+      | 'symptoms'
+      | 'meetsOwnChecks'
+      | 'brokenPromise'
+      | 'crashOutput'
+      | 'failedStepOf'
+    > {
   /** The run as `sim` counts it. */
   readonly trial: Trial;
   readonly calls: number;
@@ -53,10 +67,21 @@ export type SimWorkers = Pick<WorkerPool<SimTask, SimFinding>, 'add' | 'close' |
 
 export function findingOf(plan: TrialPlan, simulated: Simulated): Omit<SimFinding, 'options'> {
   const results = judgeTrial(plan, simulated);
+  const { internalFailure } = results;
+  const outcome =
+    plan.config.test === searchName && internalFailure?.kind === 'crash'
+      ? searchCrashOf(
+          internalFailure,
+          plan.config.submission!.manifest.statement!.promises,
+          simulated.history,
+        )
+      : {
+          ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
+          ...promiseEvidence(simulated.history),
+        };
   return {
-    ...simulatedOutcomeOf(plan.config.test, results, simulated.history),
+    ...outcome,
     ...stateEvidence(results),
-    ...promiseEvidence(simulated.history),
     ...symptomEvidence(plan.config.test, results, simulated.history),
     ...paceEvidence(plan.config.test, simulated.history),
     trial: trialOf(plan, simulated, results),

@@ -24,6 +24,8 @@ export interface PlannedTrial {
   readonly isLight?: true;
   /** A real run has served nothing, and its result stands if the simulation is too costly. */
   readonly isSecondOpinion?: true;
+  /** A simulated run that fails is stored whole. */
+  readonly skipsShrinking?: true;
   /** The options in virtual time, where every fault can be injected. */
   readonly simulated: TrialOptions;
   /** What a random run consists of in virtual time. */

@@ -8,7 +8,7 @@ import { searchName } from '../../contract/statement.ts';
 import { markUntilLoss } from '../scoring/firstLoss.ts';
 import { mark } from '../scoring/mark.ts';
 import { measuredItems } from '../scoring/order.ts';
-import type { NeededTrial, Paper, TrialRecord } from '../scoring/paper.ts';
+import type { NeededTrial, Paper, Search, TrialRecord } from '../scoring/paper.ts';
 import { Simulator, type SimulatorOptions } from '../simulation/simulator.ts';
 import { secondsOf, type SimulationSpeed } from './estimate.ts';
 import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
@@ -144,12 +144,12 @@ class ItemsRun {
   }
 
   private async run(needed: NeededTrial): Promise<TrialRecord | undefined> {
-    const { item, name, isMeasurement, crashes } = needed;
+    const { item, name, isMeasurement, crashes, search } = needed;
     const { trial, context } = this.jobOf(needed);
     const runs = await runPlanned(trial, context);
     if (runs === undefined) return undefined;
     if (isMeasurement) this.paces.set(this.itemOf(needed).program, paceFrom(runs.at(-1)!, context.program));
-    return { item, name, isMeasurement, crashes, runs };
+    return { item, name, isMeasurement, crashes, ...(search && { search }), runs };
   }
 
   /** The real run that starts a program mostly waits, so a simulated measurement of its pace can share that time. */
@@ -197,9 +197,9 @@ class ItemsRun {
   }
 
   private jobOf(needed: NeededTrial): Job {
-    const { item, name, isMeasurement, searched } = needed;
+    const { item, name, isMeasurement, search } = needed;
     const context = this.contextOf(needed);
-    if (searched !== undefined) return searchJob(this.paper.rubric, searched, context);
+    if (search !== undefined) return searchJob(this.paper.rubric, search, context);
     const trial = isMeasurement ? this.paceTrials.get(item) : context.trials.find((one) => one.name === name);
     return { trial: trial!, context };
   }
@@ -232,16 +232,24 @@ class ItemsRun {
   }
 }
 
-function searchJob(rubric: Rubric, items: readonly RubricItem[], context: ItemContext): Job {
+function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, context: ItemContext): Job {
   const { program, studentOptions = {}, identity } = context;
-  const statement = statementFor(rubric, items);
+  const whole = statementFor(rubric, items);
+  const checked = whole.promises.filter((each) =>
+    promises.some(({ item, rule }) => item === each.item && rule === each.rule),
+  );
+  const statement = { ...whole, promises: checked };
+  const trial = searchTrialOf(rubric, items);
   return {
-    trial: searchTrialOf(rubric, items),
+    trial:
+      seedToShrink === undefined
+        ? { ...trial, skipsShrinking: true }
+        : { ...trial, seeds: { first: seedToShrink, count: 1 } },
     context: {
       ...context,
       program: withStatement(program, statement),
       studentOptions: withStatement(studentOptions, statement),
-      identity: [...identity, JSON.stringify(statement)],
+      identity: [...identity, JSON.stringify([statement, seedToShrink])],
     },
   };
 }

@@ -2,6 +2,7 @@
 import { codeIdentity } from '../../build/identity.ts';
 import {
   textIn,
+  type Doubt,
   type GradedTrial,
   type Runtime,
   type Text,
@@ -88,7 +89,7 @@ export async function runPlanned(
   ];
 }
 
-/** A search has no other runtime to fall back on, and the marker does without one that is undecided. */
+/** A search has no other runtime to fall back on, so one that cannot be completed is undecided. */
 async function runSearch(
   trial: PlannedTrial,
   context: ItemContext,
@@ -98,6 +99,13 @@ async function runSearch(
   if (result === undefined) return undefined;
   if (!('whyNot' in result) && (result.outcome === 'held' || result.brokenPromise !== undefined))
     return [result];
+  if (!('whyNot' in result) && result.crashOutput !== undefined)
+    return [
+      withCoded({
+        ...result,
+        whyNotSimulated: message('promise.cut-short', { why: message('promise.node-crashed') }),
+      }),
+    ];
   const why = 'whyNot' in result ? result.whyNot : phraseOf(result, textIn(result.why ?? '', 'en'));
   const whyNotSimulated = message('promise.cut-short', { why });
   return [
@@ -208,10 +216,22 @@ async function runOnce(
 }
 
 /** This is the last time that anything but a report reads the trial's run folder. */
-function withDoubts(trial: GradedTrial, { equipped, out, program }: ItemContext): GradedTrial {
+function withDoubts(trial: GradedTrial, context: ItemContext): GradedTrial {
+  const { equipped, out, program } = context;
   if (equipped === undefined) return trial;
-  const doubts = doubtsAbout(trial, equipped, { out, isSandboxed: program.sandbox === true });
+  const doubts = [
+    ...doubtsAbout(trial, equipped, { out, isSandboxed: program.sandbox === true }),
+    ...doubtsAboutCrash(trial, context),
+  ];
   return doubts.length === 0 ? trial : { ...trial, doubts };
+}
+
+/** A node that crashes in a search may lack something on this machine, like one that does not start. */
+function doubtsAboutCrash({ crashOutput: output }: GradedTrial, context: ItemContext): readonly Doubt[] {
+  if (output === undefined) return [];
+  const failure = { stage: 'run', ending: { kind: 'unknown' }, output } as const;
+  const outside = outsideCauseOf(failure, { ...circumstancesOf(failure, context), isRepeatable: true });
+  return outside === undefined ? [] : [outside];
 }
 
 function keyOf(

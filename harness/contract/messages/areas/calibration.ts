@@ -26,12 +26,22 @@ export const calibrationMessages = {
       '--mutants modifica la solución de una unidad. Indica en --rubric el nombre o la carpeta de una unidad',
   }),
   'calibrate.needs-mutants': entry<Texts<'flag'>>({
-    en: ({ flag }) => `${flag} applies only to mutants. Add --mutants 20, or omit it`,
-    es: ({ flag }) => `${flag} solo se aplica a los mutantes. Añade --mutants 20, o quítalo`,
+    en: ({ flag }) => `${flag} applies only to a sample. Add --mutants 20, or omit it`,
+    es: ({ flag }) => `${flag} solo se aplica a una muestra. Añade --mutants 20, o quítalo`,
   }),
   'calibrate.only-mutants': entry<Texts<'given'>>({
     en: ({ given }) => `--mutants grades only the unit's solution and its mutants: omit ${given}`,
     es: ({ given }) => `--mutants solo califica la solución de la unidad y sus mutantes: quita ${given}`,
+  }),
+  'calibrate.only-pairs': entry<Texts<'given'>>({
+    en: ({ given }) => `--pairs grades only the unit's known mistakes: omit ${given}`,
+    es: ({ given }) => `--pairs solo califica los errores conocidos de la unidad: quita ${given}`,
+  }),
+  'calibrate.no-pairs': entry({
+    en: () =>
+      '--pairs needs a unit, as in --rubric g-counter. Its mistakes.yaml must have two mistakes that lose different items and edit different lines',
+    es: () =>
+      '--pairs necesita una unidad, como en --rubric g-counter. Su mistakes.yaml debe tener dos errores que pierdan criterios distintos y cambien líneas distintas',
   }),
   'calibrate.no-mutants': entry<Texts<'unit'>>({
     en: ({ unit }) =>

@@ -219,8 +219,32 @@ export const promiseMessages = {
     en: () => 'it needs the simulator, and the runtime is `process`',
     es: () => 'necesita el simulador, y el runtime es `process`',
   }),
+  'promise.paid-in-part': entry({
+    en: () =>
+      'The item keeps part of its points, because the same mistake may already have cost them in other items.',
+    es: () =>
+      'El criterio conserva parte de sus puntos, porque el mismo error puede haberlos restado ya en otros criterios.',
+  }),
+  'promise.broken-by-crash': entry<Texts<'explanation'>>({
+    en: ({ explanation }) => `This item requires the nodes to keep responding, but ${explanation}`,
+    es: ({ explanation }) => `Este criterio exige que los nodos sigan respondiendo, pero ${explanation}`,
+  }),
+  'promise.node-crashed': entry({
+    en: () => 'a node crashed in a generated run',
+    es: () => 'un nodo se cayó en una ejecución generada',
+  }),
+  'promise.unpromised-crash': entry({
+    en: () => 'a node crashed in a generated run, and no item promises that it responds there',
+    es: () => 'un nodo se cayó en una ejecución generada, y ningún criterio promete que responda en ella',
+  }),
+  'promise.doubtful-crash': entry({
+    en: () =>
+      'a node crashed in a generated run. The simulator may be the cause, since another test passed only on real processes',
+    es: () =>
+      'un nodo se cayó en una ejecución generada. La causa puede ser el simulador, pues otra prueba solo se superó con procesos reales',
+  }),
   'promise.cut-short': entry<Texts<'why'>>({
-    en: ({ why }) => `the search was not completed, so the directed tests alone decide: ${why}`,
-    es: ({ why }) => `la búsqueda no se completó, así que deciden solo las pruebas dirigidas: ${why}`,
+    en: ({ why }) => `the search was not completed: ${why}`,
+    es: ({ why }) => `la búsqueda no se completó: ${why}`,
   }),
 };

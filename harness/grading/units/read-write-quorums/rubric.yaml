@@ -89,7 +89,6 @@ items:
     points: 8
     tests: [one-and-default, all-and-default, large-write-quorum, large-read-quorum]
     requires: [starts]
-    excuses: []
     conditions:
       levels: [ONE, QUORUM, ALL]
       options: [{ r: 2, w: 2 }, { r: 1, w: 3 }, { r: 2, w: 2 }, { r: 3, w: 1 }, { r: 2, w: 2 }]

@@ -76,7 +76,7 @@ items:
     requires: [starts]
     promises:
       - { rule: written }
-      - { rule: monotonic }
+      - { rule: monotonic, unless: [kill] }
       - { rule: delivered, seconds: 12, unless: [kill] }
       - { rule: agreed, seconds: 12, unless: [kill] }
       # The statement sets no deadline for a follower that was down.

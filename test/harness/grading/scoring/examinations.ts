@@ -137,6 +137,43 @@ export const examination: fc.Arbitrary<Examination> = fc
     }),
   );
 
+const rules = ['answered', 'fresh', 'delivered'] as const;
+
+/** As `ITEM/RULE`. */
+export const promiseNames: readonly string[] = ids.flatMap((id) => rules.map((rule) => `${id}/${rule}`));
+
+/** Most failures are replicas that differ, which some of the tests can explain. */
+const examinationOfRepair: fc.Arbitrary<Examination> = examination.chain(({ rubric }) => {
+  const names = ['missed-while-away', 'missed-twice', 'no-majority', 'older-arrives', 'effect-before-cause'];
+  const diverged = fc.constantFrom<Result>({}, { outcome: 'violated', symptoms: ['diverged'] });
+  const lists = rubric.items.map(() => fc.shuffledSubarray(names, { minLength: 1, maxLength: 2 }));
+  return fc.tuple(...lists).chain((chosen) => {
+    const items = rubric.items.map((item, at) => ({ ...item, tests: chosen[at]! }));
+    const results = fc.record(Object.fromEntries(items.flatMap(slotsOf).map((slot) => [slot, diverged])));
+    return fc.record({ rubric: fc.constant({ ...rubric, items }), results });
+  });
+});
+
+export interface SearchedExamination extends Examination {
+  /** The promises that the program breaks, in the order in which a search finds them. */
+  readonly broken: readonly string[];
+}
+
+export const searchedExamination: fc.Arbitrary<SearchedExamination> = fc
+  .oneof(examination, examinationOfRepair)
+  .chain(({ rubric, results }) => {
+    const fields = fc.record(
+      { promises: fc.subarray(rules.map((rule) => ({ rule }))), excuses: fc.subarray([...rules]) },
+      { requiredKeys: ['promises'] },
+    );
+    const items = fc.tuple(...rubric.items.map((item) => fields.map((more) => ({ ...item, ...more }))));
+    return fc.record({
+      rubric: items.map((all) => ({ ...rubric, items: all })),
+      results: fc.constant(results),
+      broken: fc.shuffledSubarray([...promiseNames], { maxLength: 5 }),
+    });
+  });
+
 export function resultIn(results: Examination['results']): ResultOf {
   return ({ item, name, isMeasurement }) => results[isMeasurement ? 'pace' : `${item}/${name}`];
 }

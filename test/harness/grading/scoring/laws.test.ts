@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { sumOf, type ItemGrade, type RubricItem } from '../../../../harness/contract/grading.ts';
 import { isShownBy } from '../../../../harness/directed/directedTest.ts';
 import { directedTestNamed, directedTests } from '../../../../harness/directed/index.ts';
+import { inHundredths, pointsLostIn } from '../../../../harness/grading/scoring/itemGrade.ts';
 import { mark } from '../../../../harness/grading/scoring/mark.ts';
 import { findingsOf } from '../../../../harness/grading/scoring/owners.ts';
 import { isLong } from '../../../depth.ts';
@@ -13,16 +14,19 @@ import {
   examination,
   itemNamed,
   paceTest,
+  promiseNames,
   resultIn,
   resultsFor,
+  searchedExamination,
   slotsOf,
   symptoms as allSymptoms,
   teachersFunction,
   violation,
   type Examination,
   type Result,
+  type SearchedExamination,
 } from './examinations.ts';
-import { allRecords, gradesFrom, marked, neededRecords, paperOf } from './marked.ts';
+import { allRecords, gradesFrom, marked, neededRecords, paperOf, searchResult } from './marked.ts';
 
 const runs = { seed: 1, numRuns: isLong ? 10_000 : 400 };
 
@@ -39,23 +43,25 @@ function assertNoGain(before: readonly ItemGrade[], after: readonly ItemGrade[])
   assert.ok(sumOf(same, 'points') <= sumOf(decided, 'points'));
 }
 
-/**
- * Whether the violation can show that others have one cause, which is then paid for once: it proves a mistake that explains
- * their ambiguous symptoms, or that the program does not survive the crashes in which they were seen.
- */
-function mayExplainOthers(
-  { rubric, results }: Examination,
-  slot: string,
-  { symptoms = [] }: Result,
-): boolean {
-  const [id, test = ''] = slot.split('/');
-  const item = rubric.items.find((one) => one.id === id);
+/** From every test and random run, and the searches that the marker then asks for. */
+function gradesWithSearch({ rubric, results, broken }: SearchedExamination): readonly ItemGrade[] {
+  const paper = { ...paperOf(rubric, paceTest), searchable: [undefined, 'second'] };
+  const tested = allRecords(paper, resultIn(results));
+  return gradesFrom(
+    paper,
+    neededRecords(paper, ({ search }) => searchResult(search!, broken), tested),
+  );
+}
+
+/** Withheld points might have been earned before. */
+function assertNoHigherMark(before: readonly ItemGrade[], after: readonly ItemGrade[]): void {
+  assert.ok(sumOf(after, 'points') <= inHundredths(sumOf(before, 'max') - pointsLostIn(before)));
+}
+
+/** Whether a failure of this trial shows that the program is not durable, so that trials with restarts no longer count. */
+function decidesRestarts({ rubric, results }: Examination, slot: string): boolean {
+  const item = rubric.items.find(({ id }) => slot.startsWith(`${id}/`));
   if (item === undefined) return false;
-  const mistake = directedTestNamed(test)?.owns;
-  const explained = mistake === 'stale-read' ? 'diverged' : mistake;
-  const isAmbiguous = explained === 'diverged' || explained === 'lost-write';
-  const isSeen = isAmbiguous && Object.values(results).some((other) => other.symptoms?.includes(explained));
-  if (isSeen && symptoms.includes(mistake!)) return true;
   const measuredRestarts =
     results['pace']?.outcome === 'violated' && item.tests?.includes('forgets-after-kill');
   return (
@@ -218,12 +224,35 @@ describe('the marker', () => {
     fc.assert(law, runs);
   });
 
-  it('raises no score for a further violation, unless that explains others', () => {
-    const law = fc.property(examination, fc.nat(), violation, (given, choice, further) => {
+  it('raises no mark for a further violation', () => {
+    const diverged = fc.constant<Result>({ outcome: 'violated', symptoms: ['diverged'] });
+    const law = fc.property(searchedExamination, fc.oneof(violation, diverged), (given, further) => {
+      const before = gradesWithSearch(given);
       const held = Object.keys(given.results).filter((slot) => given.results[slot]!.outcome === undefined);
-      const slot = held[choice % held.length];
-      fc.pre(slot !== undefined && !mayExplainOthers(given, slot, further));
-      assertNoGain(gradesOf(given), gradesOf({ ...given, results: { ...given.results, [slot]: further } }));
+      for (const slot of held.filter((each) => !decidesRestarts(given, each)))
+        assertNoHigherMark(
+          before,
+          gradesWithSearch({ ...given, results: { ...given.results, [slot]: further } }),
+        );
+    });
+    fc.assert(law, runs);
+  });
+
+  it('raises no mark for a further broken promise, even if the search finds it first', () => {
+    const law = fc.property(searchedExamination, fc.constantFrom(...promiseNames), (given, further) => {
+      assertNoHigherMark(
+        gradesWithSearch(given),
+        gradesWithSearch({ ...given, broken: [further, ...given.broken] }),
+      );
+    });
+    fc.assert(law, runs);
+  });
+
+  it('never says that a search held for an item with a broken promise', () => {
+    const law = fc.property(searchedExamination, (given) => {
+      for (const [at, { id, trials }] of gradesWithSearch(given).entries())
+        if (given.rubric.items[at]!.promises!.some(({ rule }) => given.broken.includes(`${id}/${rule}`)))
+          assert.ok(!trials.some(({ name, outcome }) => name === 'search' && outcome === 'held'));
     });
     fc.assert(law, runs);
   });

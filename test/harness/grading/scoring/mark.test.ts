@@ -131,12 +131,42 @@ describe('an item whose test shows another mistake', () => {
     ],
   ]);
 
-  it('is excused by missing repair only in the measurement of its own program', () => {
-    const resultOf: ResultOf = ({ item: id, isMeasurement }) =>
-      isMeasurement && id === 'other' ? undefined : diverged;
-    const rubric = rubricOf([causes, { ...ofSecond(causes), id: 'other' }]);
-    assert.equal(statusesOf(marked(rubric, resultOf, 'missed-twice')), 'passed, failed');
+  it('gets back no more than a failed test of repair costs', () => {
+    const items = [
+      { ...repair, points: 4 },
+      { ...causes, points: 10 },
+    ];
+    const pointsWith = (given: Given) =>
+      graded(items, { 'effect-before-cause': diverged, ...given }).map(({ points }) => points);
+    assert.deepEqual(pointsWith({}), [4, 0]);
+    assert.deepEqual(pointsWith({ 'missed-twice': diverged }), [0, 4]);
   });
+});
+
+describe('a test whose preparation fails', () => {
+  const agrees = item('agrees', { tests: ['agrees-in-time'] });
+  const conflicts = item('conflicts', { tests: ['conflicts-settle'] });
+  const undelivered = { 'conflicts-settle': { ...diverged, failedStepOf: 'agrees-in-time' } };
+  const blockedWrite = (...symptoms: Symptom[]): Given => ({
+    'leader-down': outage,
+    'effect-before-cause': violated(...symptoms, 'incomplete'),
+  });
+  itGivesStatuses([
+    ['costs the item that asks for that step', [agrees, conflicts], undelivered, 'failed, blocked by agrees'],
+    ['costs its own item if there is no other', [conflicts], undelivered, 'failed'],
+    [
+      'is blocked by a failed item of availability',
+      [available, causes],
+      blockedWrite('diverged'),
+      'failed, blocked by available',
+    ],
+    [
+      'fails if it has shown its own mistake',
+      [available, causes],
+      blockedWrite('wrong-result'),
+      'failed, failed',
+    ],
+  ]);
 });
 
 describe('the measurement of the pace', () => {

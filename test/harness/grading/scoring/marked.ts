@@ -6,6 +6,7 @@ import { measuredItems } from '../../../../harness/grading/scoring/order.ts';
 import {
   trialNamesOf,
   type Paper,
+  type Search,
   type TrialId,
   type TrialRecord,
 } from '../../../../harness/grading/scoring/paper.ts';
@@ -26,14 +27,18 @@ export function paperOf(rubric: Rubric, paceTest?: string): Paper {
 }
 
 /** Its `repeat` is the id of the item under which it ran. */
-function recordOf({ item, name, isMeasurement, crashes }: TrialId, resultOf: ResultOf): TrialRecord {
-  const id = { item, name, isMeasurement, crashes };
+function recordOf({ item, name, isMeasurement, crashes, search }: TrialId, resultOf: ResultOf): TrialRecord {
+  const id = { item, name, isMeasurement, crashes, ...(search && { search }) };
   return { ...id, runs: [{ name, outcome: 'held', repeat: item, seconds: 0, ...resultOf(id) }] };
 }
 
-/** The trials that a grading would run, in its order. */
-export function neededRecords(paper: Paper, resultOf: ResultOf): readonly TrialRecord[] {
-  const records: TrialRecord[] = [];
+/** The trials that a grading would run after the `known` ones, in its order. */
+export function neededRecords(
+  paper: Paper,
+  resultOf: ResultOf,
+  known: readonly TrialRecord[] = [],
+): readonly TrialRecord[] {
+  const records = [...known];
   for (let marking = mark(paper, records); 'needed' in marking; marking = mark(paper, records))
     records.push(recordOf(marking.needed[0]!, resultOf));
   return records;
@@ -58,6 +63,17 @@ export function allRecords(paper: Paper, resultOf: ResultOf): readonly TrialReco
     isMeasurement: true,
   }));
   return [...own, ...measurements].map((id) => recordOf(id, resultOf));
+}
+
+/** The result of a search of a program that breaks these promises, each given as `ITEM/RULE`, in this order. */
+export function searchResult(
+  { promises }: Search,
+  broken: readonly string[],
+): Partial<GradedTrial> | undefined {
+  const [brokenPromise] = broken.flatMap((name) =>
+    promises.filter(({ item, rule }) => `${item}/${rule}` === name),
+  );
+  return brokenPromise && { outcome: 'violated', why: 'A promise broke.', brokenPromise, seed: 7 };
 }
 
 export function gradesFrom(paper: Paper, records: readonly TrialRecord[]): readonly ItemGrade[] {

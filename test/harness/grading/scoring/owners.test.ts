@@ -155,13 +155,13 @@ describe('a violation in a directed test', () => {
     assert.equal(statusesOf(await graded(items, unrepaired, 'causal')), 'passed, failed');
   });
 
-  it('is put down to missing repair if the measurement of the pace proves that', async () => {
+  it('is not excused by a failed measurement of the pace, which costs nothing', async () => {
     const items = [item('newer', { tests: ['older-arrives'] })];
     const diverged: Violations = { 'older-arrives': ['diverged'] };
     assert.equal(statusesOf(await graded(items, diverged, 'eventual')), 'failed');
     assert.equal(
       statusesOf(await graded(items, { ...diverged, 'missed-twice': ['diverged'] }, 'eventual')),
-      'passed',
+      'failed',
     );
   });
 
@@ -358,7 +358,7 @@ describe('a violation in a test that kills nodes', () => {
     ];
     const sendsOnce: Violations = { 'forgets-after-kill': ['diverged'], 'missed-while-away': ['diverged'] };
     assert.equal(statusesWith(items, sendsOnce), 'passed, passed, failed');
-    assert.equal(statusesWith(items, { ...sendsOnce, ...stale }), 'passed, passed, failed');
+    assert.equal(statusesWith(items, { ...sendsOnce, ...stale }), 'passed, blocked by faults, failed');
     assert.equal(statusesWith(items, { 'forgets-after-kill': ['diverged'] }), 'passed, failed, passed');
   });
 

@@ -1,79 +1,191 @@
 /** The marker's rule 10, and the search that it asks for. */
 import assert from 'node:assert/strict';
-import type { GradedTrial, Rubric, RubricItem } from '../../../../harness/contract/grading.ts';
-import { mark } from '../../../../harness/grading/scoring/mark.ts';
+import {
+  textIn,
+  type GradedTrial,
+  type Rubric,
+  type RubricItem,
+} from '../../../../harness/contract/grading.ts';
+import { searchCrashOf } from '../../../../harness/grading/simulation/searchCrash.ts';
 import { searchEnd, type SearchFinding } from '../../../../harness/grading/simulation/searchEnd.ts';
 import { estimatedSeconds } from '../../../../harness/grading/trials/estimate.ts';
 import { searchTrialOf } from '../../../../harness/grading/trials/searchTrial.ts';
-import { gradesFrom, neededRecords, paperOf, statusesOf } from './marked.ts';
+import { evidenceLine } from '../../../../reports/grade/itemEvidence.ts';
+import { accountOf } from '../../../../reports/grade/reconciliation.ts';
+import { gradeWords } from '../../../../reports/grade/words.ts';
+import { submissionGrade } from '../exports/grades.ts';
+import { gradesFrom, neededRecords, paperOf, searchResult } from './marked.ts';
 
 function item(id: string, fields: Partial<RubricItem> = {}): RubricItem {
   return { id, title: id, points: 1, tests: ['write-and-read'], promises: [{ rule: 'fresh' }], ...fields };
 }
 
-const items = [
-  item('a'),
-  item('b', { requires: ['a'], policy: { atLeast: 1 } }),
-  item('c', { excuses: ['agreed'] }),
-];
+const small = item('small', { points: 8, promises: [{ rule: 'answered' }] });
+const medium = item('medium', { points: 20, policy: { atLeast: 1 } });
+const large = item('large', { points: 28 });
+const items = [small, medium, large];
 const rubric: Rubric = { version: 1, title: 'A', model: 'quorum', conditions: {}, items };
 const breaking = (id: string) =>
   ({ outcome: 'violated', brokenPromise: { rule: 'fresh', item: id } }) as const;
 
+interface Given {
+  readonly items?: readonly RubricItem[];
+  /** The results of the items' own tests, by item. All others hold. */
+  readonly tests?: Readonly<Record<string, Partial<GradedTrial>>>;
+  readonly broken?: readonly string[];
+  /** What every search finds besides. */
+  readonly facts?: Partial<GradedTrial>;
+}
+
+function graded(given: Given) {
+  const { tests = {}, broken = [], facts } = given;
+  const paper = { ...paperOf({ ...rubric, items: given.items ?? items }), searchable: [undefined] };
+  const records = neededRecords(paper, ({ item: id, search }) =>
+    search ? { runtime: 'sim', ...facts, ...searchResult(search, broken) } : tests[id],
+  );
+  return { grades: gradesFrom(paper, records), searches: records.flatMap(({ search }) => search ?? []) };
+}
+
 describe('marking with a search', () => {
-  const paper = { ...paperOf(rubric), searchable: [undefined] };
-  const recordsOf = (search: Partial<GradedTrial>, lost?: string) =>
-    neededRecords(paper, (trial) => {
-      if (trial.name === 'search') return search;
-      return trial.item === lost ? { outcome: 'violated' } : undefined;
+  const fails = { outcome: 'violated' } as const;
+  const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
+  const cutShort = { outcome: 'undecided', whyNotSimulated: 'too costly' } as const;
+  const crash = { ...cutShort, crashOutput: 'AssertionError' };
+  const broken = ['large/fresh'];
+  const smallLost = { tests: { small: fails }, broken };
+  const rows: readonly (readonly [string, Given, points: string])[] = [
+    [
+      'takes only the item of the broken promise, whatever requires it and whatever its policy',
+      { items: [medium, { ...large, requires: ['medium'] }], broken: ['medium/fresh'] },
+      '0 28',
+    ],
+    [
+      'charges only the most costly promise',
+      { broken: ['small/answered', 'medium/fresh', ...broken] },
+      '8 20 0',
+    ],
+    ['charges what an item is worth beyond a lost one', smallLost, '0 20 8'],
+    ['charges nothing below a greater loss', { tests: { large: fails }, broken: ['medium/fresh'] }, '8 20 0'],
+    [
+      'charges all if the lost item does not excuse the rule',
+      { ...smallLost, items: [{ ...small, excuses: ['agreed'] }, large] },
+      '0 0',
+    ],
+    [
+      'counts a blocked item as lost',
+      { ...smallLost, items: [small, { ...medium, requires: ['small'] }, large] },
+      '0 0 28',
+    ],
+    [
+      'lets no other program excuse anything',
+      { ...smallLost, items: [{ ...small, program: 'second' }, large] },
+      '0 0',
+    ],
+    [
+      'lets no withheld item excuse anything',
+      { tests: { small: { outcome: 'undecided' } }, broken },
+      '? 20 0',
+    ],
+    [
+      'withholds the item if the machine may have broken the promise',
+      { broken, facts: { doubts } },
+      '8 20 ?',
+    ],
+    [
+      'withholds it for a doubt in another test too',
+      { tests: { small: { ...fails, doubts } }, broken },
+      '? 20 ?',
+    ],
+    ['takes nothing for a search that was cut short', { facts: cutShort }, '8 20 28'],
+    [
+      'charges a crash to the item that promises responses',
+      { broken: ['small/answered'], facts: crash },
+      '0 20 28',
+    ],
+    ['charges no crash if that item is lost', { tests: { small: fails }, facts: crash }, '0 20 28'],
+    [
+      'withholds the most costly item if no item promises them',
+      { items: [medium, large], facts: crash },
+      '20 ?',
+    ],
+    [
+      'withholds a crash if a test passed only on real processes',
+      { tests: { large: { whyNotSimulated: 'n1 crashed' } }, broken: ['small/answered'], facts: crash },
+      '? 20 28',
+    ],
+  ];
+  for (const [title, given, expected] of rows)
+    it(title, () => {
+      const shown = graded(given).grades.map(({ status, points }) => (status === 'withheld' ? '?' : points));
+      assert.equal(shown.join(' '), expected);
     });
-  const statuses = (search: Partial<GradedTrial>, lost?: string) =>
-    statusesOf(gradesFrom(paper, recordsOf(search, lost)));
 
-  it('takes only the item of the broken promise, whatever requires it and whatever its policy', () => {
-    assert.equal(statuses(breaking('a')), 'failed, passed, passed');
-    assert.equal(statuses(breaking('b')), 'passed, failed, passed');
-  });
-
-  it('takes nothing for a search that held or was cut short, but lists it', () => {
-    for (const outcome of ['held', 'undecided'] as const)
-      for (const { status, trials } of gradesFrom(paper, recordsOf({ outcome })))
-        assert.deepEqual([status, trials[1]?.outcome], ['passed', outcome]);
-  });
-
-  it('withholds that item if the machine may have broken the promise', () => {
-    const doubts = [{ why: 'a file was not readable', cause: { kind: 'sandbox' } }] as const;
-    assert.equal(statuses({ ...breaking('a'), doubts }), 'withheld, passed, passed');
-  });
-
-  it('searches despite a loss by another program, and an item without promises', () => {
-    const searched = [item('a'), item('b', { promises: [] })];
-    const two = {
-      ...paperOf({ ...rubric, items: [...searched, item('c', { program: 'second' })] }),
-      searchable: [undefined],
-    };
-    const id = { item: 'a', name: 'search', isMeasurement: false, crashes: true };
-    assert.deepEqual(mark(two, recordsOf({}, 'c').slice(0, -1)), {
-      needed: [{ ...id, isUnlocked: true, isUnavailable: false, searched }],
-    });
-  });
-
-  it('does not search if a lost item could be the cause', () => {
-    assert.equal(statuses(breaking('a'), 'b'), 'passed, failed, passed');
-  });
-
-  it('leaves out the rules that a lost item excuses', () => {
-    const both = item('a', { promises: [{ rule: 'agreed' }, { rule: 'fresh' }] });
-    const marking = mark(
-      { ...paper, rubric: { ...rubric, items: items.with(0, both) } },
-      recordsOf({}, 'c').slice(0, -1),
+  it('goes on only with promises that cost more, and shrinks only the run that is charged', () => {
+    const { searches } = graded({ broken: ['small/answered', 'medium/fresh'] });
+    assert.deepEqual(
+      searches.map(
+        ({ promises, seedToShrink = 'all' }) => `${promises.map((each) => each.item).join()} ${seedToShrink}`,
+      ),
+      ['small,medium,large all', 'medium,large all', 'large all', 'medium 7'],
     );
-    assert.deepEqual('needed' in marking && marking.needed[0]!.searched![0]!.promises, [{ rule: 'fresh' }]);
   });
 
-  it('searches without the promises of a lost item', () => {
-    const marking = mark(paper, recordsOf({}, 'c').slice(0, -1));
-    assert.deepEqual('needed' in marking && marking.needed[0]!.searched, items.slice(0, 2));
+  it('generates the same runs whatever was lost', () => {
+    assert.deepEqual(graded(smallLost).searches[0]!.items, items);
+  });
+
+  it('keeps hidden items out of the search of visible ones', () => {
+    const hidden: RubricItem = { ...large, visibility: 'hidden' };
+    assert.deepEqual(graded({ items: [hidden, medium] }).searches, [
+      { items: [hidden, medium], promises: [{ item: 'large', rule: 'fresh' }] },
+      { items: [medium], promises: [{ item: 'medium', rule: 'fresh' }] },
+    ]);
+  });
+
+  it('says why an item keeps a part of its points', () => {
+    const { why = '' } = graded(smallLost).grades[2]!;
+    assert.match(textIn(why, 'en'), /^A promise broke\. The item keeps part of its points/);
+    assert.match(textIn(why, 'es'), /conserva parte de sus puntos/);
+  });
+
+  it('reports a broken promise that costs nothing', () => {
+    const { uncharged = [] } = graded({ broken: ['small/answered', ...broken] }).grades[0]!;
+    assert.deepEqual(
+      uncharged.map(({ brokenPromise }) => brokenPromise?.rule),
+      ['answered'],
+    );
+  });
+
+  it('lists the search only under items for which it was completed', () => {
+    const lines = graded({ broken: ['medium/fresh'] }).grades.map((grade) =>
+      evidenceLine(grade, gradeWords('en')),
+    );
+    assert.match(lines[0]!, /^Real processes: write-and-read\. The search of its promises was not completed/);
+    assert.match(lines[2]!, /^Simulated: search\./);
+  });
+
+  it('tells the teacher whose search was cut short', () => {
+    const submissions = [
+      submissionGrade('ana', graded({ facts: cutShort }).grades),
+      submissionGrade('ben', graded({ broken }).grades),
+    ];
+    const { lists } = accountOf({ version: 1, release: '1', sandbox: 'none', submissions }, 'en');
+    assert.deepEqual(lists.find(({ label }) => label.includes('cut short'))?.names, ['ana']);
+  });
+});
+
+describe('a crash in a generated run', () => {
+  it('breaks the first promise of a response that applies', () => {
+    const crash = { kind: 'crash', node: 'n1', timeNs: 0, explanation: 'n1 threw' };
+    const others = [
+      { item: 'a', rule: 'fresh' },
+      { item: 'b', rule: 'answered', after: ['kill'] },
+    ] as const;
+    assert.equal(searchCrashOf(crash, others, []).outcome, 'undecided');
+    assert.equal(
+      searchCrashOf(crash, [...others, { item: 'c', rule: 'answered' }], []).brokenPromise?.item,
+      'c',
+    );
   });
 });
 
@@ -92,14 +204,15 @@ describe('a search', () => {
   });
 
   const vacuous = { outcome: 'vacuous' } as const;
-  const crashed = { outcome: 'undecided', cutShort: 'crash' } as const;
+  const crashed = { outcome: 'undecided', crashOutput: 'crash' } as const;
   const ends: readonly [string, Partial<SearchFinding>[], string | undefined][] = [
     ['goes on after a crash', [crashed], undefined],
     ['ends at a broken promise', [crashed, breaking('a')], 'broken'],
     ['holds despite a run without evidence', [vacuous, {}], 'held'],
     ['does not hold without any evidence', [vacuous, vacuous], 'cut-short'],
     ['does not hold with evidence from less than half', [vacuous, vacuous, {}], 'cut-short'],
-    ['does not hold after a crash', [crashed, {}], 'cut-short'],
+    ['does not hold after a crash', [crashed, {}], 'crashed'],
+    ['does not hold after an endless loop', [{ outcome: 'undecided', cutShort: 'loop' }, {}], 'cut-short'],
     ['does not hold after another violation', [{ outcome: 'violated' }, {}], 'cut-short'],
     ['stops at a storm', [{ storm: 'storm' }], 'cut-short'],
     ['stops once its budget is spent', [{ calls: 1e7 }], 'cut-short'],

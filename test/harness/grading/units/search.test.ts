@@ -4,6 +4,8 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
+import { replace } from '../../../../harness/grading/catalogue/edits.ts';
+import { unitSources, writeUnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
 import { runCommand } from '../../../command.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
@@ -58,5 +60,42 @@ describe('the search of a counter that shares nothing', () => {
       assert.equal(code, 1, stdout + stderr);
       assert.match(stdout, expected);
     }
+  });
+});
+
+describe('the search of a counter whose nodes exit after a few seconds', () => {
+  const folder = temporaryFolder();
+
+  it('charges the item that promises responses, and shows no hidden promise', async function () {
+    needs(this, missingProgram('python3'));
+    const unit = builtInUnitFolder('g-counter');
+    const exits = replace(
+      'web.serve(args.port)',
+      'import os, threading\nthreading.Timer(5, os._exit, [3]).start()\nweb.serve(args.port)',
+    );
+    const program = writeUnitProgram(
+      unit,
+      { name: 'ana', sources: exits(unitSources(unit, 'solution')) },
+      folder(),
+    );
+    const items: Rubric['items'] = [
+      {
+        ...item,
+        id: 'responds',
+        promises: [
+          { rule: 'answered', seconds: 7 },
+          { rule: 'delivered', seconds: 12 },
+        ],
+      },
+      { ...item, id: 'secret', visibility: 'hidden', promises: [{ rule: 'answered', seconds: 41 }] },
+    ];
+    const [graded] = await gradeFolders([program], { ...rubric, items }, folder(), { jobs: 1 });
+    const { status, why = '', trials } = graded!.items[0]!;
+    assert.deepEqual([status, graded!.score], ['failed', 1], textIn(why, 'en'));
+    assert.match(textIn(why, 'en'), /n\d (crashed|exited)/);
+    assert.match(
+      trials.at(-1)!.repeat,
+      /"patience":8,"promises":\[{"rule":"answered","seconds":7,"item":"responds"}]/,
+    );
   });
 });
