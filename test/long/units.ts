@@ -11,6 +11,7 @@ import { mutationUnits } from './mutation/units.ts';
 import { nativeUnits } from './native.ts';
 import { newestUnits } from './newest.ts';
 import { inventoryUnits, patroniUnit } from './ownTests.ts';
+import { pairUnits } from './pairs.ts';
 import { plantedUnits } from './planted.ts';
 import { powerUnits } from './power.ts';
 import { processUnits } from './processes.ts';
@@ -62,6 +63,11 @@ export const kinds: readonly Kind[] = [
     module: 'test/long/gallery.ts',
     units: galleryUnits,
     folders: ['test/examples/gallery', 'harness/targets/custom'],
+  },
+  {
+    module: 'test/long/pairs.ts',
+    units: pairUnits,
+    folders: ['harness/grading/units', 'harness/directed/units'],
   },
   { module: 'test/long/power.ts', units: powerUnits, folders: ['harness/runtime/power'] },
   { module: 'test/long/models.ts', units: modelUnits, folders: ['nodes', 'workloads'] },

@@ -8,12 +8,14 @@ import { message } from '../../contract/messages/index.ts';
 import { runLimits } from '../../contract/runOptions.ts';
 import { calibrate, type CalibrateOptions } from '../../grading/calibration/calibrate.ts';
 import { gradeMutants, type MutantOptions } from '../../grading/calibration/gradeMutants.ts';
+import { gradePairs, type PairOptions } from '../../grading/calibration/gradePairs.ts';
 import { failsCalibration } from '../../grading/calibration/gradeUnit.ts';
 import { wholeNumber } from '../flagValues.ts';
 import { addAlias, flag } from '../sharedFlags.ts';
 import { columnsOf, print } from '../terminal.ts';
 import { calibrationJson, calibrationTables } from './calibrationTables.ts';
 import { mutantSummary } from './mutantSummary.ts';
+import { pairSummary } from './pairSummary.ts';
 import { withProgress } from './progress.ts';
 import type { GradeOutput } from './summary.ts';
 
@@ -21,6 +23,7 @@ interface Flags
   extends
     Omit<CalibrateOptions, 'runs'>,
     Partial<Pick<MutantOptions, 'mutants' | 'seed' | 'dryRun'>>,
+    Partial<Pick<PairOptions, 'pairs'>>,
     Pick<GradeOutput, 'language'> {
   readonly seeds: number;
   readonly json?: boolean;
@@ -51,7 +54,12 @@ export function calibrateCommand(): Command {
       "instead, grade this many small random changes to a unit's solution",
       wholeNumber(1, 10_000),
     )
-    .addOption(flag('seed', { help: 'with --mutants: which sample to draw (default: random)' }))
+    .option(
+      '--pairs <n>',
+      "instead, grade this many pairs of a unit's known mistakes",
+      wholeNumber(1, 10_000),
+    )
+    .addOption(flag('seed', { help: 'with --mutants or --pairs: which sample to draw (default: random)' }))
     .option('--dry-run', 'with --mutants: only show the changes')
     .addOption(flag('jobs', { help: 'runs in parallel (default: enough for all cores)' }))
     .addOption(
@@ -63,9 +71,10 @@ export function calibrateCommand(): Command {
     .hook('preAction', () => {
       if (isStudentPackage()) throw new UsageError(message('calibrate.needs-solutions'));
     })
-    .action((path: string | undefined, { mutants, ...flags }: Flags, command: Command) =>
-      mutants === undefined ? runCalibration(path, flags) : runMutants({ ...flags, mutants }, command),
-    );
+    .action((path: string | undefined, { mutants, pairs, ...flags }: Flags, command: Command) => {
+      if (pairs !== undefined) return runPairs({ ...flags, pairs }, command);
+      return mutants === undefined ? runCalibration(path, flags) : runMutants({ ...flags, mutants }, command);
+    });
 }
 
 async function runCalibration(
@@ -90,11 +99,35 @@ async function runCalibration(
   );
 }
 
-async function runMutants(flags: Flags & Pick<MutantOptions, 'mutants'>, command: Command): Promise<void> {
+/** The first argument on the command line that only a full calibration uses. */
+function unusedBySample(command: Command): string | undefined {
   const unused = ['model', 'reference', 'seeds', 'styles'].filter(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
-  const [given] = [...command.args, ...unused.map((name) => `--${name}`)];
+  return [...command.args, ...unused.map((name) => `--${name}`)][0];
+}
+
+async function runPairs(flags: Flags & Pick<PairOptions, 'pairs'>, command: Command): Promise<void> {
+  if (flags.dryRun === true) throw new UsageError(message('calibrate.only-pairs', { given: '--dry-run' }));
+  const given = command.getOptionValue('mutants') === undefined ? unusedBySample(command) : '--mutants';
+  if (given !== undefined) throw new UsageError(message('calibrate.only-pairs', { given }));
+  const { seed = randomInt(runLimits.seed[1]) } = flags;
+  await withProgress(
+    (control) => gradePairs({ ...flags, seed, ...control }),
+    (sample) => {
+      process.stdout.write(
+        flags.json === true ? jsonLine(sample) : pairSummary(sample, flags, flags.language),
+      );
+      const outcomes = sample.pairs.map(({ outcome }) => outcome);
+      if (outcomes.includes('higher')) process.exitCode = exitCodes.invalid;
+      else if (outcomes.includes('unknown')) process.exitCode = exitCodes.unknown;
+    },
+    flags.language,
+  );
+}
+
+async function runMutants(flags: Flags & Pick<MutantOptions, 'mutants'>, command: Command): Promise<void> {
+  const given = unusedBySample(command);
   if (given !== undefined) throw new UsageError(message('calibrate.only-mutants', { given }));
   const { seed = randomInt(runLimits.seed[1]) } = flags;
   await withProgress(

@@ -3,6 +3,7 @@ import { gradeWords } from '../../../reports/grade/words.ts';
 import type { ItemStatus } from '../../contract/grading.ts';
 import type { ByLanguage } from '../../contract/language.ts';
 import type { BugSpec } from '../../contract/system.ts';
+import type { PairGrade } from '../../grading/calibration/gradePairs.ts';
 import type { StyleGrade } from '../../grading/calibration/gradeStyles.ts';
 import { proxyPercentMax } from '../../grading/calibration/ranking.ts';
 import { modelsEs } from '../../playground/modelsEs.ts';
@@ -40,6 +41,13 @@ const english = {
     advice: 'A mutant that keeps every point either meets the statement, or shows what the tests miss.',
     grade: (command: string): string => `Grade them with: ${command}`,
     repeat: (command: string): string => `Repeat with: ${command}`,
+  },
+  pairs: {
+    marks: ({ first, second, both }: PairGrade): string =>
+      `${first.name} gets ${first.score}, ${second.name} ${second.score}, and both together ${both.score}`,
+    outcomes: { 'no-higher': '', higher: ': more than one alone', unknown: ', with items withheld' },
+    counts: (all: number, higher: number, unknown: number): string =>
+      `Pairs: ${all}. Earn more than one of their mistakes alone: ${higher}. Undecided: ${unknown}.`,
   },
   losingStyles: 'Correct styles that lose points',
   style: ({ description }: StyleGrade): string => description,
@@ -96,6 +104,13 @@ export const calibrationWords: ByLanguage<CalibrationWords> = {
         'Un mutante que conserva todos los puntos cumple el enunciado, o bien muestra lo que las pruebas no ven.',
       grade: (command) => `Para calificarlos: ${command}`,
       repeat: (command) => `Para repetirlo: ${command}`,
+    },
+    pairs: {
+      marks: ({ first, second, both }) =>
+        `${first.name} obtiene ${first.score}; ${second.name}, ${second.score}; y los dos juntos, ${both.score}`,
+      outcomes: { 'no-higher': '', higher: ': más que uno solo', unknown: ', con criterios pendientes' },
+      counts: (all, higher, unknown) =>
+        `Pares: ${all}. Obtienen más que uno de sus errores por separado: ${higher}. Sin decidir: ${unknown}.`,
     },
     losingStyles: 'Estilos correctos que pierden puntos',
     style: ({ name, description }) => stylesEs[name] ?? description,

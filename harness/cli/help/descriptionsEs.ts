@@ -220,7 +220,9 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'cuántos programas correctos de otros estilos calificar, o sus nombres separados por comas',
   "instead, grade this many small random changes to a unit's solution":
     'en su lugar, califica este número de pequeños cambios al azar en la solución de una unidad',
-  'with --mutants: which sample to draw': 'con --mutants: qué muestra se extrae',
+  "instead, grade this many pairs of a unit's known mistakes":
+    'en su lugar, califica este número de pares de errores conocidos de una unidad',
+  'with --mutants or --pairs: which sample to draw': 'con --mutants o --pairs: qué muestra se extrae',
   'with --mutants: only show the changes': 'con --mutants: solo muestra los cambios',
   'runs in parallel': 'ejecuciones en paralelo',
   'output folder; an interrupted calibration resumes from it':

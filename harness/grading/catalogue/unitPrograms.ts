@@ -1,7 +1,9 @@
 /** A unit's programs: its starter, its solution, and the solution with each typical mistake. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
+import { orElse } from '../../base/orElse.ts';
 import { messageOf, UsageError } from '../../contract/exit.ts';
 import type { Text } from '../../contract/grading.ts';
 import { joined, message } from '../../contract/messages/index.ts';
@@ -29,6 +31,8 @@ export interface UnitProgram {
   readonly sources: Sources;
   /** Only a mistake has one. */
   readonly description?: Text;
+  /** What turns the solution into a mistake. */
+  readonly edits?: MistakeRow['edits'];
   /** Absent for the starter. */
   readonly losses?: Losses;
   /** Absent for the solution, and for a single mistake. */
@@ -50,7 +54,7 @@ export function unitPrograms(unit: string, items: readonly string[]): readonly U
     if (programs.some((other) => other.name === name))
       throw new UsageError(message('unit.name-taken', { where }));
     const sources = edited(solution, edits, where);
-    programs.push({ name, description, sources, losses: { must, may }, skips });
+    programs.push({ name, description, sources, edits, losses: { must, may }, skips });
   }
   return programs;
 }
@@ -81,6 +85,17 @@ function edited(solution: Sources, edits: MistakeRow['edits'], where: string): S
       throw new UsageError(message('unit.edit-misses', { where, text: edit.replace }));
     }
   }, solution);
+}
+
+/** The solution with both mistakes. Undefined if one changes the text that the other needs. */
+export function withBothMistakes(first: UnitProgram, second: UnitProgram): UnitProgram | undefined {
+  const name = `${first.name}+${second.name}`;
+  return orElse(() => {
+    const sources = edited(first.sources, second.edits ?? [], name);
+    return isDeepStrictEqual(sources, edited(second.sources, first.edits ?? [], name))
+      ? { name, sources }
+      : undefined;
+  }, undefined);
 }
 
 /** Writes the submission into a folder of `parent` that has its name, and returns that folder. */

@@ -1,0 +1,37 @@
+/** For each unit of the course: no program with two known mistakes earns more than with one of them. */
+import { delimiter, dirname, isAbsolute } from 'node:path';
+import { unitNames } from '../../harness/grading/units/index.ts';
+import { withTemporaryFolder } from '../../harness/runtime/temporaryFolder.ts';
+import { runCommand } from '../command.ts';
+import { missingPython, pythonWith } from '../harness/guests/python/running.ts';
+import type { Unit } from './unit.ts';
+
+const limitSeconds = 1800;
+
+function modulesOf(unit: string): readonly string[] {
+  return unit === 'election' ? ['grpc', 'grpc_tools'] : [];
+}
+
+/** The manifests run `python3`, and the first one on the PATH may lack gRPC. */
+function environmentFor(unit: string): NodeJS.ProcessEnv {
+  const python = pythonWith(...modulesOf(unit))!;
+  return isAbsolute(python)
+    ? { ...process.env, PATH: dirname(python) + delimiter + process.env['PATH'] }
+    : process.env;
+}
+
+export const pairUnits: readonly Unit[] = unitNames.map((unit) => ({
+  name: `pairs of mistakes: ${unit}`,
+  seconds: 120,
+  lacking: () => missingPython(...modulesOf(unit)),
+  run: () =>
+    withTemporaryFolder('ordeal-pairs-', async (out) => {
+      const command = `grade calibrate --rubric ${unit} --pairs 3 --seed 1`.split(' ');
+      const { code, stdout, stderr } = await runCommand(
+        [...command, '--out', out],
+        limitSeconds,
+        environmentFor(unit),
+      );
+      return { passed: code === 0, figure: (stdout || stderr).trim().replaceAll(/\n+/g, '; ') };
+    }),
+}));
