@@ -24,6 +24,7 @@ import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
 import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from './portProblem.ts';
+import { localeFor } from './pathLocale.ts';
 import {
   accepts,
   describeNeverReady,
@@ -428,6 +429,7 @@ export class NodeSlot {
       sandbox: sandbox === undefined ? null : { limits: sandbox.limits, writable: [...writable, temporary] },
       env: {
         HOME: dataDirectory,
+        ...localeFor(workingDirectory),
         ...this.options.env,
         // Reference nodes have no children, so skip the slow search for escaped processes.
         ...(program.hasJournal === true ? {} : { [nodeVariable]: node }),

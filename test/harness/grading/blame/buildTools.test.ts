@@ -150,9 +150,10 @@ describe('a build in the sandbox', function () {
     );
   }
 
-  it('can start Maven, which then has a home for its repository', async function () {
-    needs(this, missingProgram('mvn'));
-    assertStatus(await graded({ ...maven, build: 'mvn --offline validate', run: ['echo', '42'] }), 'passed');
+  it('gives Maven a home for its repository, and Java a locale for the accent in its path', async function () {
+    needs(this, [...missingProgram('mvn'), ...missingProgram('javac')]);
+    const build = 'mvn --offline validate && javac -d target/classes src/main/java/Answer.java';
+    assertStatus(await graded({ ...maven, build }), 'passed');
   });
 
   itLong('is charged for a pom.xml that is not XML', async function () {
