@@ -60,7 +60,7 @@
     en: ignores later terms while it leads
     es: ignora los términos posteriores mientras es líder
   must: [steps-down]
-  may: [keeps]
+  may: [keeps, takes-over]
   edits:
     - replace: 'if term > self.term:'
       with: 'if term > self.term and self.role != "leader":'
@@ -271,6 +271,7 @@
     en: sends a node that is behind one entry with each heartbeat
     es: envía a un nodo atrasado una sola entrada con cada heartbeat
   must: [catches-up]
+  may: [takes-over]
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:start + 1],

@@ -266,6 +266,7 @@
     en: does not count itself among the N of level ALL
     es: no se cuenta entre los N del nivel ALL
   must: [levels]
+  may: [majority, reads]
   edits:
     - replace: '"ALL": len(peers) + 1'
       with: '"ALL": len(peers)'
@@ -275,6 +276,7 @@
     en: takes a write without a level for one at level ONE
     es: trata una escritura sin nivel como una de nivel ONE
   must: [levels]
+  may: [majority, reads]
   edits:
     - replace: request.body.get("level")
       with: request.body.get("level", "ONE")
@@ -284,7 +286,7 @@
     en: takes a read without a level for one at level ONE
     es: trata una lectura sin nivel como una de nivel ONE
   must: [levels]
-  may: [repair]
+  may: [repair, reads]
   edits:
     - replace: request.query.get("level")
       with: request.query.get("level", "ONE")
@@ -294,6 +296,7 @@
     en: has 2 in place of W
     es: usa 2 en lugar de W
   must: [levels]
+  may: [majority, reads]
   edits:
     - replace: args.write_quorum
       with: '2'
@@ -303,6 +306,7 @@
     en: has 2 in place of R
     es: usa 2 en lugar de R
   must: [levels]
+  may: [reads]
   edits:
     - replace: args.read_quorum
       with: '2'
@@ -349,7 +353,7 @@
     en: gives a hint the time of its delivery, so that it replaces a newer value
     es: da a una escritura pendiente la hora de su entrega, así que reemplaza a un valor más reciente
   must: [handoff]
-  may: [reads]
+  may: [reads, majority]
   edits:
     - replace: deliver(peer, load(key))
       with: 'deliver(peer, {**load(key), "timestamp": [time.time_ns(), args.id]})'

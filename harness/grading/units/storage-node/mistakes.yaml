@@ -54,7 +54,7 @@
     en: empties its log when it starts
     es: vacía su log al arrancar
   must: [durable]
-  may: [catches-up]
+  may: [catches-up, minimum]
   edits:
     - replace: '"a+b"'
       with: '"w+b"'
@@ -73,7 +73,7 @@
     en: serves /leer from memory, and leaves its log in a buffer
     es: atiende /leer desde la memoria y deja su log en un búfer
   must: [durable]
-  may: [catches-up]
+  may: [catches-up, minimum]
   edits:
     - replace: "    with open(ARCHIVO_LOG, \"a\") as file:\n        file.write(json.dumps(entry) + \"\\n\")\n        file.flush()\n        os.fsync(file.fileno())\n"
       with: "    file.write(json.dumps(entry) + \"\\n\")\n"
@@ -186,6 +186,7 @@
     en: empties the log of a follower when it starts
     es: vacía el log de un seguidor al arrancar
   must: [durable]
+  may: [minimum, catches-up]
   edits:
     - replace: '"a+b"'
       with: '"a+b" if ES_LIDER else "w+b"'
@@ -195,6 +196,7 @@
     en: keeps its file, but numbers its writes from the start after a restart
     es: conserva su archivo, pero tras un reinicio numera las escrituras desde el principio
   must: [catches-up]
+  may: [minimum]
   edits:
     - replace: log = load()
       with: log = [] if ES_LIDER else load()

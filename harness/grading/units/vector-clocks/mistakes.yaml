@@ -207,6 +207,7 @@
     en: breaks a tie by the id of the node that receives the version, and merges the clocks
     es: desempata según el id del nodo que recibe la versión, y fusiona los relojes
   must: [conflicts]
+  may: [keeps]
   edits:
     - replace: return max(own, received, key=rank)
       with: |-
@@ -218,6 +219,7 @@
     en: gives the larger value both clocks, which can bring back an overwritten one
     es: da ambos relojes al valor mayor, lo que puede resucitar uno sobrescrito
   must: [conflicts]
+  may: [keeps]
   edits:
     - replace: |-
         if includes(own, received):
@@ -237,6 +239,7 @@
     en: breaks a tie by the writer's id alone, so the result depends on the order of arrival
     es: desempata solo por el id del autor, así que el resultado depende del orden de llegada
   must: [conflicts]
+  may: [keeps]
   edits:
     - replace: sum(version["vector_clock"].values()), version["writer"]
       with: version["writer"]
