@@ -10,6 +10,7 @@ import { leaderFollower } from './leader-follower/model.ts';
 import { transportOf } from '../harness/contract/transport.ts';
 import { proxy } from './proxy/model.ts';
 import { raft } from './raft/model.ts';
+import { timeoutsFor } from './proxy/options.ts';
 
 export { plantableBugs } from './kernel/processConfig.ts';
 
@@ -36,7 +37,10 @@ function withProxies(model: NodeModel): NodeModel {
     ...model,
     front: {
       model: anyProtocol(proxy),
-      of: (options) => (options['proxy'] === 'on' ? { count: 2, options: settings(options) } : null),
+      of: (options) =>
+        options['proxy'] === 'on'
+          ? { count: 2, options: { ...settings(options), ...timeoutsFor(options['proxyAttemptMs']) } }
+          : null,
     },
   };
 }

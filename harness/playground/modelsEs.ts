@@ -51,6 +51,7 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
       electionQuorum: 'votos que eligen a un líder; 0 para el mínimo que es seguro con commitQuorum',
       voters: 'el número de nodos para el que están pensados estos dos quórums; 0 lo toma de --nodes',
       firstLeader: 'el primer líder: los demás nodos le dan diez plazos de elección para ganar',
+      proxyAttemptMs: 'cuánto espera un proxy a un nodo antes de reintentar; desiste tras unos tres intentos',
       heartbeatMs: 'milisegundos entre latidos',
       electionTimeoutMs: 'plazo de elección mínimo; cada plazo es aleatorio, hasta el doble de este valor',
       snapshotChunkBytes: 'tamaño de los fragmentos en que se envía una instantánea',
@@ -127,6 +128,7 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
       reads: 'qué nodos atienden lecturas: el líder, o cualquiera con su estado local',
       proxyReads:
         'quién atiende las lecturas de un proxy: un seguidor, el líder, o cualquier nodo tras consultar a un quórum. Un seguidor pide antes al líder su índice confirmado, salvo con reads=any',
+      proxyAttemptMs: 'cuánto espera un proxy a un nodo antes de reintentar; desiste tras unos tres intentos',
       heartbeatInterval: 'milisegundos entre latidos',
       heartbeatTimeout: 'milisegundos de silencio tras los que un nodo se da por caído',
     },
@@ -176,6 +178,8 @@ export const modelsEs: Readonly<Record<string, ModelTexts>> = {
         'la marca de tiempo de una escritura. logical: un contador mayor que los de un quórum de lectura; wall: el reloj del coordinador',
       antiEntropyInterval: 'tiempo entre comparaciones de árboles de Merkle con otro nodo; 0 las desactiva',
       handoffInterval: 'tiempo entre intentos de entregar los encargos',
+      resendAfterMs:
+        'cuánto espera un coordinador a una réplica antes de reenviarle una petición o una escritura pendiente; con 0, las peticiones esperan 100 ms y las escrituras pendientes no esperan',
       requestTimeoutMs: 'cuánto espera un coordinador a un quórum',
     },
     bugs: {

@@ -22,8 +22,8 @@ export interface CarrierParts {
   readonly arrive: (host: SimHost, request: WireRequest, respond: (outcome: WireOutcome) => void) => void;
 }
 
-/** The same timeout as in the real host. */
-const timeoutUs = 1_000_000;
+/** The same as in the real host. */
+const timeoutMinMs = 1000;
 
 export class SimCarrier {
   private readonly parts: CarrierParts;
@@ -45,7 +45,7 @@ export class SimCarrier {
     const respond = (response: WireResponse | null): void => {
       network.dispatch(to, from.id, response, () => complete(response));
     };
-    scheduler.after(timeoutUs, () => complete(null));
+    scheduler.after(1000 * Math.max(timeoutMinMs, from.carriedTimeoutMs), () => complete(null));
     const onArrival = (): void => {
       const host = hostOf(to);
       if (host !== undefined) arrive(host, request, (outcome) => respond(responseOf(outcome)));

@@ -73,6 +73,7 @@ export class SimHost implements VirtualNode {
   readonly id: NodeId;
   readonly model: NodeModel;
   readonly disk = new SimDisk();
+  readonly carriedTimeoutMs: number;
   private readonly setup: HostSetup;
   private readonly ports: HostPorts;
   private readonly diskPrng: Prng;
@@ -90,6 +91,7 @@ export class SimHost implements VirtualNode {
   constructor(setup: HostSetup, ports: HostPorts) {
     this.id = setup.id;
     this.model = setup.model;
+    this.carriedTimeoutMs = setup.model.carriedTimeoutMs?.(setup.init.options) ?? 0;
     this.setup = setup;
     this.ports = ports;
     this.diskPrng = setup.prng.fork('disk');

@@ -43,7 +43,12 @@ export class Carrier {
   /** Requests in flight, by origin. */
   private readonly inFlightCounts = new Map<string, number>();
   private readonly inFlight = new Set<ClientRequest>();
+  private readonly timeoutMs: number;
   private isStopped = false;
+
+  constructor(timeoutMs = 0) {
+    this.timeoutMs = Math.max(limits.timeoutMs, timeoutMs);
+  }
 
   /** Calls `onResponse` exactly once, asynchronously, unless the carrier is stopped first. */
   request(origin: string | undefined, request: WireRequest, onResponse: OnResponse): void {
@@ -89,7 +94,7 @@ export class Carrier {
     this.inFlight.add(outgoing);
     const timer = setTimeout(
       () => outgoing.destroy(),
-      limits.timeoutMs + text.length / limits.charactersPerMsMin,
+      this.timeoutMs + text.length / limits.charactersPerMsMin,
     );
     outgoing.on('response', (response) => read(response, end));
     outgoing.on('error', () => end(null));

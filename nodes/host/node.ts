@@ -129,7 +129,7 @@ function assemble<P extends Protocol>(
   const deliver = (from: NodeId, message: P['message']): void => host.deliver(from, message);
   const messageCheck = messageCheckOf(model);
   const peers = new Peers<P['message']>(self, settings.peers, batchReceiverOf(messageCheck, deliver));
-  const carrier = new Carrier();
+  const carrier = new Carrier(model.carriedTimeoutMs?.(settings.options));
   const exchange = new Exchange({
     deliver,
     whenReleased: (callback) => host.whenReleased(callback),

@@ -98,6 +98,8 @@ export interface NodeModel<P extends Protocol = Protocol> extends System {
    * through `/peer`. The receiver handles such a carried message through its client routes.
    */
   carried?(message: P['message']): WireRequest | null;
+  /** How long the host waits for the response to a carried message. It always allows a second. */
+  carriedTimeoutMs?(options: OptionValues): number;
   /**
    * Maps the response to a carried message to a message from the receiver, or to null to ignore it. `response` is null
    * after a timeout, in which case the request may or may not have been delivered (host law 4).

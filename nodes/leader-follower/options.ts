@@ -1,7 +1,13 @@
 /** The options of a node (`--set name=value`), and their typed form. */
 import type { OptionSpec, OptionValues } from '../../harness/contract/system.ts';
 import { optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
-import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
+import {
+  proxyAttemptOption,
+  proxyOption,
+  proxyReadsOption,
+  sessionLimitOption,
+  snapshotEntriesOption,
+} from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
 /** How many followers must confirm a write before it is acknowledged. */
@@ -57,6 +63,7 @@ export const optionSpecs = [
   },
   snapshotEntriesOption,
   sessionLimitOption,
+  proxyAttemptOption,
 ] as const satisfies readonly OptionSpec[];
 
 export type LeaderFollowerOptions = Omit<TypedOptions<typeof optionSpecs>, 'ack'> & { readonly ack: Ack };

@@ -10,6 +10,16 @@ export const proxyOption = {
   meaning: 'put two proxies in front of the nodes; clients talk only to the proxies',
 } as const satisfies OptionSpec;
 
+export const proxyAttemptOption = {
+  name: 'proxyAttemptMs',
+  type: 'number',
+  min: 1,
+  max: 60_000,
+  default: 250,
+  isDeployment: true,
+  meaning: 'how long a proxy waits for a node before it tries again; it gives up after about three attempts',
+} as const satisfies OptionSpec;
+
 const proxyReads = {
   name: 'proxyReads',
   type: 'choice',

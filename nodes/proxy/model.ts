@@ -8,7 +8,7 @@ import { display } from './display.ts';
 import { routes } from './http.ts';
 import { invariants } from './invariants.ts';
 import type { ProxyProtocol } from './messages.ts';
-import { optionSpecs } from './options.ts';
+import { optionSpecs, parseOptions } from './options.ts';
 
 export const proxy: NodeModel<ProxyProtocol> = {
   name: 'proxy',
@@ -25,6 +25,7 @@ export const proxy: NodeModel<ProxyProtocol> = {
   routes,
   messageSchemas: { 'pass-on': null, answered: null, 'who-leads': null, leads: null },
   claim: () => ({ guarantees: [], because: 'a proxy adds no guarantee to those of the nodes behind it' }),
+  carriedTimeoutMs: (options) => parseOptions(options).patienceMs,
   carried: (message) => {
     if (message.type === 'pass-on') return message.request;
     return message.type === 'who-leads' ? { method: 'GET', path: '/leader' } : null;

@@ -1,5 +1,5 @@
 /** The options of a proxy (`--set name=value`), and their typed form. */
-import type { OptionSpec } from '../../harness/contract/system.ts';
+import type { OptionSpec, OptionValues } from '../../harness/contract/system.ts';
 import { optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
 
 export const optionSpecs = [
@@ -46,3 +46,13 @@ export const optionSpecs = [
 
 export type ProxyOptions = TypedOptions<typeof optionSpecs>;
 export const parseOptions = optionsParser(optionSpecs);
+
+/** Both timeouts, in the ratio of their defaults. Empty if the length of an attempt is not given. */
+export function timeoutsFor(attemptMs: OptionValues[string] | undefined): OptionValues {
+  if (attemptMs === undefined) return {};
+  const defaults = parseOptions({});
+  return {
+    attemptMs,
+    patienceMs: Math.round((Number(attemptMs) * defaults.patienceMs) / defaults.attemptMs),
+  };
+}

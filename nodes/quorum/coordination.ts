@@ -19,10 +19,14 @@ import { covers, newest } from './timestamps.ts';
 
 /** The interval between checks for timeouts and retries. */
 export const sweepMs = 50;
-/** How long to wait for a replica before retrying, or choosing a stand-in for it. */
-const replicaTimeoutMs = 100;
+const replicaTimeoutDefaultMs = 100;
 /** The maximum number of concurrent operations. Further requests are rejected. */
 const coordinationsMax = 10_000;
+
+/** How long to wait for a replica before retrying, or choosing a stand-in for it. */
+function replicaTimeoutMs({ options }: Replica): number {
+  return options.resendAfterMs || replicaTimeoutDefaultMs;
+}
 
 /** Starts a client operation. */
 export function coordinate(
@@ -50,8 +54,8 @@ export function coordinate(
     answered: [],
     version: null,
     standIns: new Map(),
-    resendAtMs: now.monotonicMs + replicaTimeoutMs,
-    resendDelayMs: replicaTimeoutMs,
+    resendAtMs: now.monotonicMs + replicaTimeoutMs(replica),
+    resendDelayMs: replicaTimeoutMs(replica),
   };
   if (coordinations.size === 0) out.setTimer('sweep', sweepMs);
   coordinations.set(coordination.operation, coordination);
@@ -225,8 +229,8 @@ function answeredFor({ answered, standIns }: Coordination, group: readonly NodeI
 }
 
 /** The replicas that have not responded. Empty until `replicaTimeoutMs` has passed. */
-function unresponsive({ now }: Replica, { replicas, answered, sinceMs }: Coordination): readonly NodeId[] {
-  if (now.monotonicMs - sinceMs < replicaTimeoutMs) return [];
+function unresponsive(replica: Replica, { replicas, answered, sinceMs }: Coordination): readonly NodeId[] {
+  if (replica.now.monotonicMs - sinceMs < replicaTimeoutMs(replica)) return [];
   return replicas.filter((node) => !answered.includes(node));
 }
 

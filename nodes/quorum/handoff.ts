@@ -13,9 +13,16 @@ export function onHandoffTimeout(replica: Replica): void {
 }
 
 function deliverHints(replica: Replica, node: NodeId): void {
-  for (const [key, version] of replica.hints.batch(node)) {
+  for (const [key, version] of replica.hints.batch(node, (hinted) => isUnderWay(replica, hinted))) {
     replica.out.send(node, { type: 'write', key, version, isHandoff: true });
   }
+}
+
+/** Whether a write of the key is so recent that its own messages may still arrive. */
+function isUnderWay({ storing, now, options }: Replica, key: string): boolean {
+  return [...(storing.get(key) ?? [])].some(
+    ({ write, sinceMs }) => write !== null && now.monotonicMs - sinceMs < options.resendAfterMs,
+  );
 }
 
 /** Drops the hint that this acknowledgement covers, and sends the next batch if the last one is complete. */

@@ -56,13 +56,16 @@ export class HandoffHints {
   }
 
   /** The next batch of hints for a node, oldest first. */
-  batch(node: NodeId): readonly (readonly [key: string, version: Version])[] {
+  batch(
+    node: NodeId,
+    isHeldBack?: (key: string) => boolean,
+  ): readonly (readonly [key: string, version: Version])[] {
     const hints = this.hints.get(node);
     if (hints === undefined) return [];
     const batch: (readonly [string, Version])[] = [];
     for (const entry of hints.versions) {
       if (batch.length === batchMax) break;
-      batch.push(entry);
+      if (!isHeldBack?.(entry[0])) batch.push(entry);
     }
     hints.awaited = batch.length;
     return batch;

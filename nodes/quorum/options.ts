@@ -133,6 +133,17 @@ export const optionSpecs = [
     vary: [200, 350],
     meaning: 'how long a coordinator waits for a quorum',
   },
+  {
+    name: 'resendAfterMs',
+    type: 'number',
+    unit: 'ms',
+    min: 0,
+    max: 600_000,
+    default: 0,
+    isDeployment: true,
+    meaning:
+      'how long a coordinator waits for a replica before it sends a request again, or its hint; with 0, requests wait 100 ms and hints do not wait',
+  },
 ] as const satisfies readonly OptionSpec[];
 
 export type QuorumOptions = Omit<TypedOptions<typeof optionSpecs>, keyof Levels | 'level'> & Levels;

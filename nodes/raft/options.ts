@@ -1,7 +1,13 @@
 /** The options of a Raft node (`--set name=value`), and their typed form. */
 import type { OptionSpec } from '../../harness/contract/system.ts';
 import { optionsParser, type TypedOptions } from '../../harness/contract/options.ts';
-import { proxyOption, proxyReadsOption, sessionLimitOption, snapshotEntriesOption } from '../log/options.ts';
+import {
+  proxyAttemptOption,
+  proxyOption,
+  proxyReadsOption,
+  sessionLimitOption,
+  snapshotEntriesOption,
+} from '../log/options.ts';
 import { machineOption } from '../machines/index.ts';
 
 /** ρ: the maximum relative drift between two monotonic clocks. Leases depend on this bound (§6.4.1). */
@@ -98,6 +104,7 @@ export const optionSpecs = [
   },
   sessionLimitOption,
   ...deploymentOptions,
+  proxyAttemptOption,
 ] as const satisfies readonly OptionSpec[];
 
 export type RaftOptions = TypedOptions<typeof optionSpecs>;
