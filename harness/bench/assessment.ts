@@ -2,24 +2,24 @@
 import type { BenchResults } from '../contract/bench.ts';
 import { isBroken } from '../decision/findings.ts';
 import { exitCodes } from '../contract/exit.ts';
-import { hasOtherTiming, newSince, regressionsSince, type Regression } from './plan/baseline.ts';
+import { newSince, type Where } from './plan/baseline.ts';
+import { compareWithBaseline, type BaselineComparison } from './plan/regressions.ts';
 import { checkThresholds, type Threshold, type ThresholdResults } from './plan/threshold.ts';
+
+interface BaselineResults extends BaselineComparison {
+  /** Measured now, but absent from the baseline. */
+  readonly added: readonly Where[];
+}
 
 export interface Assessment {
   /** Null without thresholds. */
   readonly thresholds: ThresholdResults | null;
   /** Null without a baseline. */
-  readonly baseline: {
-    readonly regressions: readonly Regression[];
-    /** Measured now, but absent from the baseline. */
-    readonly added: readonly Omit<Regression, 'found'>[];
-    /** The baseline has another model of delays, so simulated latencies and staleness were not compared. */
-    readonly hasOtherTiming?: true;
-  } | null;
+  readonly baseline: BaselineResults | null;
   readonly exitCode: number;
 }
 
-/** Precedence: a violated guarantee, then a failed threshold, then an unmeasured threshold. */
+/** Precedence: a violated guarantee, then a failed threshold, then an unmeasured threshold or a baseline with nothing to compare. */
 export function assess(
   results: BenchResults,
   thresholds: readonly Threshold[],
@@ -27,14 +27,11 @@ export function assess(
 ): Assessment {
   const found = {
     thresholds: thresholds.length === 0 ? null : checkThresholds(thresholds, results),
-    baseline: earlier && {
-      regressions: regressionsSince(earlier, results),
-      added: newSince(earlier, results),
-      ...(hasOtherTiming(earlier, results) && { hasOtherTiming: true as const }),
-    },
+    baseline: earlier && { ...compareWithBaseline(earlier, results), added: newSince(earlier, results) },
   };
   if (results.subjects.some(isBroken)) return { ...found, exitCode: exitCodes.invalid };
   if (found.thresholds?.missed.length || found.baseline?.regressions.length)
     return { ...found, exitCode: exitCodes.threshold };
-  return { ...found, exitCode: found.thresholds?.unmeasured.length ? exitCodes.unknown : exitCodes.valid };
+  const isOpen = (found.thresholds?.unmeasured.length ?? 0) > 0 || found.baseline?.compared === 0;
+  return { ...found, exitCode: isOpen ? exitCodes.unknown : exitCodes.valid };
 }

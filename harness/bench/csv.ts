@@ -108,13 +108,24 @@ function cellsOfTimes(kind: string, { count, errors, dropped, response }: Times)
   ];
 }
 
-function cellsOfSubject({ capacity, staleness, failures, verdict, overhead }: Measured): [string, Cell][] {
+function cellsOfSubject({
+  capacity,
+  staleness,
+  failures,
+  verdict,
+  overhead,
+  timing,
+}: Measured): [string, Cell][] {
+  const maximum = capacity?.isSaturated === false ? null : capacity;
   return [
-    ['most per second', capacity?.perSecond],
-    ['most per second: clients', capacity?.clients],
-    ...(staleness?.fresh ?? []).flatMap(({ afterMs, fresh, predicted }): [string, Cell][] => [
+    ['most per second', maximum?.perSecond],
+    ['most per second: clients', maximum?.clients],
+    ['closed loop: per second', capacity?.perSecond],
+    ['closed loop: clients', capacity?.clients],
+    ...(staleness?.fresh ?? []).flatMap(({ afterMs, fresh, reads, predicted }): [string, Cell][] => [
       [`fresh after ${afterMs} ms`, fresh],
       [`fresh after ${afterMs} ms: predicted`, predicted],
+      [`fresh after ${afterMs} ms: samples`, reads],
     ]),
     ['99.9 % fresh after ms', staleness?.freshAfterMs.measured],
     ['99.9 % fresh after ms: predicted', staleness?.freshAfterMs.predicted],
@@ -125,12 +136,18 @@ function cellsOfSubject({ capacity, staleness, failures, verdict, overhead }: Me
     ...failures.flatMap(({ failure, available, recoveredMs, steady }): [string, Cell][] => [
       [`${failure}: reads answered`, available.read],
       [`${failure}: writes answered`, available.write],
+      [`${failure}: reads sent`, available.samples?.read],
+      [`${failure}: writes sent`, available.samples?.write],
       [`${failure}: recovered after ms`, recoveredMs],
       [`${failure}: reads answered in the steady state`, steady?.read],
       [`${failure}: writes answered in the steady state`, steady?.write],
-      [`${failure}: interrupted for ms`, steady?.stopped.length === 2 ? null : steady?.afterMs],
+      [
+        `${failure}: interrupted for ms`,
+        steady?.stopped.length === 2 || available.all === null ? null : steady?.afterMs,
+      ],
     ]),
     ...(overhead ? cellsOfOverhead(overhead) : []),
+    ...Object.entries(timing?.options ?? {}).map(([name, ms]): [string, Cell] => [`derived: ${name}`, ms]),
     ['keeps its claim', validityLabels[`${verdict.valid}`]],
     ['linearizable', validityLabels[`${verdict.linearizable}`]],
   ];

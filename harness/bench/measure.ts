@@ -2,11 +2,10 @@
 import { dirname } from 'node:path';
 import { benchJobProgram } from '../build/processes.ts';
 import type { Measured } from '../contract/bench.ts';
-import { HarnessError, ProgramError } from '../contract/exit.ts';
+import { HarnessError, ProgramError, UsageError } from '../contract/exit.ts';
 import { runInPool } from '../engine/workerPool.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
-import { fittedLegsOf } from '../latency/networks.ts';
 import type { BenchFolder } from './folder.ts';
 import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
@@ -65,7 +64,7 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
   const measured = new Map<string, Measured>();
   for (const { name } of subjects) {
     const stored = steps.stored<Measured>(`sim ${name}`);
-    if (stored !== undefined && isCurrent(stored, plan)) measured.set(name, stored);
+    if (stored !== undefined && isCurrent(stored)) measured.set(name, stored);
   }
   if (measured.size === subjects.length) return { measured, error: null };
   const program = simulatedProgramOf(config);
@@ -91,15 +90,18 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
   const why = all[0]?.verdict.why;
   const explanation =
     why === undefined ? message('bench-no-system-responded') : phraseOf(all[0]!.verdict, why);
+  // A reference model serves on every network, unless the user's options stop it.
+  const ErrorOfModel = config.set.length + config.sweep.length > 0 ? UsageError : HarnessError;
   const error = program
     ? new ProgramError(withCoded({ kind: 'no-answer', explanation }))
-    : new HarnessError(explanation);
+    : new ErrorOfModel(explanation);
   return { measured: new Map(), error };
 }
 
-/** A journal from when clients and coordinators took a fixed time has figures that would not fit the others. */
-function isCurrent({ hasFittedEnds, loads }: Measured, { network }: BenchPlan): boolean {
-  return hasFittedEnds === true || loads.length === 0 || fittedLegsOf(network) === undefined;
+/** A journal from before timeouts and rates followed the network has figures that would not fit the others. */
+function isCurrent({ timing, loads, verdict }: Measured): boolean {
+  const hasCrashed = loads.length === 0 && verdict.valid === false;
+  return timing !== undefined || hasCrashed;
 }
 
 /** Adds the subjects that `measured` lacks. */

@@ -29,6 +29,7 @@ function recommendationFor(question: Recommendation['question'], view: BenchView
     question,
     subject: best ? idOf(best) : null,
     sentence: answer.sentence,
+    ...(answer.basis !== undefined && { basis: answer.basis }),
     details: caveatsOf(view, answer, requirements),
     ...(runnerUp && { runnerUp: idOf(runnerUp) }),
     ...(ties.length > 0 && { ties: ties.map(idOf) }),

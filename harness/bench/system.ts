@@ -1,6 +1,6 @@
 /** A subject of a benchmark, planned and ready to start, in virtual time or on real processes. */
 import type { NodeModel } from '../../nodes/kernel/model.ts';
-import type { System as Model } from '../contract/system.ts';
+import type { OptionValues, System as Model } from '../contract/system.ts';
 import type { BenchSubject } from '../contract/bench.ts';
 import type { NetworkLatency } from '../contract/latency.ts';
 import type { Plan } from '../engine/plan.ts';
@@ -9,6 +9,8 @@ import type { Plan } from '../engine/plan.ts';
 export interface BenchSystem<M extends Model = Model> extends Plan<M> {
   readonly subject: BenchSubject;
   readonly network: NetworkLatency;
+  /** The options of a reference model that follow from the network. `config` includes them. */
+  readonly derived: OptionValues;
 }
 
 export type ReferenceSystem = BenchSystem<NodeModel>;

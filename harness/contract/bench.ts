@@ -141,7 +141,7 @@ export interface Survival {
 
 /** The measurements of a subject in one mode. */
 export interface Measured {
-  /** The first is the primary load. */
+  /** The first is the primary load. If reads or writes are rare in it, another has as many of each. */
   readonly loads: readonly LoadResults[];
   readonly capacity: Capacity | null;
   /** Null if staleness was not requested, or cannot be measured with reads and writes of one key. */
@@ -155,10 +155,41 @@ export interface Measured {
    * Absent in files from when they took a fixed time.
    */
   readonly hasFittedEnds?: true;
-  /** With `hasFittedEnds`, unless `--sim` was given: the median latency if only links are delayed, as on real processes. */
-  readonly onLinks?: { readonly readMs: number | null; readonly writeMs: number | null };
+  /** The median latency at the rate of real processes and with only links delayed, if `loads` had other conditions. */
+  readonly onLinks?: {
+    readonly readMs: number | null;
+    readonly writeMs: number | null;
+    readonly samples?: Samples;
+  };
+  /** Absent in files from before timeouts and rates followed every network. */
+  readonly timing?: Timing;
   /** For a user's program that takes `r` and `w`, in virtual time. */
   readonly reference?: ReferenceFigures;
+}
+
+/** What was derived from the network's delays. */
+export interface Timing {
+  /** Of a reference model. Those that the user set are not among them. */
+  readonly options: OptionValues;
+  /** How long a client waited for a response in the latency runs. */
+  readonly clientTimeoutMs: number;
+}
+
+/** The numbers of operations behind a pair of figures. Absent in files that predate them. */
+export interface Samples {
+  readonly read: number;
+  readonly write: number;
+}
+
+/** The shares of reads and of writes that succeeded. Null for a kind with too few samples. */
+export interface Shares {
+  readonly read: number | null;
+  readonly write: number | null;
+  readonly samples?: Samples;
+}
+
+export interface SharesWithTotal extends Shares {
+  readonly all: number | null;
 }
 
 /** The quorum model, with the same sizes and network as a user's program. */
@@ -169,6 +200,7 @@ export interface ReferenceFigures {
   readonly writeMs: number | null;
   /** The share of reads that see a write at once. */
   readonly fresh: number;
+  readonly samples?: { readonly read: number; readonly write: number; readonly fresh: number };
 }
 
 /** An open-loop load: operations arrive as a Poisson process, whether or not earlier ones have completed. */
@@ -225,6 +257,7 @@ export interface Times {
 }
 
 export interface Percentiles {
+  /** Null with too few samples. */
   readonly meanMs: number | null;
   /** Null for a percentile that the sample is too small to estimate. */
   readonly at: Readonly<Record<'p50' | 'p90' | 'p99' | 'p99.9', number | null>>;
@@ -256,15 +289,19 @@ export interface LoadRunResults {
  * step and no limit: computation takes no time, so more clients would always increase throughput.
  */
 export interface Capacity {
-  /** Peak throughput. */
+  /** The highest throughput of any step. It is the system's maximum only with `isSaturated`, and otherwise a lower bound. */
   readonly perSecond: number;
-  /** The number of clients at the peak. On real processes, more clients did not increase throughput. */
+  /** The number of clients in that step. */
   readonly clients: number;
+  /** More clients did not increase throughput. Absent in files that predate it. */
+  readonly isSaturated?: boolean;
   readonly steps: readonly {
     readonly clients: number;
     readonly perSecond: number;
     readonly p50: number | null;
     readonly p99: number | null;
+    /** Operations that succeeded. */
+    readonly count?: number;
     readonly errors: number;
   }[];
 }
@@ -296,9 +333,9 @@ export interface Staleness {
 export interface FailureResults {
   readonly failure: 'node-down' | 'minority-cut' | 'leader-killed';
   /** Successful operations per second during the failure, as a fraction of the rate before it. */
-  readonly goodput: number;
+  readonly goodput: number | null;
   /** The share of operations that succeeded during the failure. */
-  readonly available: { readonly read: number; readonly write: number; readonly all: number };
+  readonly available: SharesWithTotal;
   /** Time until all clients were served again. Null if some were not while it lasted, such as those that were cut off. */
   readonly recoveredMs: number | null;
   /** Absent in files that predate it. */
@@ -306,10 +343,7 @@ export interface FailureResults {
 }
 
 /** How a system ends up while a failure lasts, for the clients of the nodes that did not fail. */
-export interface SteadyState {
-  /** The shares that succeeded. */
-  readonly read: number;
-  readonly write: number;
+export interface SteadyState extends Shares {
   /** The operations that went on failing clearly more often than before the failure. */
   readonly stopped: readonly ('reads' | 'writes')[];
   /** How long the other operations were interrupted first. */
@@ -317,7 +351,7 @@ export interface SteadyState {
   /** How long the failure was kept up under load. */
   readonly watchedMs: number;
   /** During a partition: the shares that succeeded for the clients on the minority side. */
-  readonly cutOff?: { readonly read: number; readonly write: number };
+  readonly cutOff?: Shares;
 }
 
 export interface BenchVerdict extends Coded {
@@ -370,6 +404,8 @@ export interface Recommendation {
   readonly subject: string | null;
   /** Starts with the name that the report gives the subject, if there is one. */
   readonly sentence: string;
+  /** A sentence on which of the subject's figures were measured, and which computed. */
+  readonly basis?: string;
   /** Caveats and alternatives, one sentence each. */
   readonly details: readonly string[];
   /** The next best subject that meets the requirement. */

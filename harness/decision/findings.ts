@@ -2,7 +2,14 @@
  * Conclusions from a subject's benchmark results, shared by the recommendations, HTML report, terminal output and
  * exit code.
  */
-import type { FailureResults, Measured, BenchSubject, SubjectResults, Times } from '../contract/bench.ts';
+import type {
+  FailureResults,
+  LoadResults,
+  Measured,
+  BenchSubject,
+  SubjectResults,
+  Times,
+} from '../contract/bench.ts';
 import type { Validity } from '../contract/verdict.ts';
 
 /** The primary mode for comparisons: virtual time, unless more subjects were measured on real processes. */
@@ -34,30 +41,64 @@ export function failedShare({ count, errors, dropped }: Times): number | null {
   return all === 0 ? null : (errors + dropped) / all;
 }
 
+/** The load from which the latency of reads or writes is taken: the primary one, unless only another has enough for a median. */
+export function loadFor(
+  kind: 'read' | 'write' | 'all',
+  { loads }: Pick<Measured, 'loads'>,
+): LoadResults | undefined {
+  const [primary] = loads;
+  if (kind === 'all') return primary;
+  return loads.find((load) => load.keys === primary?.keys && load[kind].response.at.p50 !== null) ?? primary;
+}
+
+/** Null with too few samples. */
+export function measuredMeanMs(
+  kind: 'read' | 'write' | 'all',
+  measured: Pick<Measured, 'loads'>,
+): number | null {
+  return loadFor(kind, measured)?.[kind].response.meanMs ?? null;
+}
+
 /** At or above this share of failures, latencies must be shown together with the share. */
 export const failedShareMax = 0.01;
 
+type WithFailures = Pick<Measured, 'failures'> & Partial<Pick<Measured, 'loads'>>;
+
+/** Whether a failure stopped something, or else had enough operations of each kind to show that it did not. */
+export function isJudged(failure: FailureResults, { loads: [load] = [] }: WithFailures): boolean {
+  const shares = failure.steady ?? failure.available;
+  const isUnused = (kind: 'read' | 'write'): boolean =>
+    load?.isCustom === true && failedShare(load[kind]) === null;
+  return (
+    stoppedBy(failure).length > 0 ||
+    (['read', 'write'] as const).every((kind) => shares[kind] !== null || isUnused(kind))
+  );
+}
+
 /**
  * The single-node failure that stops the most, or else interrupts the longest. `node-down` spares the leader, so
- * `leader-killed` is considered too. Undefined if neither was measured.
+ * `leader-killed` is considered too. Undefined if neither was measured, or if too few samples leave it open.
  */
-export function worstNodeDown({ failures }: Pick<Measured, 'failures'>): FailureResults | undefined {
-  return failures
-    .filter(({ failure }) => failure !== 'minority-cut')
-    .sort(
-      (a, b) =>
-        stoppedBy(b).length - stoppedBy(a).length ||
-        interruptionMs(b) - interruptionMs(a) ||
-        a.available.all - b.available.all,
-    )[0];
+export function worstNodeDown(measured: WithFailures): FailureResults | undefined {
+  const kills = measured.failures.filter(({ failure }) => failure !== 'minority-cut');
+  const [worst] = kills.sort(
+    (a, b) =>
+      stoppedBy(b).length - stoppedBy(a).length ||
+      interruptionMs(b) - interruptionMs(a) ||
+      (a.available.all ?? 0) - (b.available.all ?? 0),
+  );
+  if (worst === undefined || stoppedBy(worst).length > 0) return worst;
+  return kills.every((kill) => isJudged(kill, measured)) ? worst : undefined;
 }
 
 /** How many nodes were down or cut off at once while both reads and writes continued. 0 if that was not measured. */
-export function failuresSurvived(measured: Pick<Measured, 'failures'>, nodes: number): number {
+export function failuresSurvived(measured: WithFailures, nodes: number): number {
   const down = worstNodeDown(measured);
   if (down === undefined || stoppedBy(down).length > 0) return 0;
   const cut = measured.failures.find(({ failure }) => failure === 'minority-cut');
-  return cut && stoppedBy(cut).length === 0 ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
+  return cut && isJudged(cut, measured) && stoppedBy(cut).length === 0
+    ? Math.max(1, Math.floor((nodes - 1) / 2))
+    : 1;
 }
 
 /** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */
@@ -82,8 +123,8 @@ export function stoppedBy({
   // operation that never succeeded.
   const shareMin = recoveredMs === null ? 0.5 : 0.05;
   return [
-    ...(available.read < shareMin ? (['reads'] as const) : []),
-    ...(available.write < shareMin ? (['writes'] as const) : []),
+    ...(available.read !== null && available.read < shareMin ? (['reads'] as const) : []),
+    ...(available.write !== null && available.write < shareMin ? (['writes'] as const) : []),
   ];
 }
 

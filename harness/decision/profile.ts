@@ -2,16 +2,16 @@
 import type { BenchSubject, Measured, SubjectResults, Tolerance } from '../contract/bench.ts';
 import { toleratedFailures } from './availability.ts';
 import { claims, isFresh, isLinearizable, keeps } from './choice.ts';
-import { failuresSurvived, interruptionMs, stoppedBy, worstNodeDown } from './findings.ts';
+import { failuresSurvived, interruptionMs, measuredMeanMs, stoppedBy, worstNodeDown } from './findings.ts';
 import { stalenesses, type Staleness } from './staleness.ts';
 import { guarantees, type Guarantee } from '../contract/guarantee.ts';
 
 export interface Profile {
   readonly name: string;
   readonly nodes: number;
-  /** Mean latencies. */
-  readonly readMs: number;
-  readonly writeMs: number;
+  /** Mean latencies. Null for a kind of operation that the load does not have, and that was not measured. */
+  readonly readMs: number | null;
+  readonly writeMs: number | null;
   /** They come from the formula, so they do not vary with the seed. */
   readonly isComputed?: boolean;
   /** Sentences on where its nodes are, and on its latency without each region. */
@@ -38,20 +38,19 @@ export interface Profile {
 
 export type Latencies = Pick<Profile, 'readMs' | 'writeMs' | 'isComputed'>;
 
-/** The latencies that are ranked; null if no operation succeeded. */
+/** The latencies that are ranked; null if one that the load needs has too few samples. */
 export function latenciesOf(results: SubjectResults, measured: Measured): Latencies | null {
   const [load] = measured.loads;
-  const meanMs = load?.all.response.meanMs ?? null;
-  if (load === undefined || meanMs === null) return null;
+  if (load === undefined || load.all.response.meanMs === null) return null;
   const estimate = measured === results.sim ? results.estimate : undefined;
-  return {
-    readMs: estimate?.readMs ?? load.read.response.meanMs ?? meanMs,
-    writeMs: estimate?.writeMs ?? load.write.response.meanMs ?? meanMs,
-    isComputed: estimate !== undefined,
-  };
+  if (estimate) return { readMs: estimate.readMs, writeMs: estimate.writeMs, isComputed: true };
+  const [readMs, writeMs] = [measuredMeanMs('read', measured), measuredMeanMs('write', measured)];
+  const readShare = load.isCustom ? load.read.count / load.all.count : load.readShare;
+  if ((readMs === null && readShare > 0) || (writeMs === null && readShare < 1)) return null;
+  return { readMs, writeMs, isComputed: false };
 }
 
-/** Null if no operation succeeded. */
+/** Null without latencies. */
 export function profileOf(name: string, results: SubjectResults, measured: Measured): Profile | null {
   const latencies = latenciesOf(results, measured);
   if (latencies === null) return null;

@@ -40,9 +40,11 @@ export function regionsSurvived(profile: Profile): number {
   return profile.tolerance?.lostRegions ?? Number(survivesAnyRegion(profile));
 }
 
-/** Assumes that the latency of each kind of operation does not depend on the mix. */
+/** Assumes that the latency of each kind of operation does not depend on the mix. Infinity if one that it needs is not known. */
 export function meanMsOf({ readMs, writeMs }: Latencies, readPercent: number): number {
-  return (readPercent * readMs + (100 - readPercent) * writeMs) / 100;
+  const weighted = (ms: number | null, percent: number): number =>
+    percent === 0 ? 0 : percent * (ms ?? Infinity);
+  return (weighted(readMs, readPercent) + weighted(writeMs, 100 - readPercent)) / 100;
 }
 
 /** So that exactly 99.99 % counts as four nines, despite rounding. */

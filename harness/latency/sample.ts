@@ -31,6 +31,34 @@ function sampleMs(distribution: Distribution, prng: Prng): number {
   }
 }
 
+/** The delay that a share `above` of all delays exceed. */
+export function exceededMs(distribution: Distribution, above: number): number {
+  switch (distribution.kind) {
+    case 'constant':
+      return distribution.ms;
+    case 'uniform':
+      return distribution.maxMs - above * (distribution.maxMs - distribution.minMs);
+    case 'exponential':
+      return distribution.minMs - distribution.meanMs * ln(above);
+    case 'pareto-exponential': {
+      // A mixture has no closed form, so this bisects.
+      const { share, scaleMs, shape, perMs } = distribution;
+      let [lowMs, highMs] = [0, Math.max(scaleMs * exp(-ln(above) / shape), -ln(above) / perMs)];
+      while (highMs - lowMs > 0.001) {
+        const ms = (lowMs + highMs) / 2;
+        const longer = share * Math.min(1, exp(shape * ln(scaleMs / ms))) + (1 - share) * exp(-perMs * ms);
+        if (longer > above) lowMs = ms;
+        else highMs = ms;
+      }
+      return highMs;
+    }
+    case 'percentiles':
+      return quantileMs(distribution.points, above);
+    default:
+      return assertNever(distribution);
+  }
+}
+
 /**
  * The delay that a share `above` of all delays exceed. The tail between two percentiles is exponential, and continues
  * beyond the last. Without a minimum, delays start at half the first percentile.

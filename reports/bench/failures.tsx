@@ -1,11 +1,11 @@
 /** Availability and durability: what follows from each protocol, and what was measured during each kind of failure. */
 import { Fragment, type JSX } from 'preact';
-import type { FailureResults } from '../../harness/contract/bench.ts';
+import type { FailureResults, Shares } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
 import { defaultFailureProbability } from '../../harness/decision/availability.ts';
-import { stoppedBy } from '../../harness/decision/findings.ts';
-import { share } from '../data/format.ts';
+import { isJudged, stoppedBy } from '../../harness/decision/findings.ts';
+import { count, share } from '../data/format.ts';
 import { describeOutcome } from './failureOutcome.ts';
 import { SubjectName } from './subjectName.tsx';
 import { Table } from './table.tsx';
@@ -113,7 +113,7 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
                 <SubjectName subject={subject} />
               </th>
               {kinds.map((kind) => (
-                <Outcome key={kind} failure={during(kind)} />
+                <Outcome key={kind} failure={during(kind)} subject={subject} />
               ))}
               {hasMinority && <td>{cutOff ? describeShares(cutOff, language) : '–'}</td>}
             </tr>
@@ -124,20 +124,33 @@ function Observed({ subjects }: { readonly subjects: readonly SubjectView[] }): 
   );
 }
 
-function Outcome({ failure }: { readonly failure: FailureResults | undefined }): JSX.Element {
+function Outcome({
+  failure,
+  subject: { measured },
+}: {
+  readonly failure: FailureResults | undefined;
+  readonly subject: SubjectView;
+}): JSX.Element {
   const language = useLanguage();
   const words = useWords(failureWords);
-  if (failure === undefined) return <td>–</td>;
+  if (failure === undefined || measured === null) return <td>–</td>;
   return (
     <td>
       <div class={stoppedBy(failure).length > 0 ? 'stopped' : undefined}>
-        {describeOutcome(failure, language)}
+        {isJudged(failure, measured) ? describeOutcome(failure, language) : '–'}
       </div>
       <small>{words.allClients(describeShares(failure.available, language))}</small>
     </td>
   );
 }
 
-function describeShares({ read, write }: Record<'read' | 'write', number>, language: Language): string {
-  return failureWords[language].shares(share(read, language), share(write, language));
+function describeShares(shares: Shares, language: Language): string {
+  const words = failureWords[language];
+  const textOf = (kind: 'read' | 'write'): string => {
+    const text = share(shares[kind], language);
+    return shares.samples && shares[kind] !== null
+      ? words.ofSamples(text, count(shares.samples[kind], language))
+      : text;
+  };
+  return words.shares(textOf('read'), textOf('write'));
 }

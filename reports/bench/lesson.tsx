@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { Language } from '../../harness/contract/language.ts';
 import { useLanguage, useWords } from '../page/language.ts';
-import { stoppedBy, worstNodeDown } from '../../harness/decision/findings.ts';
+import { stoppedBy, worstNodeDown, measuredMeanMs } from '../../harness/decision/findings.ts';
 import { milliseconds } from '../data/format.ts';
 import { subjectAt, type Plane } from './planes.ts';
 import type { SubjectView } from './view.ts';
@@ -83,8 +83,8 @@ function TwoRounds({ plane, oneRound }: { readonly plane: Plane; readonly oneRou
   );
 }
 
-function mean({ load }: SubjectView, kind: 'read' | 'write', language: Language): string {
-  return milliseconds(load?.[kind].response.meanMs, language).replace(' ', '\u00a0');
+function mean({ measured }: SubjectView, kind: 'read' | 'write', language: Language): string {
+  return milliseconds(measured && measuredMeanMs(kind, measured), language).replace(' ', '\u00a0');
 }
 
 function unavailableKinds({ measured }: SubjectView): readonly string[] {

@@ -12,6 +12,7 @@ import { Table } from './table.tsx';
 import { modeNames, type BenchView } from './view.ts';
 import { Panel } from '../page/panel.tsx';
 import { methodWords } from './words/method.ts';
+import { Samples } from './samples.tsx';
 
 function definitionsIn(language: Language): readonly (readonly [what: string, how: string])[] {
   const words = methodWords[language];
@@ -50,6 +51,7 @@ export function Method({ view }: { readonly view: BenchView }): JSX.Element {
         ))}
       </dl>
       <Loads view={view} />
+      <Samples view={view} />
       <div class="columns">
         <Facts
           name={words.network}

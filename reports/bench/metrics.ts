@@ -3,7 +3,7 @@ import type { Times } from '../../harness/contract/bench.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import { meanMsOf } from '../../harness/decision/requirements.ts';
 import { latenciesOf, stoppedByOneNode, survivalOf } from '../../harness/decision/profile.ts';
-import { wasLinearizable, worstNodeDown } from '../../harness/decision/findings.ts';
+import { loadFor, wasLinearizable, worstNodeDown } from '../../harness/decision/findings.ts';
 import { availabilityText } from '../data/availability.ts';
 import { count, milliseconds, share } from '../data/format.ts';
 import { readPercentOf, type SubjectView } from './view.ts';
@@ -19,6 +19,8 @@ export interface Metric {
   /** Null if not measured, or if there are too few samples. */
   of(subject: SubjectView): number | null;
   text(value: number): string;
+  /** The true figure may be higher. */
+  isLowerBound?(subject: SubjectView): boolean;
 }
 
 function latency(
@@ -32,7 +34,10 @@ function latency(
     id,
     name,
     better: 'less',
-    of: ({ load }) => (load ? of(load[kind]) : null),
+    of: ({ measured }) => {
+      const load = measured && loadFor(kind, measured);
+      return load ? of(load[kind]) : null;
+    },
     text: (value) => milliseconds(value, language),
   };
 }
@@ -76,6 +81,7 @@ export function metricsIn(language: Language): readonly Metric[] {
       better: 'more',
       of: ({ measured }) => measured?.capacity?.perSecond ?? null,
       text: (value) => `${count(value, language)}/s`,
+      isLowerBound: ({ measured }) => measured?.capacity?.isSaturated === false,
     },
     ...[0, 1, 10, 100].map((afterMs) => fresh(afterMs, language)),
     {

@@ -34,7 +34,7 @@ export function MetricsTable({ view }: { readonly view: BenchView }): JSX.Elemen
               {shown.map((figure) => (
                 <BarCell key={figure.id} figure={figure} subject={subject} view={view} />
               ))}
-              <td>{describeLinearizability(subject, language)}</td>
+              <td class="claim">{describeLinearizability(subject, language)}</td>
             </tr>
           ))}
         </tbody>
@@ -59,6 +59,7 @@ function BarCell({
   const isBest = shadeOf(figure, value, view.subjects) === shades;
   return (
     <td class={isBest ? 'best' : undefined}>
+      {figure.isLowerBound?.(subject) && '≥ '}
       {figure.text(value)}
       <svg class="bar-line" viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
         <rect width={most === 0 ? 0 : Math.round((1000 * value) / most) / 10} height="6" />

@@ -8,6 +8,7 @@ import { decimal } from '../data/format.ts';
 import { latencyTicks, plotHeight } from './chart.tsx';
 import { Lines, linesWidth, type Line, type LineGroup } from './lines.tsx';
 import { chartWords } from './words/chart.ts';
+import { loadFor } from '../../harness/decision/findings.ts';
 
 const kinds = ['read', 'write'] as const;
 const ticks = [0, 90, 99, 99.9, 99.99, 99.999];
@@ -25,7 +26,8 @@ export function PercentileCurves({ groups }: { readonly groups: readonly LineGro
       group,
       kind,
       lines: group.subjects.map((subject): Line => {
-        const curve = subject.load?.[kind].response.curve ?? [];
+        const load = subject.measured && loadFor(kind, subject.measured);
+        const curve = load?.[kind].response.curve ?? [];
         return { subject, points: curve.filter(([percentile, ms]) => percentile < 100 && ms > 0) };
       }),
     })),

@@ -14,6 +14,7 @@ import { subjectAt, isAbd, formatQuorum, type Plane } from './planes.ts';
 import { Badges } from './subjectName.tsx';
 import type { BenchView, SubjectView } from './view.ts';
 import { gridWords } from './words/grid.ts';
+import { loadFor } from '../../harness/decision/findings.ts';
 
 export function Planes({
   view,
@@ -177,12 +178,13 @@ function CellDetails({ subject }: { readonly subject: SubjectView }): JSX.Elemen
   const language = useLanguage();
   const words = useWords(gridWords);
   const { load, measured } = subject;
-  const kinds = load
-    ? ([
-        [words.reads, load.read],
-        [words.writes, load.write],
-      ] as const)
-    : [];
+  const kinds =
+    load && measured
+      ? ([
+          [words.reads, loadFor('read', measured)!.read],
+          [words.writes, loadFor('write', measured)!.write],
+        ] as const)
+      : [];
   const freshAfter = (after: number): number | undefined =>
     measured?.staleness?.fresh.find(({ afterMs }) => afterMs === after)?.fresh;
   const [immediate, later] = [freshAfter(0), freshAfter(10)];

@@ -71,7 +71,10 @@ function Row({ subject }: { readonly subject: SubjectView }): JSX.Element {
         <SubjectName subject={subject} />
       </th>
       {times(load, language)}
-      <td>{real?.capacity ? count(real.capacity.perSecond, language) : words.missing}</td>
+      <td>
+        {real?.capacity?.isSaturated === false && '≥ '}
+        {real?.capacity ? count(real.capacity.perSecond, language) : words.missing}
+      </td>
     </tr>
   );
 }

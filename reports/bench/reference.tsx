@@ -6,6 +6,7 @@ import { useLanguage, useWords } from '../page/language.ts';
 import { Table } from './table.tsx';
 import type { SubjectView } from './view.ts';
 import { pageWords } from './words/page.ts';
+import { measuredMeanMs } from '../../harness/decision/findings.ts';
 
 export const referenceStyle = `#reference table{width:100%}
 #reference td,#reference thead th{text-align:left}
@@ -19,7 +20,7 @@ export const referenceStyle = `#reference table{width:100%}
 /** The longest bar, as a percentage of its cell. The rest is for the figure. */
 const barMax = 60;
 
-type Figures = Omit<ReferenceFigures, 'protocol'>;
+type Figures = Omit<ReferenceFigures, 'protocol' | 'samples'>;
 
 interface Row {
   readonly name: string;
@@ -71,8 +72,8 @@ export function Reference({ subjects }: { readonly subjects: readonly SubjectVie
 function rowOf({ name, load, measured }: SubjectView): readonly Row[] {
   if (load === null || measured?.reference === undefined) return [];
   const own = {
-    readMs: load.read.response.meanMs,
-    writeMs: load.write.response.meanMs,
+    readMs: measuredMeanMs('read', measured),
+    writeMs: measuredMeanMs('write', measured),
     fresh: measured.staleness?.fresh[0]?.fresh ?? null,
   };
   return [{ name, own, reference: measured.reference }];

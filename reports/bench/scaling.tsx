@@ -66,7 +66,13 @@ function Costs({ subject }: { readonly subject: SubjectView }): JSX.Element {
     <>
       {subject.isBroken && '✗ '}
       <b>{milliseconds(subject.load?.all.response.meanMs, language)}</b>
-      {capacity && <small> {count(capacity.perSecond, language)}/s</small>}
+      {capacity && (
+        <small>
+          {' '}
+          {capacity.isSaturated === false && '≥ '}
+          {count(capacity.perSecond, language)}/s
+        </small>
+      )}
     </>
   );
 }

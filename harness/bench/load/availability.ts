@@ -3,26 +3,25 @@
  * which the system ends up while the failure lasts, and the *interruption* that comes before it, such as an election.
  */
 import type { NodeId } from '../../base/ids.ts';
-import type { FailureResults, SteadyState } from '../../contract/bench.ts';
+import type { FailureResults, Shares, SteadyState } from '../../contract/bench.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import { wilson } from '../statistics/wilson.ts';
 import type { LoadObserver, TimedOperation } from './loadPlan.ts';
 import type { Outage } from './outage.ts';
+import { samplesMin, shareOf } from '../statistics/samples.ts';
 
 const kinds = ['read', 'write'] as const;
 
 type Outcome = Omit<TimedOperation, 'phase'>;
 
-/** The steady state includes at least this many operations of a kind, however low their rate is. */
-const steadyOperationsMin = 10;
 /** An operation counts as held up if it takes this many times the usual p99 latency, and at least `heldUpMinMs`. */
 const heldUpFactor = 3;
 const heldUpMinMs = 200;
 
 /** What became of one kind of operation. */
 interface Course {
-  /** The share that succeeded in the steady state. */
-  readonly share: number;
+  /** The operations of the steady state. */
+  readonly steady: readonly Outcome[];
   readonly isStopped: boolean;
   readonly interruptionMs: number;
   /** Operations succeed, and the interruption was over before those of the steady state began. */
@@ -51,9 +50,13 @@ export class Availability implements LoadObserver {
 
   isSettled(untilNs: number): boolean {
     const during = this.during(untilNs);
-    return kinds
-      .filter((kind) => this.failedNodes.length <= (this.outage.tolerance?.[kind].failures ?? Infinity))
-      .every((kind) => this.courseOf(kind, during).isSettled);
+    return (
+      kinds
+        // A user's test may have only one kind.
+        .filter((kind) => this.outcomes.some((outcome) => outcome.kind === kind))
+        .filter((kind) => this.failedNodes.length <= (this.outage.tolerance?.[kind].failures ?? Infinity))
+        .every((kind) => this.courseOf(kind, during).isSettled)
+    );
   }
 
   results(failure: FailureResults['failure']): FailureResults {
@@ -62,22 +65,25 @@ export class Availability implements LoadObserver {
     const cutOff = during.filter((outcome) => this.wentToFailedNode(outcome));
     const served = [read, write].filter(({ isStopped }) => !isStopped);
     const steady: SteadyState = {
-      read: read.share,
-      write: write.share,
+      ...sharesOf([...read.steady, ...write.steady]),
       stopped: [
         ...(read.isStopped ? (['reads'] as const) : []),
         ...(write.isStopped ? (['writes'] as const) : []),
       ],
       afterMs: Math.max(0, ...served.map(({ interruptionMs }) => interruptionMs)),
       watchedMs: ((during.at(-1)?.intendedNs ?? this.failedNs) - this.failedNs) / nsPerMs,
-      ...(failure === 'minority-cut' && cutOff.length > 0 && { cutOff: sharesOf(this.steadyPart(cutOff)) }),
+      ...(failure === 'minority-cut' &&
+        cutOff.length > 0 && {
+          cutOff: sharesOf(kinds.flatMap((kind) => this.steadyPart(ofKind(kind, cutOff)))),
+        }),
     };
     const [baseline, all] = [successRate(this.before()), successRate(during)];
-    const isServedEverywhere = Object.values(steady.cutOff ?? {}).every((share) => share >= baseline / 2);
+    const isServedEverywhere =
+      all !== null && kinds.every((kind) => !isHalved(steady.cutOff?.[kind] ?? null, baseline));
     return {
       failure,
       // The offered rate is the same before and during the failure.
-      goodput: baseline === 0 ? 0 : all / baseline,
+      goodput: all === null || baseline === null || baseline === 0 ? null : all / baseline,
       available: { ...sharesOf(during), all },
       recoveredMs: steady.stopped.length === 0 && isServedEverywhere ? steady.afterMs : null,
       steady,
@@ -102,10 +108,11 @@ export class Availability implements LoadObserver {
     return asked !== undefined && this.failedNodes.includes(asked);
   }
 
+  /** Reaches further back if that is needed for enough samples. */
   private steadyPart(during: readonly Outcome[]): readonly Outcome[] {
     const fromNs = (during.at(-1)?.intendedNs ?? 0) - this.outage.steadyMs * nsPerMs;
     const recent = during.filter(({ intendedNs }) => intendedNs > fromNs);
-    return during.slice(-Math.max(recent.length, steadyOperationsMin));
+    return during.slice(-Math.max(recent.length, samplesMin));
   }
 
   /** Ignores operations that were sent to a failed node: how many those are says nothing about the other nodes. */
@@ -116,16 +123,18 @@ export class Availability implements LoadObserver {
     // Clients may have no other node to go to.
     const outcomes = counted.length > 0 ? counted : offered;
     const steady = this.steadyPart(outcomes);
+    const share = successRate(steady);
+    if (share === null) return { steady, isStopped: false, interruptionMs: 0, isSettled: false };
     const isStopped = isWorse(steady, before);
     const heldUpNs = Math.max(heldUpMinMs * nsPerMs, heldUpFactor * Math.max(p99Ns(before), p99Ns(steady)));
-    const interrupted = interruptionOf(outcomes, heldUpNs, successRate(steady));
+    const interrupted = interruptionOf(outcomes, heldUpNs, share);
     // A failed operation shows only that the system was unavailable when it started.
     const endNs = interrupted.reduce(
       (latest, one) => Math.max(latest, isOk(one) ? one.endNs : one.intendedNs),
       this.failedNs,
     );
     return {
-      share: successRate(steady),
+      steady,
       isStopped,
       interruptionMs: (endNs - this.failedNs) / nsPerMs,
       isSettled: !isStopped && !steady.some((outcome) => outcome === interrupted.at(-1)),
@@ -139,11 +148,16 @@ export class Availability implements LoadObserver {
  */
 function isWorse(now: readonly Outcome[], before: readonly Outcome[]): boolean {
   const [share, baseline] = [successRate(now), successRate(before)];
-  if (share === 0 || share < baseline / 2) return true;
-  if (share >= 0.9 * baseline || before.length === 0) return false;
+  if (isHalved(share, baseline)) return true;
+  if (share === null || baseline === null || share >= 0.9 * baseline) return false;
   return (
     wilson(now.filter(isOk).length, now.length).high < wilson(before.filter(isOk).length, before.length).low
   );
+}
+
+/** Without a share from before the failure, whether most operations fail. */
+function isHalved(share: number | null, baseline: number | null): boolean {
+  return share !== null && (share === 0 || share < (baseline ?? 1) / 2);
 }
 
 /**
@@ -174,8 +188,13 @@ function ofKind(kind: Outcome['kind'], outcomes: readonly Outcome[]): readonly O
   return outcomes.filter((outcome) => outcome.kind === kind);
 }
 
-function sharesOf(outcomes: readonly Outcome[]): Record<Outcome['kind'], number> {
-  return { read: successRate(ofKind('read', outcomes)), write: successRate(ofKind('write', outcomes)) };
+function sharesOf(outcomes: readonly Outcome[]): Required<Shares> {
+  const [reads, writes] = [ofKind('read', outcomes), ofKind('write', outcomes)];
+  return {
+    read: successRate(reads),
+    write: successRate(writes),
+    samples: { read: reads.length, write: writes.length },
+  };
 }
 
 /** The p99 latency of the operations that succeeded. */
@@ -184,7 +203,6 @@ function p99Ns(outcomes: readonly Outcome[]): number {
   return times.sort((a, b) => a - b)[Math.floor(times.length * 0.99)] ?? 0;
 }
 
-/** 1 if there are no operations. */
-function successRate(outcomes: readonly Outcome[]): number {
-  return outcomes.length === 0 ? 1 : outcomes.filter(isOk).length / outcomes.length;
+function successRate(outcomes: readonly Outcome[]): number | null {
+  return shareOf(outcomes.filter(isOk).length, outcomes.length);
 }

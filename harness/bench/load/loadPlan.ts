@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { FailureResults } from '../../contract/bench.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { KeyChoice } from './keys.ts';
+import { clientTimeoutMs, roundTripOf } from '../../latency/timeouts.ts';
 
 export interface LoadPlan {
   readonly keys: number;
@@ -25,6 +26,24 @@ export interface LoadPlan {
   readonly failure?: FailurePlan;
   /** Per operation. */
   readonly timeoutMs: number;
+}
+
+/** Per operation, unless the network needs more. */
+export const usualTimeoutMs = 2000;
+
+/** Lengthens the plan's timeout if it is too short for the network. */
+export function withTimeoutFor(network: NetworkLatency, plan: LoadPlan): LoadPlan {
+  return { ...plan, timeoutMs: clientTimeoutMs(roundTripOf(network), plan.timeoutMs) };
+}
+
+/** How long the first election and the initial writes may take. */
+export function preloadTimeoutMs({ timeoutMs }: LoadPlan): number {
+  return Math.max(60_000, 10 * timeoutMs);
+}
+
+/** A run that takes longer has hung. Pending operations and healing get as long as the preload. */
+export function deadlineMsOf(plan: LoadPlan): number {
+  return plan.warmUp.atMostMs + (plan.lastsMsMax ?? plan.lastsMs) + 2 * preloadTimeoutMs(plan);
 }
 
 export type Pace =

@@ -25,7 +25,7 @@ import type { NextOperation } from './customOperations.ts';
 import { nemesisOf, targetNodes } from './failures.ts';
 import { regionPicker } from './geography.ts';
 import { Keys } from './keys.ts';
-import type { LoadObserver, LoadPlan, TimedOperation } from './loadPlan.ts';
+import { preloadTimeoutMs, type LoadObserver, type LoadPlan, type TimedOperation } from './loadPlan.ts';
 import { OfferedLoad } from './offeredLoad.ts';
 import { Probes } from './probes.ts';
 import { Routes } from './routes.ts';
@@ -49,7 +49,6 @@ export interface LoadOptions {
 
 /** The number of concurrent writes during the preload. */
 const preloadConcurrency = 16;
-const preloadTimeoutMs = 60_000;
 /** A failed write is retried when the run is this much older, so a system that rejects them all gets few. */
 const preloadBackoff = 1.25;
 const steadinessWindowMs = 250;
@@ -175,7 +174,7 @@ export class LoadRun implements Run {
 
   /** Writes every key once. Unacknowledged writes are retried, because the service may still be starting. */
   private preload(): void {
-    this.timers.set(this.onPreloadTimeout, this.port.inMs(preloadTimeoutMs));
+    this.timers.set(this.onPreloadTimeout, this.port.inMs(preloadTimeoutMs(this.options.plan)));
     if (this.unwritten.length === 0) return this.warmUp();
     for (let width = Math.min(preloadConcurrency, this.unwritten.length); width > 0; width--)
       this.preloadNext();
@@ -204,7 +203,7 @@ export class LoadRun implements Run {
     const failed = message('bench-preload-failed', {
       written: keys - left,
       keys,
-      seconds: preloadTimeoutMs / 1000,
+      seconds: preloadTimeoutMs(this.options.plan) / 1000,
     });
     const hint = message('bench-preload-unanswered', {
       attempts: this.unanswered,

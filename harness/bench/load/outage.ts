@@ -2,6 +2,7 @@
 import type { FailureResults, Tolerance } from '../../contract/bench.ts';
 import { asReference, type BenchSystem } from '../system.ts';
 import { toleranceOf } from '../tolerance.ts';
+import { roundTripOf } from '../../latency/timeouts.ts';
 
 export interface Outage {
   readonly atLeastMs: number;
@@ -18,6 +19,16 @@ const unknownWaitMs = 20_000;
 /** For a protocol that is known to fail over. If round trips exceed the timeout, an election takes dozens of rounds. */
 const expectedWaitMs = 180_000;
 
+/** Enough to judge reads and writes on both sides of a partition. */
+const operationsMin = 120;
+/** Operations must complete before the failure, at its start and in its steady state. */
+const roundTripsMin = 15;
+
+/** How long a failure must last to be judged at this rate. */
+export function sampledMs(perSecond: number): number {
+  return (1000 * operationsMin) / perSecond;
+}
+
 export function outageOf(
   system: BenchSystem,
   failure: FailureResults['failure'],
@@ -25,8 +36,9 @@ export function outageOf(
 ): Outage {
   const { model, config, target } = system;
   const timeoutMs = model.leaderless === true ? null : model.failoverTimeoutMs?.(config.options);
+  const networkMs = Math.ceil(roundTripsMin * roundTripOf(system.network).usualMs);
   // A leader without a majority may serve reads for up to three timeouts. The steady state begins after that.
-  const atLeastMs = Math.max(shortestMs, 6 * (timeoutMs ?? 0));
+  const atLeastMs = Math.max(shortestMs, networkMs, 6 * (timeoutMs ?? 0));
   const steadyMs = atLeastMs / 2;
   if (timeoutMs === null) return { atLeastMs, atMostMs: atLeastMs, steadyMs };
   const tolerance = target.isSimulatable ? toleranceOfNodes(system) : undefined;

@@ -11,6 +11,7 @@ import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
 import { clientRegionsOf, type ClientRegion } from './geography.ts';
 import type { TimedOperation } from './loadPlan.ts';
+import { meanOf } from '../statistics/samples.ts';
 
 /** One run's measurements in one region, as plain data that can be stored in the journal. */
 export interface RegionRun {
@@ -91,5 +92,5 @@ export function regionResultsOf(runs: readonly (readonly RegionRun[])[]): Pick<L
 function figuresOf(encoded: readonly string[]): Figures {
   const merged = new LatencyHistogram();
   for (const histogram of encoded) merged.add(LatencyHistogram.decode(histogram));
-  return { count: merged.count, meanMs: merged.meanMs, at: percentilesAt(merged, ['p50', 'p90', 'p99']) };
+  return { count: merged.count, meanMs: meanOf(merged), at: percentilesAt(merged, ['p50', 'p90', 'p99']) };
 }

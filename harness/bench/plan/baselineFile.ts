@@ -47,7 +47,11 @@ function firstCorruptSubject({ subjects }: BenchResults): string | undefined {
   const isCorrupt = (histogram: string): boolean =>
     orElse(() => LatencyHistogram.decode(histogram), null) === null;
   return subjects.find(({ sim, real }) =>
-    [sim, real].some((measured) => measured?.loads.some(({ all }) => isCorrupt(all.response.histogram))),
+    [sim, real].some((measured) =>
+      measured?.loads
+        .flatMap(({ read, write, all }) => [read, write, all])
+        .some(({ response }) => isCorrupt(response.histogram)),
+    ),
   )?.subject.name;
 }
 

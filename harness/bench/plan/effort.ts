@@ -3,13 +3,15 @@ import type { BenchResults } from '../../contract/bench.ts';
 import type { LoadPlan } from '../load/loadPlan.ts';
 import type { NetworkLatency } from '../../contract/latency.ts';
 import type { ProbeSettings } from '../simulated/freshness.ts';
-import { regionsOf, roundTripMs } from '../../latency/networks.ts';
+import { lightRate, roundTripOf } from '../../latency/timeouts.ts';
 
 export interface Effort {
   readonly name: NonNullable<BenchResults['effort']>;
   /** The highest rate of latency runs, in operations per second. */
   readonly latencyRate: number;
   readonly sim: {
+    /** The lowest rate of latency runs. A slower run is longer, and the nodes' timers cost CPU time throughout. */
+    readonly rateMin: number;
     readonly latencyRuns: number;
     /** The minimum length of a latency run. */
     readonly runMs: number;
@@ -52,6 +54,7 @@ export const longEffort: Effort = {
   name: 'long',
   latencyRate: 1000,
   sim: {
+    rateMin: 1,
     latencyRuns: 4,
     runMs: 2500,
     samplesPerKind: 2200,
@@ -82,6 +85,7 @@ export const shortEffort: Effort = {
   name: 'short',
   latencyRate: 1000,
   sim: {
+    rateMin: 1,
     latencyRuns: 1,
     runMs: 4400,
     samplesPerKind: 2200,
@@ -117,6 +121,7 @@ export const programEffort: Effort = {
   latencyRate: 20,
   sim: {
     ...shortEffort.sim,
+    rateMin: 10,
     runMs: 0,
     samplesPerKind: 150,
     keys: 16,
@@ -143,33 +148,46 @@ export const longProgramEffort: Effort = {
 };
 
 /** Below this rate, runs on real processes would take too long. */
-const latencyRateMin = 10;
-/** Enough for a median of each run. */
-const operationsPerRunMin = 60;
+const realRateMin = 10;
+/** Enough for a median of each run's reads, and of its writes. */
+const operationsPerRunMin = 100;
+/** From this round trip on, elections take longer than by default. */
+const slowElectionsFromMs = 35;
 
-/**
- * Lowers the rate to about one operation per round trip. At a higher one, reads queue for a leader's heartbeat rounds and
- * collide with writes, so latency would depend on the load more than on the placement.
- */
-export function acrossRegions(effort: Effort, network: NetworkLatency): Effort {
+/** The highest rate of latency runs on real processes. */
+export function realLatencyRate({ latencyRate, real }: Pick<Effort, 'latencyRate' | 'real'>): number {
+  return Math.min(real.rateMax, Math.max(realRateMin, latencyRate));
+}
+
+/** Lowers the rate to a light one for this network, and lengthens the runs so that they keep their samples. */
+export function onNetwork(effort: Effort, network: NetworkLatency): Effort {
   const { sim, real, seconds } = effort;
-  const regions = regionsOf(network);
-  const longestMs = Math.max(...regions.flatMap((a) => regions.map((b) => roundTripMs(network, a, b))));
-  const latencyRate = Math.min(effort.latencyRate, Math.max(latencyRateMin, Math.round(1000 / longestMs)));
-  const lastsMs = Math.max(real.run.lastsMs, Math.ceil((1000 * operationsPerRunMin) / latencyRate));
+  const roundTrip = roundTripOf(network);
+  const latencyRate = Math.min(effort.latencyRate, Math.max(sim.rateMin, lightRate(roundTrip)));
+  const neededMs = Math.ceil((1000 * operationsPerRunMin) / realLatencyRate({ latencyRate, real }));
+  const lastsMs = Math.max(real.run.lastsMs, neededMs);
   const added = (lastsMs - real.run.lastsMs) / 1000;
+  // Each client of a closed loop must complete several operations in a step.
+  const stepMs = Math.max(real.capacity.stepMs, Math.ceil(6 * roundTrip.usualMs));
+  const settleMs = Math.max(real.capacity.settleMs, Math.ceil(2 * roundTrip.usualMs));
+  const faultFactor = roundTrip.usualMs < slowElectionsFromMs ? 1 : 3;
   return {
     ...effort,
     latencyRate,
     sim: { ...sim, runMs: Math.ceil((sim.runMs * effort.latencyRate) / latencyRate) },
-    // Elections take longer, too.
-    real: { ...real, run: { ...real.run, lastsMs }, faultSeconds: 3 * real.faultSeconds },
+    real: {
+      ...real,
+      capacity: { ...real.capacity, stepMs, settleMs },
+      run: { ...real.run, lastsMs },
+      faultSeconds: faultFactor * real.faultSeconds,
+    },
     seconds: {
       ...seconds,
+      capacity: (seconds.capacity * stepMs) / real.capacity.stepMs,
       run: seconds.run + added,
       overhead: seconds.overhead + added,
-      failures: 2 * seconds.failures,
-      verdict: 3 * seconds.verdict,
+      failures: faultFactor * seconds.failures,
+      verdict: faultFactor * seconds.verdict,
     },
   };
 }

@@ -29,7 +29,9 @@ export function realResultsOf(parts: RealParts): Measured {
   const { loads, capacity, probed, prediction, failures, verdict } = parts;
   const loadVerdicts = loads.flatMap(({ runs }) => runs.map((run) => run.verdict));
   const [primary] = loads;
-  const versions = mergedVersions(primary?.runs.map((run) => run.versions) ?? []);
+  // Without writes, no read can be behind.
+  const hasWrites = primary !== undefined && primary.load.readShare < 1;
+  const versions = mergedVersions(hasWrites ? primary.runs.map((run) => run.versions) : []);
   return {
     loads: loads.filter(({ runs }) => runs.length > 0).map(loadResultsOf),
     capacity,

@@ -15,13 +15,13 @@ import type { SystemUnderTest } from '../../targets/systemUnderTest.ts';
 import { choose } from '../../text/choice.ts';
 import { flagArgs } from '../../text/flags.ts';
 import { inTurnPlacement, type BenchConfig } from '../config.ts';
-import { hasRegionalLevel, tunedOptions } from '../deployment/tuning.ts';
+import { hasRegionalLevel } from '../deployment/tuning.ts';
 import type { BenchSystem } from '../system.ts';
 import { message } from '../../contract/messages/index.ts';
 import {
-  acrossRegions,
   longEffort,
   longProgramEffort,
+  onNetwork,
   programEffort,
   shortEffort,
   type Effort,
@@ -34,6 +34,9 @@ import {
   targetsOf,
   type NamedTarget,
 } from './targets.ts';
+import { derivedOptions, roundTripOf } from '../../latency/timeouts.ts';
+import { protocols } from '../deployment/protocols.ts';
+import { evenReadShare, rarerShareOf, rareShares } from '../load/mix.ts';
 
 export interface BenchSetup {
   readonly config: BenchConfig;
@@ -82,7 +85,7 @@ export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSet
     program,
     targets: targetsOf(isAnyModel ? { ...config, compare: `${defaultModel},raft` } : config, loaded),
     network: config.clientsIn === undefined ? network : withClients(network, config.clientsIn),
-    effort: isPlanned ? acrossRegions(effort, network) : effort,
+    effort: onNetwork(effort, network),
     loads: loadsOf(config, loaded !== undefined && workloadOf(loaded, program) !== 'register'),
   };
 }
@@ -135,7 +138,9 @@ function loadsOf(config: BenchConfig, isCustom: boolean): BenchSetup['loads'] {
   const others = (isCustom ? [{ readShare }] : mixes)
     .flatMap((mix) => keyChoices.map(({ name }) => ({ readShare: mix.readShare, keys: name })))
     .filter((load) => load.readShare !== readShare || load.keys !== keys);
-  const loads = [{ readShare, keys }, ...(config.full ? others : [])];
+  const hasRareKind = rarerShareOf({ readShare }) < rareShares[config.sim ? 'sim' : 'real'];
+  const even = hasRareKind ? [{ readShare: evenReadShare, keys }] : [];
+  const loads = [{ readShare, keys }, ...(config.full ? others : even)];
   return loads.map((load) => ({ ...load, ...(isCustom && { isCustom }) }));
 }
 
@@ -175,8 +180,11 @@ export function systemOf(setup: BenchSetup, subject: BenchSubject): BenchSystem 
   const isInTurn = config.placement?.includes(inTurnPlacement) === true;
   if (isInTurn && hasRegionalLevel(options)) throw new UsageError(message('bench-regions-unknown'));
   const network = placement ? withPlacement(setup.network, placement) : setup.network;
-  const tuned = placement && target.isSimulatable ? tunedOptions(target.model, options, network) : {};
-  const set = Object.entries({ ...tuned, ...options }).map(([name, value]) => `${name}=${value}`);
+  const derived = target.isSimulatable ? derivedOptions(target.model, options, roundTripOf(network)) : {};
+  const leading = placement && target.isSimulatable ? protocols.get(target.model.name)?.firstLeads : {};
+  const set = Object.entries({ ...leading, ...derived, ...options }).map(
+    ([name, value]) => `${name}=${value}`,
+  );
   const workload = workloadOf(target, setup.program);
   // A user's test may request partitions, which are not possible on the loopback interface.
   const runtime = setup.program !== undefined && target.isSimulatable !== true ? simRuntime : processRuntime;
@@ -191,5 +199,5 @@ export function systemOf(setup: BenchSetup, subject: BenchSubject): BenchSystem 
     ...(faults && { faults: faults.join(',') || 'none' }),
     ...(config.system === undefined && { latency: network.name }),
   });
-  return { ...planRun(opened, opened.settings, runtime), subject, network };
+  return { ...planRun(opened, opened.settings, runtime), subject, network, derived };
 }

@@ -42,7 +42,12 @@ export interface Miss {
 export interface ThresholdResults {
   readonly missed: readonly Miss[];
   /** Thresholds whose metric is missing for some subjects in every mode, as for a system that never responded. */
-  readonly unmeasured: readonly { readonly threshold: string; readonly subjects: readonly string[] }[];
+  readonly unmeasured: readonly {
+    readonly threshold: string;
+    readonly subjects: readonly string[];
+    /** It is on the maximum throughput, which only a saturated system shows. */
+    readonly needsSaturation?: true;
+  }[];
 }
 
 const examples = `'p99>50ms', 'read.p99>20ms', 'write.p50>5ms', 'throughput<1000', 'fresh@10ms<99.9%', 'errors>1%'`;
@@ -143,7 +148,7 @@ export function checkThresholds(
   { subjects }: BenchResults,
 ): ThresholdResults {
   const found = thresholds.map((threshold) => {
-    const valuesOf = (subject: SubjectResults): Value[] => valuesIn(subject, threshold.figure);
+    const valuesOf = (subject: SubjectResults): Value[] => valuesIn(subject, threshold);
     const without = subjects.filter((subject) => valuesOf(subject).length === 0);
     return {
       threshold,
@@ -165,7 +170,15 @@ export function checkThresholds(
         ),
     ),
     unmeasured: found.flatMap(({ threshold, without }) =>
-      without.length === 0 ? [] : [{ threshold: threshold.text, subjects: without }],
+      without.length === 0
+        ? []
+        : [
+            {
+              threshold: threshold.text,
+              subjects: without,
+              ...(threshold.figure.kind === 'throughput' && { needsSaturation: true as const }),
+            },
+          ],
     ),
   };
 }
@@ -176,11 +189,16 @@ interface Value {
   readonly value: number;
 }
 
-function valuesIn(results: SubjectResults, figure: Metric): Value[] {
+function valuesIn(results: SubjectResults, threshold: Threshold): Value[] {
   return (['sim', 'real'] as const).flatMap((mode) => {
     const measured = results[mode];
-    const value = measured === undefined ? null : valueOf(measured, figure);
-    return value === null ? [] : [{ subject: results.subject.name, mode, value }];
+    if (measured === undefined) return [];
+    const value = valueOf(measured, threshold.figure);
+    if (value === null) return [];
+    // A lower bound settles a condition only if every higher value would give the same answer.
+    const isLowerBound = threshold.figure.kind === 'throughput' && measured.capacity?.isSaturated === false;
+    if (isLowerBound && isMissed(threshold, value) !== isMissed(threshold, Infinity)) return [];
+    return [{ subject: results.subject.name, mode, value }];
   });
 }
 

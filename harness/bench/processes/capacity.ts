@@ -7,13 +7,14 @@ import { createPrng } from '../../base/prng.ts';
 import { transportOf } from '../../contract/transport.ts';
 import type { Action } from '../../contract/action.ts';
 import type { Capacity } from '../../contract/bench.ts';
-import type { LoadPlan } from '../load/loadPlan.ts';
+import { usualTimeoutMs, type LoadPlan } from '../load/loadPlan.ts';
 import { longEffort, type Effort } from '../plan/effort.ts';
 import { runClosedLoop, type ClosedLoopResult } from './closedLoop.ts';
 import { runLoad } from './runLoad.ts';
 import { ownClientsMax, type FreshCluster } from './freshCluster.ts';
 import { withCluster, type Clusters } from './warmClusters.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
+import { clientTimeoutMs, roundTripOf } from '../../latency/timeouts.ts';
 
 export interface CapacitySettings extends Clusters {
   readonly seed: number;
@@ -48,7 +49,7 @@ export async function capacityOf(system: BenchSystem, settings: CapacitySettings
     for (let clients = 1; clients <= clientLimit && !isDone(clients); clients *= 2)
       steps.push(await run(clients, settleMs));
     const { perSecond, clients } = bestOf(steps);
-    return { perSecond, clients, steps };
+    return { perSecond, clients, steps, isSaturated: perSecond > 0 && isPastKnee(steps) };
   });
 }
 
@@ -65,13 +66,23 @@ async function withAutocannon(
   const keys = Array.from({ length: keyCount }, (_, at) => `k${at + 1}`);
   const prng = createPrng(seed).fork('capacity');
   const urls = entrances.map((node) => running.cluster.url(node));
+  const timeoutMs = clientTimeoutMs(roundTripOf(system.network), usualTimeoutMs);
   let written = 0;
   const sample = (): Action => {
     const key = prng.pick(keys);
     return prng.chance(readShare) ? { kind: 'read', key } : { kind: 'write', key, value: ++written };
   };
   return (clients, unmeasuredMs) =>
-    runClosedLoop({ urls, profile, clients, sample, signal, warmUpMs: unmeasuredMs, measuredMs: stepMs });
+    runClosedLoop({
+      urls,
+      profile,
+      clients,
+      sample,
+      signal,
+      timeoutMs,
+      warmUpMs: unmeasuredMs,
+      measuredMs: stepMs,
+    });
 }
 
 /** For other protocols: autocannon supports only HTTP/1.1. */
@@ -88,12 +99,12 @@ function withOwnClients(
     const { times } = await runLoad({ system, running, plan, seed, signal });
     const { count, errors, response } = times.all.times();
     const { p50, p99 } = response.at;
-    return { clients, perSecond: (count * 1000) / stepMs, p50, p99, errors };
+    return { clients, perSecond: (count * 1000) / stepMs, p50, p99, count, errors };
   };
 }
 
 function planOf(readShare: number): Pick<LoadPlan, 'keys' | 'keyChoice' | 'readShare' | 'timeoutMs'> {
-  return { keys: keyCount, keyChoice: 'uniform', readShare, timeoutMs: 2000 };
+  return { keys: keyCount, keyChoice: 'uniform', readShare, timeoutMs: usualTimeoutMs };
 }
 
 /** Whether the last steps failed to improve on the best earlier step. */

@@ -13,6 +13,7 @@ import { toWire } from '../../client/profile.ts';
 import { outcomeOf } from '../../runtime/process/httpClient.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
 import { percentilesAt } from '../statistics/percentiles.ts';
+import { usualTimeoutMs } from '../load/loadPlan.ts';
 
 export interface ClosedLoop {
   /** Node addresses. Connections are distributed round-robin. */
@@ -22,6 +23,8 @@ export interface ClosedLoop {
   /** Not measured: time to open connections and warm up the code. */
   readonly warmUpMs: number;
   readonly measuredMs: number;
+  /** A request that takes longer counts as an error. */
+  readonly timeoutMs?: number;
   /** Generates the next request. */
   readonly sample: () => Action;
   readonly signal: AbortSignal;
@@ -29,11 +32,8 @@ export interface ClosedLoop {
 
 export type ClosedLoopResult = Capacity['steps'][number];
 
-/** A request that takes longer counts as an error. */
-const timeoutSeconds = 2;
-
 export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult> {
-  const { urls, clients, warmUpMs, measuredMs, signal } = loop;
+  const { urls, clients, warmUpMs, measuredMs, signal, timeoutMs = usualTimeoutMs } = loop;
   const latencies = new LatencyHistogram();
   let errors = 0;
   // Autocannon passes the body of a response to one callback, and its duration to another immediately afterwards.
@@ -53,7 +53,7 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
         connections: clients,
         duration: (warmUpMs + measuredMs) / 1000,
         sampleInt: 50,
-        timeout: timeoutSeconds,
+        timeout: timeoutMs / 1000,
         requests: [requestsOf(loop, (succeeded) => (isOk = succeeded))],
       },
       (error: Error | null) => {
@@ -79,6 +79,7 @@ export async function runClosedLoop(loop: ClosedLoop): Promise<ClosedLoopResult>
     clients,
     perSecond: (latencies.count * 1000) / measuredMs,
     ...percentilesAt(latencies, ['p50', 'p99']),
+    count: latencies.count,
     errors,
   };
 }

@@ -2,13 +2,14 @@
 import type { FailureResults, LoadResults } from '../../contract/bench.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
-import { outageOf } from '../load/outage.ts';
+import { outageOf, sampledMs } from '../load/outage.ts';
 import { runLoad } from './runLoad.ts';
 import { withFreshCluster, type Workspace } from './freshCluster.ts';
 import { hasOwnClient, type BenchSystem } from '../system.ts';
 import { isInjectable } from '../../engine/faultChoice.ts';
 import { processRuntime } from '../../runtime/process/abilities.ts';
 import { forClients } from '../load/geography.ts';
+import { evenReadShare } from '../load/mix.ts';
 
 type Failure = FailureResults['failure'];
 
@@ -20,8 +21,6 @@ export interface FailureSettings extends Workspace {
 }
 
 const warmUpMs = 700;
-/** Baseline period before the failure. */
-const beforeMs = 800;
 const shortestOutageMs = 2500;
 /** A system whose timeouts call for a longer outage is not measured: a shorter one could give the wrong answer. */
 const longestOutageMs = 120_000;
@@ -32,15 +31,16 @@ export async function failuresOf(system: BenchSystem, settings: FailureSettings)
   const { load, seed, signal, failures = possibleFailures(system) } = settings;
   const results: FailureResults[] = [];
   for (const failure of failures.filter((one) => canInject(system, one))) {
-    const outage = outageOf(system, failure, shortestOutageMs);
+    const outage = outageOf(system, failure, Math.max(shortestOutageMs, sampledMs(load.perSecond)));
     const { atLeastMs, atMostMs } = outage;
     if (atLeastMs > longestOutageMs) continue;
+    const beforeMs = Math.ceil(atLeastMs / 3);
     const observer = new Availability(outage);
     const plan = {
       ...forClients(system.network),
       keys: 100,
       keyChoice: load.keys,
-      readShare: load.readShare,
+      readShare: evenReadShare,
       pace: { kind: 'open', perSecond: load.perSecond, openMax: 2000 },
       warmUp: { atLeastMs: warmUpMs, atMostMs: warmUpMs },
       lastsMs: beforeMs + atLeastMs,

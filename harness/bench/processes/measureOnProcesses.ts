@@ -24,6 +24,8 @@ import { preflight } from './preflight.ts';
 import { systemOf, type BenchPlan } from '../plan/plan.ts';
 import type { PhaseResults } from '../results.ts';
 import type { BenchSteps } from '../steps.ts';
+import { realLatencyRate } from '../plan/effort.ts';
+import { timingOf } from '../timing.ts';
 
 /** A subject's measurements so far. */
 interface SubjectState {
@@ -81,7 +83,7 @@ export async function measureOnProcesses(
       if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
       const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
-      latencyPace = paceOf(capacities, Math.min(plan.effort.real.rateMax, plan.effort.latencyRate));
+      latencyPace = paceOf(capacities, realLatencyRate(plan.effort));
       await measureLoads(plan, responsive(), latencyPace.perSecond, steps, clusters);
       for (const state of responsive()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
     } finally {
@@ -110,7 +112,7 @@ function resultsOf(
     const prediction = freshness && predictSystem(system, freshness.surroundings);
     const results = realResultsOf({ ...state, loads, probed, prediction });
     const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
-    return [system.subject.name, { ...results, ...overhead }] as const;
+    return [system.subject.name, { ...results, ...overhead, timing: timingOf(system) }] as const;
   });
   return new Map([...unresponsiveResults, ...measured]);
 }

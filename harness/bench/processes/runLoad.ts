@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { nsPerMs, type Op } from '../../contract/event.ts';
 import { driveRun } from '../../runtime/process/processDriver.ts';
 import { customOperations } from '../load/customOperations.ts';
-import type { LoadObserver, LoadPlan } from '../load/loadPlan.ts';
+import { deadlineMsOf, withTimeoutFor, type LoadObserver, type LoadPlan } from '../load/loadPlan.ts';
 import { RunTimes } from '../load/operationTimes.ts';
 import { LoadRun } from '../load/loadRun.ts';
 import type { Probed } from '../staleness/results.ts';
@@ -34,15 +34,13 @@ export interface LoadOutcome {
   readonly history: readonly Op[];
 }
 
-/** Time allowed beyond the warm-up and the measurement, for the preload and for pending operations to complete. */
-const graceMs = 60_000;
-
 function probedOf({ late, ...count }: Omit<Probed, 'reads'> & { readonly late: readonly number[] }): Probed {
   return { ...count, reads: late.length, lateMs: late.length === 0 ? 0 : median(late) };
 }
 
 export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
-  const { system, running, plan, seed, signal, observer } = load;
+  const { system, running, seed, signal, observer } = load;
+  const plan = withTimeoutFor(system.network, load.plan);
   const { target, model, workload, profile, config } = system;
   const [times, lag] = [new RunTimes(), new LatencyHistogram()];
   const probes = (plan.probes?.afterMs ?? []).map((afterMs) => ({ afterMs, fresh: 0, late: [] as number[] }));
@@ -84,7 +82,7 @@ export async function runLoad(load: LoadOnCluster): Promise<LoadOutcome> {
     cluster: running.cluster,
     client: await running.connect(),
     record: (op) => history.push(op),
-    deadlineMs: plan.warmUp.atMostMs + (plan.lastsMsMax ?? plan.lastsMs) + graceMs,
+    deadlineMs: deadlineMsOf(plan),
     signal,
     usesPreciseTimer: true,
   });

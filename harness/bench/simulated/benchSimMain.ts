@@ -10,6 +10,7 @@ import { asReference } from '../system.ts';
 import { mediansOnLinks, referenceFor } from './comparisons.ts';
 import { measureInSim } from './measureInSim.ts';
 import { virtualProgram, virtualReference, type BuiltProgram, type VirtualSystem } from './virtualSystem.ts';
+import { realLatencyRate } from '../plan/effort.ts';
 
 export interface SimTask {
   /** The same in every task, like `program`. */
@@ -18,6 +19,9 @@ export interface SimTask {
   readonly subject: BenchSubject;
 }
 
+/** The model beside a user's program failed, which says nothing about the program. */
+class ReferenceFailure extends HarnessError {}
+
 let shared: BenchSetup | undefined;
 
 serveTasks(async (task: SimTask): Promise<Measured> => {
@@ -25,7 +29,8 @@ serveTasks(async (task: SimTask): Promise<Measured> => {
     shared ??= setupOf(task.config, await loadTarget(task.config));
     return await measureSubject(shared, await prepared(shared, task));
   } catch (error) {
-    if (error instanceof UsageError || error instanceof ProgramError) throw error;
+    if (error instanceof UsageError || error instanceof ProgramError || error instanceof ReferenceFailure)
+      throw error;
     throw new HarnessError(`${task.subject.name} could not be simulated: ${stackOf(error)}`);
   }
 });
@@ -42,8 +47,11 @@ async function measureSubject(setup: BenchSetup, system: VirtualSystem): Promise
   const measured = await measureInSim(system, setup.loads, setup.effort);
   const verdict = await withCounterexample(system, measured.verdict);
   if (measured.loads.length === 0) return { ...measured, verdict };
-  const reference = await referenceFor(setup, system);
-  const needsLinks = measured.hasFittedEnds === true && setup.config.sim !== true;
+  const reference = await referenceFor(setup, system).catch((error: unknown) => {
+    throw new ReferenceFailure(`Ordeal's reference model could not be simulated: ${stackOf(error)}`);
+  });
+  const isRealBusier = realLatencyRate(setup.effort) > setup.effort.latencyRate;
+  const needsLinks = (measured.hasFittedEnds === true || isRealBusier) && setup.config.sim !== true;
   const onLinks = needsLinks ? await mediansOnLinks(setup, system) : undefined;
   return { ...measured, verdict, ...(reference && { reference }), ...(onLinks && { onLinks }) };
 }

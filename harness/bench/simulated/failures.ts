@@ -3,12 +3,13 @@ import type { FailureResults } from '../../contract/bench.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { Availability } from '../load/availability.ts';
 import { possibleFailures } from '../load/failures.ts';
-import { outageOf } from '../load/outage.ts';
+import { outageOf, sampledMs } from '../load/outage.ts';
 import { longEffort } from '../plan/effort.ts';
 import { hasOwnClient } from '../system.ts';
 import { loadOf, simulateLoad, type Mix } from './simulateLoad.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
 import { forClients } from '../load/geography.ts';
+import { evenReadShare } from '../load/mix.ts';
 
 const shortestOutageMs = 3000;
 /** Proxies limit their requests in flight. Between regions, a higher rate would overload them whether or not a node is down. */
@@ -32,17 +33,19 @@ export async function failureOf(
   failure: FailureResults['failure'],
   effort = longEffort,
 ): Promise<FailureResults> {
-  const outage = outageOf(system, failure, shortestOutageMs);
+  const { isProxied } = rosterOf(system.model, system.config.options, system.config.nodes);
+  const rate = Math.min(effort.sim.failureRate, isProxied ? proxiedPerSecond : Infinity);
+  const shortestMs = Math.max(shortestOutageMs, sampledMs(rate));
+  const outage = outageOf(system, failure, shortestMs);
   const { atLeastMs, atMostMs } = outage;
   const availability = new Availability(outage);
   const atMs = atLeastMs / 3;
-  const { isProxied } = rosterOf(system.model, system.config.options, system.config.nodes);
   // A longer outage needs no more operations.
-  const rate = Math.min(effort.sim.failureRate, isProxied ? proxiedPerSecond : Infinity);
-  const perSecond = (rate * shortestOutageMs) / atLeastMs;
+  const perSecond = (rate * shortestMs) / atLeastMs;
   const plan = {
     ...loadOf(mix, { kind: 'open', perSecond, openMax: 10_000 }, atMs + atLeastMs),
     ...forClients(system.network),
+    readShare: evenReadShare,
     keys: effort.sim.keys,
     lastsMsMax: atMs + atMostMs,
     failure: { failure, atMs },

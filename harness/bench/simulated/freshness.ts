@@ -10,6 +10,7 @@ import { simulateLoad } from './simulateLoad.ts';
 import { machineLatenciesFor } from './surroundings.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
 import { forClients } from '../load/geography.ts';
+import { lightRate, roundTripOf } from '../../latency/timeouts.ts';
 
 export interface ProbeSettings {
   /** Delays between the acknowledgement of a write and the start of its read. */
@@ -28,6 +29,8 @@ export interface ProbeSettings {
 }
 
 const defaultPerSecond = 4000;
+/** Each probe has its own key, so probes can run at this many times the rate of a light load. */
+const rateFactor = 50;
 
 /** A system whose probes mostly fail would never reach a precise estimate. */
 const runsMax = 20;
@@ -63,9 +66,10 @@ export async function freshnessOf(
 async function probe(
   system: VirtualSystem,
   counts: readonly Count[],
-  { readsPerRun, perSecond = defaultPerSecond }: ProbeSettings,
+  { readsPerRun, perSecond: perSecondMax = defaultPerSecond }: ProbeSettings,
   purpose: string,
 ): Promise<void> {
+  const perSecond = Math.min(perSecondMax, rateFactor * lightRate(roundTripOf(system.network)));
   const plan = {
     ...forClients(system.network),
     keys: 16,

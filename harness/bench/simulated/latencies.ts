@@ -8,18 +8,16 @@ import { longEffort } from '../plan/effort.ts';
 import type { VersionsBehind } from '../staleness/versions.ts';
 import { loadOf, simulateLoad, type Mix } from './simulateLoad.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
-
-/** A kind of operation that is rarer than this gets fewer samples. */
-const rareShare = 0.05;
+import { rarerShareOf, rareShares } from '../load/mix.ts';
 
 /** The length of a run, chosen so that the rarer kind of operation also has enough samples. */
 export function runDurationMs(
   { readShare }: Pick<Mix, 'readShare'>,
   { sim, latencyRate } = longEffort,
 ): number {
-  const rarerShare = Math.min(readShare, 1 - readShare);
-  if (rarerShare === 0) return sim.runMs;
-  const rarerPerSecond = latencyRate * Math.max(rareShare, rarerShare);
+  const rarerShare = rarerShareOf({ readShare });
+  // In a load of one kind, every operation is a sample of it.
+  const rarerPerSecond = latencyRate * (rarerShare === 0 ? 1 : Math.max(rareShares.sim, rarerShare));
   return Math.max(sim.runMs, Math.ceil((1000 * sim.samplesPerKind) / sim.latencyRuns / rarerPerSecond));
 }
 
@@ -50,7 +48,8 @@ export async function latenciesOf(
         if (isOneRun) times.add(operation);
       },
     });
-    if (!mix.isCustom) versions.add(History.of(history));
+    // Without writes, no read can be behind.
+    if (!mix.isCustom && mix.readShare < 1) versions.add(History.of(history));
     if (!isOneRun)
       await simulateLoad(system, { ...plan, network }, purpose, {
         onOperation: (operation) => times.add(operation),

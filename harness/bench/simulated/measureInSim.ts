@@ -15,6 +15,8 @@ import type { Mix } from './simulateLoad.ts';
 import { throughputOf } from './throughput.ts';
 import { verdictOf } from './verdict.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
+import { joined, phraseOfError } from '../../contract/messages/index.ts';
+import { shortTimeoutsOf, timingOf } from '../timing.ts';
 
 /** The first of `mixes` is the primary load. For the others, only latency is measured. */
 export async function measureInSim(
@@ -25,8 +27,11 @@ export async function measureInSim(
   try {
     return await measureAll(system, mixes, effort);
   } catch (error) {
-    if (error instanceof Unresponsive) return emptyResults(error);
-    throw error;
+    if (!(error instanceof Unresponsive)) throw error;
+    const advice = shortTimeoutsOf(system);
+    const explained =
+      advice.length === 0 ? error : new Unresponsive(joined([phraseOfError(error), ...advice], '. '));
+    return { ...emptyResults(explained), timing: timingOf(system) };
   }
 }
 
@@ -49,6 +54,7 @@ async function measureAll(system: VirtualSystem, mixes: readonly Mix[], effort: 
     staleness: probed && { ...probed, versions: versions.shares, excluded: versions.excluded },
     failures: await failuresOf(system, primary, effort),
     verdict: await verdictOf(system, effort),
+    timing: timingOf(system),
     ...(fittedLegsOf(system.network) && { hasFittedEnds: true }),
   };
 }

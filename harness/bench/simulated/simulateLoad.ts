@@ -8,7 +8,14 @@ import type { LoadResults } from '../../contract/bench.ts';
 import type { Op } from '../../contract/event.ts';
 import { message, phraseOf } from '../../contract/messages/index.ts';
 import { customOperations, generatedOperations } from '../load/customOperations.ts';
-import type { LoadObserver, LoadPlan, Pace } from '../load/loadPlan.ts';
+import {
+  deadlineMsOf,
+  usualTimeoutMs,
+  withTimeoutFor,
+  type LoadObserver,
+  type LoadPlan,
+  type Pace,
+} from '../load/loadPlan.ts';
 import { LoadRun } from '../load/loadRun.ts';
 import { Crashed, Unresponsive } from '../unresponsive.ts';
 import { personalityFor } from './surroundings.ts';
@@ -19,20 +26,18 @@ export type Mix = Pick<LoadResults, 'readShare' | 'keys' | 'isCustom'>;
 /** Code needs no warm-up in virtual time, but clients may still have to find the leader. */
 export function loadOf({ readShare, keys }: Mix, pace: Pace, lastsMs: number, warmUpMs = 300): LoadPlan {
   const warmUp = { atLeastMs: warmUpMs, atMostMs: warmUpMs };
-  return { keys: 200, keyChoice: keys, readShare, pace, warmUp, lastsMs, timeoutMs: 2000 };
+  return { keys: 200, keyChoice: keys, readShare, pace, warmUp, lastsMs, timeoutMs: usualTimeoutMs };
 }
-
-/** Time allowed beyond the warm-up and the measurement, for the preload and for pending operations to complete. */
-const graceMs = 120_000;
 
 /** Returns the history. Throws Unresponsive if a user's program crashed or was abandoned, and Error if a reference model did. */
 export async function simulateLoad(
   { target, model, workload, profile, network, config, simulate, delaysOnlyLinks }: VirtualSystem,
-  plan: LoadPlan,
+  asked: LoadPlan,
   purpose: string,
   observer: LoadObserver,
 ): Promise<readonly Op[]> {
   const { options, nodes } = config;
+  const plan = withTimeoutFor(network, asked);
   const seed = `${config.seed}/${purpose}`;
   const entrances = target.runnerOptions?.(config).entrances;
   const custom =
@@ -43,7 +48,7 @@ export async function simulateLoad(
     personality: personalityFor(network, delaysOnlyLinks),
     run: new LoadRun({ model, options, nodes, profile, plan, seed, observer, entrances, custom }),
     prng: createPrng(seed).fork('world'),
-    limitMs: plan.warmUp.atMostMs + (plan.lastsMsMax ?? plan.lastsMs) + graceMs,
+    limitMs: deadlineMsOf(plan),
     isUnmonitored: true,
   });
   if (failure !== null && target.isSimulatable)

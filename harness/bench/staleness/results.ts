@@ -4,6 +4,7 @@ import { isotonic } from '../statistics/isotonic.ts';
 import { wilson } from '../statistics/wilson.ts';
 import type { Prediction } from './prediction.ts';
 import type { VersionsBehind } from './versions.ts';
+import { samplesMin } from '../statistics/samples.ts';
 
 /** The reads that started `afterMs` after a write was acknowledged, and how many of them saw the write. */
 export interface Probed {
@@ -26,12 +27,12 @@ export function stalenessOf(
   return { ...freshnessFrom(probed, prediction), versions: shares, excluded };
 }
 
-/** The delays are ascending. Those without reads are omitted. */
+/** The delays are ascending. Those with too few reads are omitted, unless one was stale: that alone can refute a claim. */
 export function freshnessFrom(
   probed: readonly Probed[],
   prediction: Prediction | null,
 ): Pick<Staleness, 'fresh' | 'freshAfterMs'> {
-  const points = probed.filter(({ reads }) => reads > 0);
+  const points = probed.filter(({ reads, fresh }) => reads >= samplesMin || fresh < reads);
   return {
     fresh: points.map(({ afterMs, reads, fresh, lateMs = 0 }) => ({
       afterMs,

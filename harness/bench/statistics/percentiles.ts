@@ -4,6 +4,7 @@
  */
 import type { Percentiles } from '../../contract/bench.ts';
 import type { LatencyHistogram } from './latencyHistogram.ts';
+import { meanOf } from './samples.ts';
 
 /** The minimum number of samples above a percentile. */
 const aboveMin = 20;
@@ -15,7 +16,7 @@ const above: Readonly<Record<PercentileName, number>> = { p50: 500, p90: 100, p9
 
 export function percentilesOf(histogram: LatencyHistogram): Percentiles {
   return {
-    meanMs: histogram.meanMs,
+    meanMs: meanOf(histogram),
     at: percentilesAt(histogram, ['p50', 'p90', 'p99', 'p99.9']),
     curve: curveOf(histogram),
     histogram: histogram.encode(),

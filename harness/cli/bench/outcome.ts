@@ -15,6 +15,7 @@ import type { Language } from '../../contract/language.ts';
 import { columnsMax, overviewLines } from './overview.ts';
 import { benchSummary, problemLines } from './summary.ts';
 import { benchWords } from './words.ts';
+import { resendMinMs } from '../../latency/timeouts.ts';
 
 /** With the notes on progress before it, the output has at most 40 lines. */
 const linesMax = 32;
@@ -31,6 +32,7 @@ export function outcomeText(
   if (view.subjects.every(({ measured }) => !measured)) return [...problems, ...footer].join('\n');
   const hasRegions = regionsOf(results.network).length > 0;
   const notes = fitted([
+    ...derivedLines(view),
     ...describeSearch(results, language),
     ...(hasRegions ? [clientsSentence(results.network, language)] : []),
   ]);
@@ -44,6 +46,16 @@ export function outcomeText(
   return [...problems, ...overviewLines(view, room), ...ending].join('\n');
 }
 
+/** Only if the network lengthened a timeout. Each placement has its own, for which only the report has room. */
+function derivedLines({ results, subjects, language }: BenchView): readonly string[] {
+  const lengthened = subjects
+    .flatMap(({ measured }) => Object.entries(measured?.timing?.options ?? {}))
+    .filter(([name, ms]) => name !== 'resendAfterMs' || ms !== resendMinMs)
+    .map((pair) => pair.join('='));
+  if (lengthened.length === 0 || results.search !== undefined) return [];
+  return [benchWords[language].derived([...new Set(lengthened)].join(', '))];
+}
+
 function fitted(lines: readonly string[]): readonly string[] {
   return lines.flatMap((line) => wrapped(line, columnsMax).split('\n'));
 }
@@ -54,7 +66,8 @@ function answerLines(view: BenchView): readonly string[] {
   const answer = answerOf(decision, language);
   const measurements = answer.best ? otherMeasurements(answer.best, view) : [];
   const notes = [...measurements, ...answer.notes, ...caveatsOf(view, answer, decision.initial)];
-  return [styleText('bold', answer.sentence), ...notes.map((note) => `  ${note}`)];
+  const basis = answer.basis === undefined ? '' : ` ${answer.basis}`;
+  return [styleText('bold', answer.sentence) + basis, ...notes.map((note) => `  ${note}`)];
 }
 
 /** The answer's sentence has the figures of the primary mode, or the computed ones. */

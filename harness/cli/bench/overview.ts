@@ -1,7 +1,7 @@
 /** The table that a benchmark prints by default: as many rows and columns as fit a small terminal. */
 import { survivalOf, type Survival } from '../../decision/profile.ts';
 import { describePlacement } from '../../../reports/bench/deploymentText.ts';
-import { wasLinearizable } from '../../decision/findings.ts';
+import { failedShare, measuredMeanMs, wasLinearizable } from '../../decision/findings.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { describeRegionLoss, standingsOf, type Standing } from '../../../reports/bench/standings.ts';
 import { modeNames, type BenchView, type SubjectView } from '../../../reports/bench/view.ts';
@@ -83,6 +83,20 @@ function regionalColumnsIn(language: Language): readonly Column[] {
   ]);
 }
 
+/** Adds the share of operations that failed without a fault, if any did. Latencies cover only the others. */
+function withFailed(
+  columns: readonly Column[],
+  shown: readonly Standing[],
+  language: Language,
+): readonly Column[] {
+  const failedOf = ({ subject: { load } }: Standing): number | null => load && failedShare(load.all);
+  if (!shown.some(failedOf)) return columns;
+  return columns.toSpliced(-1, 0, [
+    benchWords[language].failed,
+    (standing) => share(failedOf(standing), language),
+  ]);
+}
+
 /** Leaves out the least suitable subjects if there would be more than `linesMax` lines. */
 export function overviewLines(view: BenchView, linesMax: number): readonly string[] {
   const { language } = view;
@@ -113,9 +127,14 @@ function tableOf(
     const isCompared = referenceIn({ subjects }) !== undefined;
     const title = (isCompared ? words.comparedOverview : words.overview)(modeNames[language][mode]);
     const columns = isCompared ? comparedColumnsIn(language) : localColumnsIn(language);
-    return [...wrapped(title, columnsMax).split('\n'), ...rowsOf(inOrder, columns).flat()];
+    return [
+      ...wrapped(title, columnsMax).split('\n'),
+      ...rowsOf(inOrder, withFailed(columns, shown, language)).flat(),
+    ];
   }
-  const [head, ...rows] = figuresOf(shown, regionalColumnsIn(language)).map((line) => `    ${line}`);
+  const [head, ...rows] = figuresOf(shown, withFailed(regionalColumnsIn(language), shown, language)).map(
+    (line) => `    ${line}`,
+  );
   const placed = shown.flatMap(({ subject }, at) => {
     const title = wrapped(
       `${subject.name}: ${describePlacement(subject.results.subject, language)}`,
@@ -151,8 +170,8 @@ function figuresOf(shown: readonly Standing[], columns: readonly Column[]): read
   ]);
 }
 
-function measuredMs({ load }: SubjectView, kind: 'read' | 'write' | 'all'): number | null {
-  return load?.[kind].response.meanMs ?? null;
+function measuredMs({ measured }: SubjectView, kind: 'read' | 'write' | 'all'): number | null {
+  return measured && measuredMeanMs(kind, measured);
 }
 
 function survivalIn({ results, measured }: SubjectView): Survival | null {

@@ -47,7 +47,8 @@ function casesOf(measured: SubjectResults, { results, assessment }: BenchOutcome
   if (baseline !== null) {
     const regressions = baseline.regressions.filter(isOwn).map(({ mode, found }) => `${mode}: ${found}`);
     const added = baseline.added.filter(isOwn).map(({ mode }) => `${mode}: not in the baseline`);
-    cases.push(caseOf('baseline', regressions, added));
+    const doubts = baseline.compared === 0 ? [...added, 'nothing could be compared'] : added;
+    cases.push(caseOf('baseline', regressions, doubts));
   }
   return cases;
 }

@@ -9,11 +9,12 @@ import { listed, share, aligned } from '../../../reports/data/format.ts';
 import type { Assessment } from '../../bench/assessment.ts';
 import type { BenchResults, Measured, SubjectResults } from '../../contract/bench.ts';
 import { defaultFailureProbability } from '../../decision/availability.ts';
-import { worstNodeDown } from '../../decision/findings.ts';
+import { failedShare, loadFor, worstNodeDown } from '../../decision/findings.ts';
 import type { Language } from '../../contract/language.ts';
 import { regionLines } from './regions.ts';
 import { roundedMs } from '../../../reports/bench/regionView.ts';
 import { benchWords } from './words.ts';
+import type { Uncompared } from '../../bench/plan/regressions.ts';
 
 /** What went wrong, and has to be said however short the output is. */
 export function problemLines({ subjects: views, results, language }: BenchView): readonly string[] {
@@ -66,7 +67,7 @@ export function assessmentLines(
 ): readonly string[] {
   const words = benchWords[language];
   const { missed = [], unmeasured = [] } = thresholds ?? {};
-  const { regressions = [], added = [] } = baseline ?? {};
+  const { regressions = [], added = [], uncompared = [] } = baseline ?? {};
   const names = (subjects: readonly string[]): string =>
     subjects.length > 1 && subjects.length === subjectCount
       ? words.allConfigurations(subjectCount)
@@ -80,14 +81,35 @@ export function assessmentLines(
     ...failures.map(({ threshold, subject, mode, found }) =>
       styleText('red', `✗ ${threshold}: ${subject}, ${modeNames[language][mode]}: ${found}`),
     ),
-    ...unmeasured.map(({ threshold, subjects }) =>
-      styleText('yellow', words.noData(threshold, names(subjects))),
+    ...unmeasured.map(({ threshold, subjects, needsSaturation }) =>
+      styleText('yellow', (needsSaturation ? words.notSaturated : words.noData)(threshold, names(subjects))),
     ),
     ...(thresholds && missed.length + unmeasured.length === 0 ? [words.allThresholdsPassed] : []),
-    ...(baseline && regressions.length === 0 ? [words.noRegressions] : []),
-    ...(baseline?.hasOtherTiming ? [styleText('yellow', words.otherTiming)] : []),
+    ...(baseline && baseline.compared > 0 && regressions.length === 0 ? [words.noRegressions] : []),
+    ...(baseline?.compared === 0 ? [styleText('yellow', words.nothingCompared)] : []),
+    ...uncomparedLines(uncompared, names, language),
     ...(added.length > 0 ? [styleText('yellow', words.notInBaseline(addedNames))] : []),
   ];
+}
+
+/** Subjects that lack the same figures for the same reason share a line. */
+function uncomparedLines(
+  all: readonly Uncompared[],
+  names: (subjects: readonly string[]) => string,
+  language: Language,
+): readonly string[] {
+  const words = benchWords[language];
+  const subjectsByText = new Map<string, Set<string>>();
+  for (const { subject, mode, reason } of all) {
+    const alike = all.filter((one) => one.subject === subject && one.mode === mode && one.reason === reason);
+    const figures = [...new Set(alike.map(({ figure }) => figure))].join(', ');
+    const why = reason === 'samples' ? words.tooFewSamples : words.otherMethod;
+    const text = `${modeNames[language][mode]}: ${figures} (${why})`;
+    subjectsByText.set(text, (subjectsByText.get(text) ?? new Set<string>()).add(subject));
+  }
+  return [...subjectsByText].map(([text, subjects]) =>
+    styleText('yellow', words.notCompared(names([...subjects]), text)),
+  );
 }
 
 /** Nothing in the numbers themselves shows that the machine was busy. */
@@ -109,10 +131,13 @@ function tableLines(
   const loads = subjects.flatMap(({ results }) => results[mode]?.loads[0] ?? []);
   // Short runs have too few samples for a p99.
   const hasP99 = loads.some(({ read, write }) => (read.response.at.p99 ?? write.response.at.p99) !== null);
+  const hasFailed = loads.some(({ all }) => all.errors + all.dropped > 0);
   const tail = hasP99 ? 'p99' : 'p90';
   const rows = subjects.flatMap(({ name, results }) => {
     const measured = results[mode];
-    return measured ? [[name, ...cellsOf(results, measured, tail, language)]] : [];
+    const [load] = measured?.loads ?? [];
+    const failed = hasFailed && load ? [share(failedShare(load.all), language)] : [];
+    return measured ? [[name, ...cellsOf(results, measured, tail, language), ...failed]] : [];
   });
   const head = [
     '',
@@ -122,6 +147,7 @@ function tableLines(
     words.after10Ms,
     words.oneNodeDown,
     words.linearizable,
+    ...(hasFailed ? [words.failed] : []),
   ];
   return table(words.percentiles(modeNames[language][mode], tail), head, rows);
 }
@@ -155,7 +181,7 @@ function cellsOf(
   if (load === undefined) return [benchWords[language].noResponse];
   const down = worstNodeDown(measured);
   return [
-    ...[load.read, load.write].map(
+    ...[loadFor('read', measured)!.read, loadFor('write', measured)!.write].map(
       ({ response: { at } }) => `${roundedMs(at.p50, language)}/${roundedMs(at[tail], language)}`,
     ),
     ...[0, 10].map((ms) => share(staleness?.fresh.find(({ afterMs }) => afterMs === ms)?.fresh, language)),

@@ -44,8 +44,14 @@ const english = {
   allThresholdsPassed: '✓ all thresholds passed',
   noRegressions: '✓ no regressions against the baseline',
   notInBaseline: (addedNames: string) => `? not in the baseline: ${addedNames}`,
-  otherTiming:
-    '? simulated latency and staleness were not compared: the baseline has fixed delays for clients and coordinators. Save a new one',
+  nothingCompared: '? nothing could be compared with the baseline. Save a new one',
+  notCompared: (subjects: string, figures: string) => `? not compared: ${subjects}, ${figures}`,
+  tooFewSamples: 'too few samples',
+  otherMethod: 'the baseline was measured with other timeouts, delays or load; save a new one',
+  notSaturated: (threshold: string, subjects: string) =>
+    `? ${threshold}: the maximum is not known for ${subjects}. It takes a load that saturates real processes`,
+  failed: 'failed',
+  derived: (options: string) => `Derived from the network: ${options}.`,
   aboutAbd: 'ABD: linearizable quorums, with up to two round trips (Attiya, Bar-Noy, Dolev)',
   reference: (protocol: string) => `In parentheses: the reference model (${protocol}) with the same r and w.`,
   busy: (disturbed: number, runs: number) => `the machine was busy during ${disturbed} of ${runs} runs`,
@@ -107,8 +113,14 @@ export const benchWords: ByLanguage<typeof english> = {
     allThresholdsPassed: '✓ se cumplen todos los umbrales',
     noRegressions: '✓ sin regresiones respecto a la referencia',
     notInBaseline: (addedNames) => `? no está en la referencia: ${addedNames}`,
-    otherTiming:
-      '? no se compararon la latencia ni las lecturas al día simuladas: la referencia usa retardos fijos para clientes y coordinadores. Guarda una nueva',
+    nothingCompared: '? no se pudo comparar nada con la referencia. Guarda una nueva',
+    notCompared: (subjects, figures) => `? sin comparar: ${subjects}, ${figures}`,
+    tooFewSamples: 'faltan muestras',
+    otherMethod: 'la referencia se midió con otros tiempos de espera, retardos o carga; guarda una nueva',
+    notSaturated: (threshold, subjects) =>
+      `? ${threshold}: no se conoce el máximo para ${subjects}. Hace falta una carga que sature procesos reales`,
+    failed: 'fallidas',
+    derived: (options) => `Derivado de la red: ${options}.`,
     aboutAbd: 'ABD: quórums linealizables, con hasta dos idas y vueltas (Attiya, Bar-Noy, Dolev)',
     reference: (protocol) => `Entre paréntesis: el modelo de referencia (${protocol}) con los mismos r y w.`,
     busy: (disturbed, runs) => `la máquina estuvo ocupada en ${disturbed} de ${runs} ejecuciones`,

@@ -1,13 +1,10 @@
 /** Compares a run's settings with what a verdict needs, to say what to change after a gap. */
-import { nodeIds } from '../../base/ids.ts';
-import { createPrng } from '../../base/prng.ts';
 import { testsReferenceModel, type RunConfig } from '../../contract/config.ts';
 import { message, phrase, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { whyNoProgress } from '../../contract/replication.ts';
 import type { Gap, GapCode } from '../../contract/results.ts';
-import { legsBetween, networkNamed } from '../../latency/networks.ts';
-import { sampleUs } from '../../latency/sample.ts';
-import { lengthenedTimeouts, timeoutNames } from '../../latency/timeouts.ts';
+import { networkNamed } from '../../latency/networks.ts';
+import { lengthenedTimeouts, roundTripOf, timeoutNames, type RoundTrip } from '../../latency/timeouts.ts';
 import { timingsDefault } from '../../run/runnerOptions.ts';
 import type { RunFacts } from './scene.ts';
 
@@ -42,10 +39,11 @@ function adviceFor({ model, config }: RunFacts, gaps: readonly Gap[]): Phrase | 
 /** The timeouts of a reference model are known, so the advice can give values. */
 function adviceForModel(config: RunConfig, gaps: readonly Gap[]): Phrase | undefined {
   const { model, options, timeLimitSeconds } = config;
-  const ms = longestRoundTripMs(config);
+  const roundTrip = roundTripIn(config);
+  const ms = Math.round(roundTrip.usualMs);
   if (roundTripsPerRequest * ms >= timingsDefault.attemptTimeoutMs)
     return message('advice.lower-latency', { ms, timeoutMs: timingsDefault.attemptTimeoutMs });
-  const lengthened = lengthenedTimeouts(model, options, ms);
+  const lengthened = lengthenedTimeouts(model, options, roundTrip);
   const timeoutMs = Math.max(
     0,
     ...timeoutNames(model).map((name) => Number(lengthened[name] ?? options[name] ?? 0)),
@@ -66,7 +64,7 @@ function adviceForModel(config: RunConfig, gaps: readonly Gap[]): Phrase | undef
 
 /** The error that the gap quotes is the better lead, unless the network was slow. */
 function adviceForProgram(config: RunConfig): Phrase | undefined {
-  const ms = longestRoundTripMs(config);
+  const ms = Math.round(roundTripIn(config).usualMs);
   return ms >= slowRoundTripMs ? message('advice.check-timeouts', { ms }) : undefined;
 }
 
@@ -77,24 +75,9 @@ function secondsForRate({ rate }: RunConfig): number {
   return rate === null ? 0 : Math.ceil(operationsMin / rate);
 }
 
-const samples = 101;
-
-/** The median round trip of the slowest link under `--latency`, or 0 without it. */
-function longestRoundTripMs({ latency, nodes }: RunConfig): number {
-  if (latency === undefined) return 0;
-  const network = networkNamed(latency);
-  const prng = createPrng(latency);
+/** Between the run's nodes, under `--latency`. */
+function roundTripIn({ latency, nodes }: RunConfig): RoundTrip {
+  const { places, between } = latency === undefined ? { places: [], between: {} } : networkNamed(latency);
   // A single node may have a proxy in front of it.
-  const ids = nodeIds(Math.max(2, nodes));
-  const mediansUs = ids.flatMap((from, at) =>
-    ids.slice(at + 1).map((to) => {
-      const { write, other } = legsBetween(network, from, to);
-      const tripsUs = Float64Array.from(
-        { length: samples },
-        () => sampleUs(write, prng) + sampleUs(other, prng),
-      );
-      return tripsUs.sort()[(samples - 1) / 2]!;
-    }),
-  );
-  return Math.round(Math.max(...mediansUs) / 1000);
+  return roundTripOf({ places: places.slice(0, Math.max(2, nodes)), between });
 }

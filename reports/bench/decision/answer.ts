@@ -24,6 +24,8 @@ export interface DecisionData {
   readonly initial: Requirements;
   /** Some subjects have not been measured yet. */
   readonly isUnfinished?: boolean;
+  /** Some subjects have no profile because their operations failed. */
+  readonly hasFailing?: boolean;
   /** For the initial requirements. */
   readonly smallestCluster?: SmallestCluster | undefined;
 }
@@ -35,6 +37,8 @@ export interface Answer {
   readonly ties: readonly PricedProfile[];
   /** Starts with the name of the best, if there is one. */
   readonly sentence: string;
+  /** Which figures of the best were measured, and which computed. */
+  readonly basis?: string;
   /** The requirements, the risks and the next faster choice; or else what would help. */
   readonly notes: readonly string[];
 }
@@ -54,12 +58,19 @@ export function answerOf(data: DecisionData, language: Language, requirements = 
     runnerUp,
     ties: others.filter((other) => isAboutAsFast(other, best)),
     sentence: words.best(best.name, kind, soFar, describeLatency(best, requirements, language)),
+    basis: describeBasis(best, language),
     notes: [
       words.required(describeRequirements(requirements, profiles, language)),
       ...describeRisks(best, requirements, language),
       ...(faster ? [describeNextFaster(best, faster, requirements, language)] : []),
     ],
   };
+}
+
+function describeBasis({ isComputed, tolerance, isUntested }: Profile, language: Language): string {
+  const words = answerWords[language];
+  const observed = isUntested ? words.unknown : words.measured;
+  return words.basis(isComputed ? words.computed : words.measured, tolerance ? words.computed : observed);
 }
 
 export function describeLatency(
@@ -80,7 +91,8 @@ function withoutChoice(
 ): Pick<Answer, 'sentence' | 'notes'> {
   const words = answerWords[language];
   const { profiles, initial, smallestCluster } = data;
-  const all = data.isUnfinished ? words.measuredSoFar : words.configuration;
+  const measured = data.isUnfinished ? words.measuredSoFar : words.configuration;
+  const all = data.hasFailing ? words.withoutErrors(measured) : measured;
   const names = Object.keys(initial) as (keyof Requirements)[];
   const isInitial = names.every((name) => requirements[name] === initial[name]);
   const isTooStrict = profiles.length > 0 && !profiles.some((one) => isConsistentEnough(one, requirements));

@@ -11,6 +11,8 @@ import { describeLatency, type Answer } from './answer.ts';
 import { decisionOf, hasErrors } from './data.ts';
 import { ranked } from '../../../harness/decision/ranking.ts';
 import type { Requirements } from '../../../harness/decision/requirements.ts';
+import { loadFor } from '../../../harness/decision/findings.ts';
+import { latenciesOf } from '../../../harness/decision/profile.ts';
 
 export function caveatsOf(view: BenchView, answer: Answer, requirements: Requirements): readonly string[] {
   const { language } = view;
@@ -20,7 +22,9 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
   const faster = subjects.filter(({ load }) => (load?.all.response.meanMs ?? Infinity) < bestMs);
   const broken = faster.filter(({ isBroken }) => isBroken);
   const undecided = faster.filter(({ results }) => lacksEvidence(results, requirements));
-  const missing = subjects.filter(({ load }) => (load?.all.response.meanMs ?? null) === null).length;
+  const missing = subjects.filter(
+    ({ results, measured }) => !measured || latenciesOf(results, measured) === null,
+  ).length;
   const caveats = [
     ...aboutBest(view, answer, requirements),
     ...naming(words.leftOutBroken, broken, language),
@@ -28,6 +32,9 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
     ...naming(words.undecided, undecided, language),
     ...naming(words.ledByChance, subjects.filter(isLedByChance), language),
   ];
+  for (const kind of ['read', 'write'] as const)
+    if (subjects.some(({ measured, load }) => measured && load && loadFor(kind, measured) !== load))
+      caveats.push(kind === 'read' ? words.rareReads : words.rareWrites);
   if (missing > 0) caveats.push(words.missing(missing, subjects.length));
   if (subjects.some(({ load }) => load?.runs.some(({ isDisturbed }) => isDisturbed)))
     caveats.push(words.busy);

@@ -15,7 +15,7 @@ export function Choice(props: {
 }): JSX.Element {
   const language = useLanguage();
   const { data, requirements } = props;
-  const { best, sentence, notes } = answerOf(data, language, requirements);
+  const { best, sentence, basis, notes } = answerOf(data, language, requirements);
   return (
     <div class="columns">
       <article class={best ? 'answer found' : 'answer'} aria-live="polite">
@@ -29,6 +29,7 @@ export function Choice(props: {
             <li key={note}>{withNonBreakingSpaces(note)}</li>
           ))}
         </ul>
+        {basis && <p class="note">{basis}</p>}
       </article>
       <AvailabilityChart profiles={data.profiles} requirements={requirements} best={best?.name} />
     </div>

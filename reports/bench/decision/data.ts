@@ -27,6 +27,7 @@ export function decisionOf({ results, subjects, language }: BenchView): Decision
     profiles,
     initial: withDefaults(given, copies),
     isUnfinished: subjects.some(({ measured }) => !measured),
+    hasFailing: subjects.some(hasErrors),
     smallestCluster: results.smallestCluster,
   };
 }

@@ -16,11 +16,12 @@ const english = {
   aFollowerDown: 'a follower down',
   observed: 'Measured while a failure lasted',
   aboutObserved:
-    'Each cell says how the system ended up, and after how long an interruption. The shares below are of all clients’ reads and writes during the whole failure, including the interruption.',
+    'Each cell says how the system ended up, and after how long an interruption. The shares below are of all clients’ reads and writes during the whole failure, including the interruption. Whatever the mix, half are reads.',
   aboutLeader: ' The leader stays on the majority side. Without a leader, every node counts as a follower.',
   minoritySide: 'minority side',
   allClients: (shares: string) => `all clients: ${shares}`,
   shares: (read: string, write: string) => `reads ${read}, writes ${write}`,
+  ofSamples: (share: string, samples: string) => `${share} of ${samples}`,
   nodeTable: (percentage: string) =>
     `nodes that may fail, availability if each is down ${percentage} % of the time, and lost disks that a write survives`,
   reads: 'reads',
@@ -58,12 +59,13 @@ export const failureWords: ByLanguage<typeof english> = {
     aFollowerDown: 'un seguidor caído',
     observed: 'Medido mientras duró un fallo',
     aboutObserved:
-      'Cada celda dice cómo quedó el sistema, y tras cuánta interrupción. Los porcentajes son de las lecturas y escrituras de todos los clientes durante todo el fallo, incluida la interrupción.',
+      'Cada celda dice cómo quedó el sistema, y tras cuánta interrupción. Los porcentajes son de las lecturas y escrituras de todos los clientes durante todo el fallo, incluida la interrupción. Sea cual sea la mezcla, la mitad son lecturas.',
     aboutLeader:
       ' El líder queda en el lado mayoritario. Si no hay líder, todos los nodos cuentan como seguidores.',
     minoritySide: 'lado minoritario',
     allClients: (shares) => `todos los clientes: ${shares}`,
     shares: (read, write) => `lecturas ${read}, escrituras ${write}`,
+    ofSamples: (share, samples) => `${share} de ${samples}`,
     nodeTable: (percentage) =>
       `nodos que pueden fallar, disponibilidad si cada uno está caído el ${percentage} % del tiempo, y discos perdidos a los que sobrevive una escritura`,
     reads: 'lecturas',

@@ -20,7 +20,10 @@ const settle = { waitMs: 2500 };
 /** `description` is `model nodes option=value…`. Five nodes are spread over the regions as 2, 2 and 1. */
 function systemOf(description: string): ReferenceSystem {
   const [model = '', nodes, ...set] = description.split(' ');
-  return systemNamed(model, 'wan:virginia,ireland,oregon', set, Number(nodes));
+  const system = systemNamed(model, 'wan:virginia,ireland,oregon', set, Number(nodes));
+  // The scripts run on a local network, so the timeouts keep their defaults.
+  const options = Object.entries(system.config.options).filter(([name]) => !(name in system.derived));
+  return { ...system, config: { ...system.config, options: Object.fromEntries(options) } };
 }
 
 function known(description: string): { system: ReferenceSystem; tolerance: Tolerance; roster: Roster } {

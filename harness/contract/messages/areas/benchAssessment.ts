@@ -84,9 +84,9 @@ export const benchAssessmentMessages = {
     en: () => 'it no longer responds',
     es: () => 'ya no responde',
   }),
-  'bench-more-errors': entry<Texts<'earlier' | 'share'>>({
-    en: ({ earlier, share }) => `the error rate rose from ${earlier} % to ${share} %`,
-    es: ({ earlier, share }) => `la tasa de errores subió del ${earlier} % al ${share} %`,
+  'bench-more-errors-of': entry<Texts<'kind' | 'earlier' | 'share'>>({
+    en: ({ kind, earlier, share }) => `the error rate of ${kind} rose from ${earlier} % to ${share} %`,
+    es: ({ kind, earlier, share }) => `la tasa de errores de ${kind} subió del ${earlier} % al ${share} %`,
   }),
   'bench-reads': entry({
     en: () => 'reads',

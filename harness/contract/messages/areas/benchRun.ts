@@ -92,6 +92,12 @@ export const benchRunMessages = {
     es: ({ attempts, seconds }) =>
       `${attempts} intentos no tuvieron respuesta en ${seconds} s. Si la red no es tan lenta, busca una solicitud que espere o reintente sin fin cuando las escrituras se solapan`,
   }),
+  'bench-timeout-too-short': entry<Texts<'name' | 'given' | 'ms'>>({
+    en: ({ name, given, ms }) =>
+      `${name}=${given} is too short for this network: leave it out, or set at least ${ms}`,
+    es: ({ name, given, ms }) =>
+      `${name}=${given} es demasiado corto para esta red: omítelo o pon al menos ${ms}`,
+  }),
   'bench-simulating': entry<Texts<'measured' | 'subjects'>>({
     en: ({ measured, subjects }) => `in virtual time: ${measured} of ${subjects} measured`,
     es: ({ measured, subjects }) => `en tiempo virtual: ${measured} de ${subjects} medidas`,

@@ -26,8 +26,10 @@ describe('operation times', () => {
     const times = new OperationTimes();
     for (const outcome of ['ok', 'fail', 'info', 'info', 'dropped'] as const)
       times.add(operation(outcome, [0, 0, outcome === 'ok' ? 1 : 1000]));
+    assert.equal(times.times().response.meanMs, null, 'one sample gives no mean');
+    for (let more = 0; more < 9; more++) times.add(operation('ok', [0, 0, 1]));
     const { count, errors, dropped, response } = times.times();
-    assert.deepEqual([count, errors, dropped, response.meanMs], [1, 3, 1, 1]);
+    assert.deepEqual([count, errors, dropped, response.meanMs], [10, 3, 1, 1]);
   });
 
   it('are merged across runs as histograms, not as percentiles', () => {

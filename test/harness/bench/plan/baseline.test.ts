@@ -1,16 +1,24 @@
 /** What counts as a regression, and which baselines are not comparable. */
 import assert from 'node:assert/strict';
-import {
-  hasOtherTiming,
-  newSince,
-  checkComparable,
-  regressionsSince,
-} from '../../../../harness/bench/plan/baseline.ts';
-import type { BenchResults, LoadRunResults, Staleness } from '../../../../harness/contract/bench.ts';
+import { newSince, checkComparable } from '../../../../harness/bench/plan/baseline.ts';
+import type {
+  BenchResults,
+  LoadRunResults,
+  Measured,
+  Staleness,
+} from '../../../../harness/contract/bench.ts';
 import { LatencyHistogram } from '../../../../harness/bench/statistics/latencyHistogram.ts';
 import { percentilesOf } from '../../../../harness/bench/statistics/percentiles.ts';
 import { createPrng } from '../../../../harness/base/prng.ts';
 import { load, measured, results, subject, times } from './measured.ts';
+import { assess } from '../../../../harness/bench/assessment.ts';
+import { compareWithBaseline } from '../../../../harness/bench/plan/regressions.ts';
+import { assessmentLines } from '../../../../harness/cli/bench/summary.ts';
+
+const regressionsSince = (before: BenchResults, now: BenchResults) =>
+  compareWithBaseline(before, now).regressions;
+const hasOtherTiming = (before: BenchResults, now: BenchResults): boolean =>
+  compareWithBaseline(before, now).uncompared.some(({ reason }) => reason === 'method');
 
 function run(block: number, ms: number): LoadRunResults {
   const at = { p50: ms, p90: null, p99: null };
@@ -22,14 +30,14 @@ const withRuns = (p50s: readonly number[]) =>
     subject('quorum', { real: measured({ loads: [load({ runs: p50s.map((ms, at) => run(at, ms)) })] }) }),
   );
 
-/** In virtual time: 5,000 operations of one distribution, times `factor`. */
+/** In virtual time: 5,000 writes of one distribution, times `factor`. */
 function inSim(seed: number, factor: number) {
   const prng = createPrng(seed);
   const latencies = new LatencyHistogram();
   for (let count = 0; count < 5000; count++) latencies.record((factor * 2) / (1.1 - prng.next()));
   const response = percentilesOf(latencies);
   return results(
-    subject('quorum', { sim: measured({ loads: [load({ all: { ...times({}), response } })] }) }),
+    subject('quorum', { sim: measured({ loads: [load({ write: { ...times({}), response } })] }) }),
   );
 }
 
@@ -68,8 +76,56 @@ describe('comparison with a baseline', () => {
   it('reports a latency increase only if it is significant and large enough', () => {
     const slower = (factor: number): readonly string[] =>
       regressionsSince(withRuns(normal), withRuns(normal.map((ms) => ms * factor))).map(({ found }) => found);
-    assert.deepEqual(slower(1.3), ['p50 latency rose from 5.07 ms to 6.6 ms']);
+    assert.deepEqual(slower(1.3), [
+      'read.p50 latency rose from 5.07 ms to 6.6 ms',
+      'write.p50 latency rose from 5.07 ms to 6.6 ms',
+    ]);
     assert.deepEqual([slower(1.02), slower(1), slower(0.5)], [[], [], []]);
+  });
+
+  const only = (changes: Partial<Measured>): BenchResults =>
+    results(subject('quorum', { sim: measured(changes) }));
+
+  it('does not take derived resends or a lighter load for a regression of a reference model, but excuses no program', () => {
+    const timing = { options: { resendAfterMs: 100 }, clientTimeoutMs: 2000 };
+    const found = (name: string, perSecond: number): readonly string[] => {
+      const [before, now] = [1, 2].map((factor) => inSim(1, factor).subjects[0]!.sim!);
+      const sim = { ...now!, timing, loads: [{ ...now!.loads[0]!, perSecond }] };
+      return regressionsSince(results(subject(name, { sim: before! })), results(subject(name, { sim }))).map(
+        (one) => one.found.split(' ')[0]!,
+      );
+    };
+    assert.deepEqual(found('quorum', 100), ['write.p50']);
+    assert.deepEqual(found('quorum', 10), []);
+    assert.deepEqual(found('my-store', 10), ['write.p50', 'write.p99']);
+  });
+
+  it('lists the figures that have too few samples', () => {
+    const few = only({ loads: [load({ write: times({ p50: 5 }) })] });
+    assert.match(
+      assessmentLines(assess(few, [], few), 1, 'en').join(),
+      /no regressions.*not compared: quorum, in virtual time: write\.p99 \(too few samples\)/,
+    );
+  });
+
+  it('does not pass if it compared nothing', () => {
+    const silent = only({ loads: [], verdict: { valid: 'unknown', linearizable: 'unknown', runs: 0 } });
+    const assessment = assess(only({}), [], silent);
+    assert.equal(assessment.exitCode, 2);
+    assert.doesNotMatch(assessmentLines(assessment, 1, 'en').join(), /no regressions/);
+  });
+
+  it('does not trust an earlier 100 % for writes that were never sent', () => {
+    const [before, now] = [1, 0].map((write) =>
+      only({
+        loads: [load({ readShare: 1 })],
+        failures: [
+          { failure: 'node-down', goodput: 1, available: { read: 1, write, all: 1 }, recoveredMs: 0 },
+        ],
+      }),
+    );
+    const { regressions, uncompared } = compareWithBaseline(before!, now!);
+    assert.deepEqual([regressions, uncompared.map(({ figure }) => figure)], [[], ['node-down']]);
   });
 
   it('tolerates a few disturbed runs', () => {
@@ -79,7 +135,7 @@ describe('comparison with a baseline', () => {
 
   it('reports a regression in virtual time if the confidence intervals are disjoint', () => {
     const found = regressionsSince(inSim(1, 1), inSim(2, 1.3)).map((one) => one.found.split(' ')[0]);
-    assert.deepEqual(found, ['p50', 'p99']);
+    assert.deepEqual(found, ['write.p50', 'write.p99']);
     const byChance = Array.from({ length: 40 }, (_, seed) => regressionsSince(inSim(1, 1), inSim(seed, 1)));
     assert.equal(byChance.flat().length, 0);
   });
@@ -105,10 +161,10 @@ describe('comparison with a baseline', () => {
   it('reports new failures, including those while a node is down', () => {
     const withErrors = (errors: number) =>
       results(
-        subject('quorum', { real: measured({ loads: [load({ all: times({ p50: 5 }, { errors }) })] }) }),
+        subject('quorum', { real: measured({ loads: [load({ write: times({ p50: 5 }, { errors }) })] }) }),
       );
     const found = regressionsSince(withErrors(1), withErrors(250)).map((one) => one.found);
-    assert.deepEqual(found, ['the error rate rose from 0.1 % to 20.0 %']);
+    assert.deepEqual(found, ['the error rate of writes rose from 0.1 % to 20.0 %']);
     assert.deepEqual(regressionsSince(withErrors(0), withErrors(5)), []);
     const withNodeDown = (write: number) => {
       const available = { read: 1, write, all: (1 + write) / 2 };

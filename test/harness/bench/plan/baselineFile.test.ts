@@ -21,7 +21,7 @@ describe('a baseline file', () => {
     const latencies = new LatencyHistogram();
     for (let ms = 1; ms <= 100; ms++) latencies.record(ms);
     const all = { ...times({}), response: percentilesOf(latencies) };
-    const sim = measured({ loads: [load({ all })] });
+    const sim = measured({ loads: [load({ all, read: all, write: all })] });
     const claim = { guarantees: [], because: '' };
     return results(...subjects.map((subject) => ({ subject, claim, sim })));
   };

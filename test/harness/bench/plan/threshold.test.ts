@@ -107,6 +107,19 @@ describe('a threshold', () => {
     ]);
   });
 
+  it('takes the throughput of a system that was not saturated as a lower bound', () => {
+    const outcomes = (isSaturated: boolean): readonly string[] => {
+      const capacity = { perSecond: 37, clients: 16, steps: [], isSaturated };
+      const of = results(subject('raft', { real: measured({ capacity }) }));
+      return ['throughput<30', 'throughput<1000'].map((text) => {
+        const { missed, unmeasured } = checkThresholds([parseThreshold(text)], of);
+        return missed.length > 0 ? 'missed' : unmeasured.length > 0 ? 'unknown' : 'passed';
+      });
+    };
+    assert.deepEqual(outcomes(true), ['passed', 'missed']);
+    assert.deepEqual(outcomes(false), ['passed', 'unknown']);
+  });
+
   const rejections: Readonly<Record<string, readonly [RegExp, number]>> = {
     '': [/expected a metric: p50/, 0],
     'p100>5ms': [/unknown metric 'p100'. Metrics: p50/, 0],

@@ -38,13 +38,13 @@ describe('the steady state of a simulated failure', () => {
 
   it('notices that only some keys cannot be written', async () => {
     const result = await during('node-down', 'quorum lan 7 n=3 r=1 w=3 timestamps=wall readRepair=off');
-    assert(result.available.write > 0.3);
+    assert(result.available.write! > 0.3);
     assert.deepEqual(stoppedBy(result), ['writes']);
   });
 
   it('tells the two sides of a partition apart', async () => {
     const { steady } = await during('minority-cut', 'raft lan 3 reads=follower');
-    assert.deepEqual([steady?.stopped, steady?.cutOff], [[], { read: 1, write: 0 }]);
+    assert.deepEqual([steady?.stopped, steady?.cutOff?.read, steady?.cutOff?.write], [[], 1, 0]);
   });
 });
 

@@ -25,7 +25,7 @@ describe('measured freshness', () => {
   }
 
   it('takes more probes while a lucky sample contradicts the prediction', async () => {
-    const few = { afterMs: [10], readsPerRun: 5, errorMax: 1 };
+    const few = { afterMs: [10], readsPerRun: 30, errorMax: 1 };
     const [lucky] = (await freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), few)).fresh;
     const [settled] = (await freshnessOf(plainQuorums(2, 1, 'lnkd-disk'), { ...few, readsMax: 6000 })).fresh;
     assert.equal(lucky?.fresh, 1);

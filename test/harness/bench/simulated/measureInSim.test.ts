@@ -7,6 +7,8 @@ import { verdictOf } from '../../../../harness/bench/simulated/verdict.ts';
 import { VersionsBehind } from '../../../../harness/bench/staleness/versions.ts';
 import type { FailureResults } from '../../../../harness/contract/bench.ts';
 import { plainQuorums, systemNamed } from './systems.ts';
+import { personalityFor } from '../../../../harness/bench/simulated/surroundings.ts';
+import { networkNamed } from '../../../../harness/latency/networks.ts';
 
 const half = { readShare: 0.5, keys: 'uniform' } as const;
 
@@ -20,7 +22,8 @@ describe('a system in virtual time', () => {
     near(read.response.at.p50, 0.2 + 10);
     near(write.response.at.p50, 0.2 + 20 + 2 * 0.05);
     assert.equal(all.errors + all.dropped, 0);
-    const { perSecond } = await throughputOf(system, half, latencies);
+    const { perSecond, isSaturated } = (await throughputOf(system, half, latencies))!;
+    assert.equal(isSaturated, false);
     assert(Math.abs(perSecond / (16_000 / 15.3) - 1) < 0.05, `${perSecond} a second`);
   });
 
@@ -31,18 +34,31 @@ describe('a system in virtual time', () => {
   });
 
   it('has empty results, without throwing, if it cannot elect a leader', async () => {
-    const { loads, verdict } = await measureInSim(systemNamed('raft', '3s'), [half]);
+    const { loads, verdict } = await measureInSim(systemNamed('raft', '3s', ['electionTimeoutMs=300']), [
+      half,
+    ]);
     assert.deepEqual(loads, []);
-    assert.match(verdict.why ?? '', /only 0 of 200 initial writes were acknowledged/);
+    assert.match(
+      verdict.why ?? '',
+      /only 0 of 200 initial writes were acknowledged.*electionTimeoutMs=300 is too short/,
+    );
   });
 
   it('says whether the initial writes were rejected, or got no response', async () => {
     const whyWith = async (timeoutMs: number): Promise<string> => {
-      const system = systemNamed('quorum', '3s', ['r=2', 'w=2', `requestTimeoutMs=${timeoutMs}`]);
+      // Clients take their timeout from the network, so only the links are slow here.
+      const fast = systemNamed('quorum', 'lan', ['r=2', 'w=2', `requestTimeoutMs=${timeoutMs}`]);
+      const personality = personalityFor(networkNamed('3s'));
+      const system: typeof fast = { ...fast, simulate: (setup) => fast.simulate({ ...setup, personality }) };
       return (await measureInSim(system, [half])).verdict.why ?? '';
     };
     assert.match(await whyWith(10_000), /\d+ attempts got no response within 2 s.*retries without end/);
     assert.match(await whyWith(100), /nothing can be measured$/);
+  });
+
+  it('serves through proxies on a slow network', async () => {
+    const { steady } = await failureOf(systemNamed('raft', '200ms', ['proxy=on']), half, 'node-down');
+    assert.deepEqual([steady?.read, steady?.write], [1, 1]);
   });
 
   it('gives the same measurements every time', async () => {
@@ -72,7 +88,7 @@ describe('a system in virtual time', () => {
   ] as const)
     it(`is available only on the majority side of a partition: ${model}`, async () => {
       const { available, recoveredMs } = await during(model, set, 'minority-cut');
-      assert(Math.abs(available.all - 2 / 3) < 0.05, `${available.all}`);
+      assert(Math.abs(available.all! - 2 / 3) < 0.05, `${available.all}`);
       assert.equal(recoveredMs, null);
     });
 
@@ -83,7 +99,7 @@ describe('a system in virtual time', () => {
   it('elects a new leader after the old one is killed', async () => {
     const { available, recoveredMs } = await during('raft', [], 'leader-killed');
     assert(recoveredMs !== null && recoveredMs > 50 && recoveredMs < 2500, `${recoveredMs} ms`);
-    assert(available.all > 0.3 && available.all < 1);
+    assert(available.all! > 0.3 && available.all! < 1);
   });
 
   it('is checked against its claim, and separately for linearizability', async () => {

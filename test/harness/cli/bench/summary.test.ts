@@ -33,6 +33,28 @@ describe('the summary of a benchmark', () => {
     assert.match(lines.join('\n'), /p50\/p90 latency.*\n.*\n.* 1\.0\/2\.0 +1\.0\/2\.0 /);
   });
 
+  const overviewOf = (changes: Parameters<typeof measured>[0]): string =>
+    stripVTControlCharacters(outcomeText(results(subject('raft', { sim: measured(changes) })), []));
+
+  it('shows the share of failed operations, and names them in the answer', () => {
+    const text = overviewOf({ loads: [load({ all: times({ p50: 5 }, { errors: 250 }) })] });
+    assert.match(text, /failed +consistency\n.* 20(\.0)? % +linearizable/);
+    assert.match(text, /No configuration without errors is known/);
+  });
+
+  it('takes the latency of writes from a load that has some, or else shows none', () => {
+    const onlyReads = load({ readShare: 1, write: times({}, { count: 0 }) });
+    assert.match(overviewOf({ loads: [onlyReads] }), /^raft +5\.0 +– +5\.0 /m);
+    const text = overviewOf({ loads: [onlyReads, load({ write: times({ p50: 9 }) })] });
+    assert.match(text, /^raft +5\.0 +9\.0 +5\.0 .*too few writes/ms);
+  });
+
+  it('names the options that were derived from the network', () =>
+    assert.match(
+      overviewOf({ timing: { options: { heartbeatMs: 800 }, clientTimeoutMs: 4800 } }),
+      /Derived from the network: heartbeatMs=800\./,
+    ));
+
   it('has one recommendation, beside the figures that decided it', () => {
     const text = stripVTControlCharacters(outcomeText(bothGrids(), []));
     assert.deepEqual(text.match(/.* is the best/g), ['ABD r=2 w=2 is the best']);
