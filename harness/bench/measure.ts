@@ -6,6 +6,7 @@ import { HarnessError, ProgramError, UsageError } from '../contract/exit.ts';
 import { runInPool } from '../engine/workerPool.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
 import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
+import { fittedLegsOf } from '../latency/networks.ts';
 import type { BenchFolder } from './folder.ts';
 import { realSeconds, secondsOf, simSeconds, type Step } from './plan/duration.ts';
 import type { BenchPlan } from './plan/plan.ts';
@@ -64,9 +65,12 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
   const measured = new Map<string, Measured>();
   for (const { name } of subjects) {
     const stored = steps.stored<Measured>(`sim ${name}`);
-    if (stored !== undefined && isCurrent(stored)) measured.set(name, stored);
+    if (stored !== undefined && isCurrent(stored, plan)) measured.set(name, stored);
   }
   if (measured.size === subjects.length) return { measured, error: null };
+  // Figures from before timeouts and rates followed the network would not fit those that are still to be measured.
+  for (const [name, { timing }] of measured)
+    if (timing === undefined && !signal.aborted) measured.delete(name);
   const program = simulatedProgramOf(config);
   try {
     if (program === undefined) await simulatePending(plan, context, measured);
@@ -98,10 +102,9 @@ async function simulateAll(plan: BenchPlan, context: MeasureContext): Promise<Ph
   return { measured: new Map(), error };
 }
 
-/** A journal from before timeouts and rates followed the network has figures that would not fit the others. */
-function isCurrent({ timing, loads, verdict }: Measured): boolean {
-  const hasCrashed = loads.length === 0 && verdict.valid === false;
-  return timing !== undefined || hasCrashed;
+/** A journal from when clients and coordinators took a fixed time has figures that would not fit the others. */
+function isCurrent({ hasFittedEnds, loads }: Measured, { network }: BenchPlan): boolean {
+  return hasFittedEnds === true || loads.length === 0 || fittedLegsOf(network) === undefined;
 }
 
 /** Adds the subjects that `measured` lacks. */
