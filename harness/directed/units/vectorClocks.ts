@@ -261,7 +261,6 @@ export const vectorClockTests: readonly DirectedTest[] = [
   {
     name: 'clocks-compare',
     mistake: message('mistake-clocks-compare'),
-    shownBy: ['wrong-result'],
     reliesOn: { updates, delivery },
     ...withoutLevel,
     steps: [
@@ -276,8 +275,10 @@ export const vectorClockTests: readonly DirectedTest[] = [
       ...arrives(2, 'y', 5),
       ...arrives(3, 'y', 5),
       { ...write(2, 'y', 6), clock: { is: 'later', to: [5] } },
-      ...arrives(1, 'y', 6),
-      ...arrives(3, 'y', 6),
+      // Other tests ask that an overwrite spreads. The next writes are concurrent whether or not it has.
+      agreement,
+      { ask: 'read', key: 'y', at: 1, ...served },
+      { ask: 'read', key: 'y', at: 3, ...served },
       ...isolateAll,
       write(1, 'y', 7),
       { ...write(2, 'y', 8), clock: { is: 'concurrent', to: [7] } },

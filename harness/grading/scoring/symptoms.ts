@@ -8,7 +8,7 @@ import type { GradedTrial } from '../../contract/grading.ts';
 import type { Guarantee } from '../../contract/guarantee.ts';
 import type { Results } from '../../contract/results.ts';
 import type { Symptom } from '../../contract/symptom.ts';
-import { isShownBy, looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
+import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { History } from '../../history/columns/history.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
@@ -66,7 +66,7 @@ function testOfFailedPreparation(
   if (earlier.filter(isSuccess).every(isRead)) return undefined;
   // A node that shows some other value may have merged wrongly, which the test may be about.
   const hasNothing = step.completion?.value === null || step.completion?.value === 0;
-  return hasNothing || !isShownBy(test, 'diverged') ? test.reliesOn.delivery : undefined;
+  return hasNothing ? test.reliesOn.delivery : undefined;
 }
 
 /** A test asks for the absence of a symptom that it names, even one that its level allows. */

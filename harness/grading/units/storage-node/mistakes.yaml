@@ -54,7 +54,7 @@
     en: empties its log when it starts
     es: vacía su log al arrancar
   must: [durable]
-  may: [catches-up, minimum]
+  may: [catches-up]
   edits:
     - replace: '"a+b"'
       with: '"w+b"'

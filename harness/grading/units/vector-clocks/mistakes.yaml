@@ -175,7 +175,7 @@
     en: takes every version that arrives, without comparing clocks
     es: acepta toda versión que llega, sin comparar los relojes
   must: [keeps]
-  may: [agrees, conflicts, clocks]
+  may: [agrees, conflicts]
   edits:
     - replace: winner(versions.get(key, received), received)
       with: received

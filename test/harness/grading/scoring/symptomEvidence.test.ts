@@ -80,7 +80,6 @@ describe('the symptoms of a run', () => {
     };
     assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2'), 'agrees-in-time');
     assert.equal(askedBy('conflicts-settle', 'unanswered', 'w1@1?'), 'each-serves-alone');
-    assert.equal(askedBy('clocks-compare', 'not-repaired', 'r1@2'), 'agrees-in-time');
     assert.equal(askedBy('later-write-wins', 'not-repaired', 'r1@2'), undefined);
     assert.equal(askedBy('conflicts-settle', 'not-repaired', 'r-@2', 'w2@1?'), undefined);
     assert.equal(askedBy('agrees-in-time', 'not-repaired', 'r-@2'), undefined);
