@@ -6,9 +6,11 @@ import {
   type SubmissionGrade,
   type Visibility,
 } from '../../contract/grading.ts';
-import { decisionText, scoreText, totalDecision } from '../../../reports/grade/decisions.ts';
+import { decisionText, sumText, totalDecision } from '../../../reports/grade/decisions.ts';
+import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { evidenceLine } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
+import { pendingItems } from '../../contract/decisions.ts';
 import { commandIn } from '../../text/commandIn.ts';
 import { feedbackOf, itemFeedback } from './feedback.ts';
 
@@ -35,11 +37,15 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
   };
 }
 
+/** Students read this at once. Gradescope hides the total while it hides an item, so no sum may appear here either. */
 function remarkOn(grade: SubmissionGrade, language: string): string {
   if (grade.problem !== undefined) return feedbackOf(grade, language);
-  if (grade.needsPerson) return `${scoreText(grade, language)}. ${gradeWords(language).provisional}`;
+  if (grade.needsPerson)
+    return `${sumText(pendingItems(grade), language)}. ${gradeWords(language).provisional}`;
   const total = totalDecision(grade, language);
-  return total === undefined ? '' : decisionText(total, language);
+  if (total === undefined) return '';
+  if (grade.items.every(({ visibility }) => visibility === 'visible')) return decisionText(total, language);
+  return `${decisionWords(language).heading}: ${total.reason}`;
 }
 
 function testOf(item: ItemGrade, language: string): object {

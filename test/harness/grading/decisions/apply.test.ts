@@ -74,6 +74,14 @@ describe("the teacher's decisions", () => {
     assert.deepEqual(grades, [ana, bo]);
   });
 
+  it('do not tell a student in Gradescope what an item that is still hidden earned', () => {
+    const cy = submissionGrade('cy', [...ana.items, itemGrade('x', 7, { visibility: 'after-due-date' })]);
+    const remark = (rows: readonly string[]): string =>
+      (gradescopeResults(write([cy], rows).submissions[0]!, 'en') as { output: string }).output;
+    assert.match(remark([]), /^10 points withheld\D*provisional\D*$/);
+    assert.match(remark(['cy,total,25,Oral exam']), /^\D*Oral exam$/);
+  });
+
   it('do not disclose a hidden item', () => {
     const item = itemGrade('x', 0, { title: 'secret', why: 'secret', visibility: 'hidden' });
     write([submissionGrade('cy', [item])], ['cy,x,5,Half right']);
