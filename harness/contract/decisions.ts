@@ -29,11 +29,14 @@ export function pendingItems({ decision, items }: SubmissionGrade): readonly Ite
   return decision === undefined ? items.filter(({ status }) => status === 'withheld') : [];
 }
 
+/** Whether the item was withheld, and the teacher's total now stands for its points. */
+export function isSettledByTotal(item: ItemGrade, grade: SubmissionGrade): boolean {
+  return item.status === 'withheld' && grade.decision !== undefined;
+}
+
 /** The items that no decision has settled, so that Ordeal's result is the one to show. */
-export function undecidedItems({ decision, items }: SubmissionGrade): readonly ItemGrade[] {
-  return items.filter(
-    (item) => item.decision === undefined && (decision === undefined || item.status !== 'withheld'),
-  );
+export function undecidedItems(grade: SubmissionGrade): readonly ItemGrade[] {
+  return grade.items.filter((item) => item.decision === undefined && !isSettledByTotal(item, grade));
 }
 
 /** The ids of the items, and `total`, whose decisions were made about other work. */

@@ -1,4 +1,5 @@
 /** Groups the items that lost points by cause, so that a student sees how many mistakes there are to fix. */
+import { originalItem } from '../../harness/contract/decisions.ts';
 import type { ItemGrade } from '../../harness/contract/grading.ts';
 import { adviceFor } from './itemEvidence.ts';
 
@@ -31,13 +32,13 @@ export function groupsByCause(lost: readonly ItemGrade[]): readonly CauseGroup[]
       const others = lost.filter((item) => item !== first && firsts.get(item) === first);
       return {
         first,
-        alike: others.filter(({ status }) => status !== 'blocked'),
-        blocked: others.filter(({ status }) => status === 'blocked'),
+        alike: others.filter((item) => originalItem(item).status !== 'blocked'),
+        blocked: others.filter((item) => originalItem(item).status === 'blocked'),
       };
     });
 }
 
 /** The fix that the stored advice ends with. It was also checked against the messages, which a report does not have. */
 function causeOf(item: ItemGrade): string | undefined {
-  return item.status === 'failed' ? adviceFor(item, 'en').at(-1)?.text : undefined;
+  return originalItem(item).status === 'failed' ? adviceFor(item, 'en').at(-1)?.text : undefined;
 }

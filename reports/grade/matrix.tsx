@@ -1,5 +1,6 @@
 /** The scores of the submissions that share a rubric: a column for each unit or, without units, for each item. */
 import type { JSX } from 'preact';
+import { isSettledByTotal } from '../../harness/contract/decisions.ts';
 import {
   sumOf,
   textIn,
@@ -9,6 +10,7 @@ import {
 } from '../../harness/contract/grading.ts';
 import { visible } from '../data/text.ts';
 import { pageOf, type Part } from './classPart.ts';
+import { decisionWords } from './decisionWords.ts';
 
 interface Column {
   readonly title: Text;
@@ -99,7 +101,7 @@ function Table({
                 </td>
               )}
               {columns.map((column, at) => (
-                <Points key={at} {...part} items={itemsIn(column, grade)} />
+                <Points key={at} {...part} grade={grade} items={itemsIn(column, grade)} />
               ))}
             </tr>
           ))}
@@ -151,7 +153,18 @@ function stateOf(items: readonly ItemGrade[]): keyof typeof symbols {
   return sumOf(items, 'points') === 0 ? 'lost' : 'part';
 }
 
-function Points({ items, words, language }: Part & { readonly items: readonly ItemGrade[] }): JSX.Element {
+function Points({
+  grade,
+  items,
+  words,
+  language,
+}: Part & { readonly grade: SubmissionGrade; readonly items: readonly ItemGrade[] }): JSX.Element {
+  if (items.some((item) => isSettledByTotal(item, grade)))
+    return (
+      <td data-value={unknownRank} title={decisionWords(language).inTotal}>
+        *
+      </td>
+    );
   const state = stateOf(items);
   const points = sumOf(items, 'points');
   const reasons = items.map(({ title, status, why, decision }) => {

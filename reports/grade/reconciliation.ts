@@ -1,5 +1,5 @@
 /** The account that ends a grading, in words. The terminal and the class page show the same one. */
-import { hasDecision, staleDecisions } from '../../harness/contract/decisions.ts';
+import { hasDecision, staleDecisions, undecidedItems } from '../../harness/contract/decisions.ts';
 import type { Gradebook, NotEntered, SubmissionGrade } from '../../harness/contract/grading.ts';
 import { localized } from '../../harness/contract/messages/index.ts';
 import { plural } from '../data/format.ts';
@@ -156,7 +156,9 @@ export function accountOf(book: Gradebook, language: string): Account {
   const lists: Readonly<Record<List, readonly string[]>> = {
     ungraded,
     neverRan: submissions.filter((grade) => !hasDecision(grade)).flatMap(neverRanText),
-    cutShort: submissions.filter(({ items }) => items.some(wasSearchCutShort)).map(({ name }) => name),
+    cutShort: submissions
+      .filter((grade) => grade.decision === undefined && undecidedItems(grade).some(wasSearchCutShort))
+      .map(({ name }) => name),
     unmatched: roster?.unmatched ?? [],
     missing,
     contradictions: (roster?.contradictions ?? []).map((one) => contradictionText(one, language)),

@@ -2,9 +2,10 @@
 import { decidingTrial, textIn, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
 import { asSentence, capitalised } from '../../../reports/data/format.ts';
 import { decisionsOf, decisionText, hiddenText, itemDecision } from '../../../reports/grade/decisions.ts';
+import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { adviceFor, unchargedLines } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
-import { undecidedItems } from '../../contract/decisions.ts';
+import { isSettledByTotal, undecidedItems } from '../../contract/decisions.ts';
 import { localized } from '../../contract/messages/index.ts';
 import { isFunction } from '../rubrics/functions.ts';
 
@@ -26,10 +27,15 @@ export function feedbackOf(grade: SubmissionGrade, language: string): string {
   ].join('\n');
 }
 
+/** What a reporter says of an item: the teacher's decision, or else Ordeal's feedback. */
+export function itemResult(item: ItemGrade, grade: SubmissionGrade, language: string): string {
+  if (isSettledByTotal(item, grade)) return decisionWords(language).inTotal;
+  const decision = itemDecision(item, language);
+  return decision === undefined ? itemFeedback(item, language) : decisionText(decision, language);
+}
+
 /** The points, the reason and the suggested fix. */
 export function itemFeedback(item: ItemGrade, language: string): string {
-  const decision = itemDecision(item, language);
-  if (decision !== undefined) return decisionText(decision, language);
   const words = gradeWords(language);
   const why =
     item.why === undefined ? words.statuses[item.status] : textIn(localized(item, language).why!, language);

@@ -10,9 +10,9 @@ import { decisionText, sumText, totalDecision } from '../../../reports/grade/dec
 import { decisionWords } from '../../../reports/grade/decisionWords.ts';
 import { evidenceLine } from '../../../reports/grade/itemEvidence.ts';
 import { gradeWords } from '../../../reports/grade/words.ts';
-import { pendingItems } from '../../contract/decisions.ts';
+import { isSettledByTotal, pendingItems } from '../../contract/decisions.ts';
 import { commandIn } from '../../text/commandIn.ts';
-import { feedbackOf, itemFeedback } from './feedback.ts';
+import { feedbackOf, itemResult } from './feedback.ts';
 
 const visibilities: Readonly<Record<Visibility, string>> = {
   visible: 'visible',
@@ -33,7 +33,7 @@ export function gradescopeResults(grade: SubmissionGrade, language: string): obj
     // The grader's output may reveal hidden tests.
     stdout_visibility: 'hidden',
     extra_data: { needsPerson },
-    tests: items.map((item) => testOf(item, language)),
+    tests: items.map((item) => testOf(item, grade, language)),
   };
 }
 
@@ -48,7 +48,7 @@ function remarkOn(grade: SubmissionGrade, language: string): string {
   return `${decisionWords(language).heading}: ${total.reason}`;
 }
 
-function testOf(item: ItemGrade, language: string): object {
+function testOf(item: ItemGrade, grade: SubmissionGrade, language: string): object {
   const { id, title, points, max, status, visibility, trials } = item;
   const repeat = decidingTrial(trials, status === 'withheld')?.repeat;
   return {
@@ -63,13 +63,13 @@ function testOf(item: ItemGrade, language: string): object {
     output: [
       ...(points === max && item.decision === undefined
         ? []
-        : [itemFeedback(item, language), repeat && commandIn(repeat, language)]),
+        : [itemResult(item, grade, language), repeat && commandIn(repeat, language)]),
       evidenceLine(item, gradeWords(language)),
     ]
       .filter(Boolean)
       .join('\n'),
     output_format: 'text',
     visibility: visibilities[visibility],
-    tags: [status],
+    tags: [isSettledByTotal(item, grade) ? 'decided' : status],
   };
 }

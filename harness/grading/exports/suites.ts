@@ -9,7 +9,7 @@ import {
 import type { Case, CaseOutcome, Suite } from '../../../reports/ci/cases.ts';
 import { decisionText, totalDecision } from '../../../reports/grade/decisions.ts';
 import { commandIn } from '../../text/commandIn.ts';
-import { itemFeedback } from './feedback.ts';
+import { itemResult } from './feedback.ts';
 
 const outcomes: Readonly<Record<ItemStatus, CaseOutcome>> = {
   passed: 'passed',
@@ -23,7 +23,7 @@ const outcomes: Readonly<Record<ItemStatus, CaseOutcome>> = {
 export function suitesOf(submissions: readonly SubmissionGrade[], language: string): readonly Suite[] {
   return submissions.map((grade) => ({
     name: grade.name,
-    cases: [...grade.items.map((item) => caseOf(item, language)), ...decidedTotal(grade, language)],
+    cases: [...grade.items.map((item) => caseOf(item, grade, language)), ...decidedTotal(grade, language)],
   }));
 }
 
@@ -35,13 +35,13 @@ function decidedTotal(grade: SubmissionGrade, language: string): readonly Case[]
   return [{ name: 'total', outcome, seconds: 0, message: decisionText(total, language) }];
 }
 
-function caseOf(item: ItemGrade, language: string): Case {
+function caseOf(item: ItemGrade, grade: SubmissionGrade, language: string): Case {
   const repeat = decidingTrial(item.trials, item.status === 'withheld')?.repeat;
   return {
     name: `${item.id}: ${textIn(item.title, language)}`,
     outcome: outcomes[item.status],
     seconds: item.trials.reduce((sum, { seconds }) => sum + seconds, 0),
-    ...(item.status !== 'passed' && { message: itemFeedback(item, language) }),
+    ...(item.status !== 'passed' && { message: itemResult(item, grade, language) }),
     ...(repeat !== undefined && { detail: commandIn(repeat, language) }),
   };
 }

@@ -3,6 +3,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitCodeOf, gradesSummary } from '../../../../harness/cli/grade/summary.ts';
 import type { Gradebook, SubmissionGrade } from '../../../../harness/contract/grading.ts';
+import { searchName } from '../../../../harness/contract/statement.ts';
 import { decideGrades } from '../../../../harness/grading/decisions/decide.ts';
 import { loadDecisions } from '../../../../harness/grading/decisions/load.ts';
 import { loadRoster, readGradebook, writeGrades } from '../../../../harness/grading/exports/gradeFolder.ts';
@@ -10,6 +11,7 @@ import { gradescopeResults } from '../../../../harness/grading/exports/gradescop
 import { selectByName } from '../../../../harness/grading/exports/submissionNames.ts';
 import { suitesOf } from '../../../../harness/grading/exports/suites.ts';
 import { carriedOver, testVersions } from '../../../../harness/grading/scoring/gradebook.ts';
+import { groupsByCause } from '../../../../reports/grade/causes.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 import { itemGrade, submissionGrade } from '../exports/grades.ts';
 import { filesIn } from '../submissions/filesIn.ts';
@@ -80,6 +82,36 @@ describe("the teacher's decisions", () => {
       (gradescopeResults(write([cy], rows).submissions[0]!, 'en') as { output: string }).output;
     assert.match(remark([]), /^10 points withheld\D*provisional\D*$/);
     assert.match(remark(['cy,total,25,Oral exam']), /^\D*Oral exam$/);
+  });
+
+  it('leave no item waiting for review once they set the total', () => {
+    const { submissions } = write([ana], ['ana,total,15,Oral exam']);
+    for (const output of [gradescopeResults(submissions[0]!, 'en'), suitesOf(submissions, 'en')]) {
+      assert.match(JSON.stringify(output), /Included in the total/);
+      assert.doesNotMatch(JSON.stringify(output), /withheld/);
+    }
+    assert.doesNotMatch(read('index.html'), /<td class="open"/);
+  });
+
+  it('end the warning about a search that was cut short', () => {
+    const search = {
+      name: searchName,
+      outcome: 'undecided',
+      whyNotSimulated: 'x',
+      seconds: 1,
+      repeat: '',
+    } as const;
+    const cy = submissionGrade('cy', [itemGrade('reads', 10, { trials: [search] })]);
+    assert.match(summary(write([cy], [])), /cut short/);
+    for (const subject of ['reads', 'total'])
+      assert.doesNotMatch(summary(write([cy], [`cy,${subject},10,Read it`])), /cut short/);
+  });
+
+  it('replace the points that a blocked item kept, without calling it a mistake', () => {
+    const blocked = itemGrade('writes', 4, { status: 'blocked', blockedBy: 'reads' });
+    const book = write([submissionGrade('cy', [bo.items[0]!, blocked])], ['cy,writes,6,Read it']);
+    assert.match(summary(book), /cy +6 of 20\n.*Ordeal: 4 of 10/);
+    assert.equal(groupsByCause(book.submissions[0]!.items)[0]!.blocked.length, 1);
   });
 
   it('do not disclose a hidden item', () => {
