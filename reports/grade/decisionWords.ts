@@ -15,6 +15,7 @@ const english = {
   blanks: ['POINTS', 'REASON'],
   add: (file: string): string => `To decide what is withheld yourself, complete these rows in ${file}:`,
   apply: 'Then apply them with:',
+  unused: (file: string): string => `${file} was not applied to these grades. If it is for this class, run:`,
   applied: (count: number): string => `Decisions applied: ${count}`,
   rejected: (row: number): string => `The decision in row ${row} was not applied`,
   stale: {
@@ -46,6 +47,7 @@ const spanish: typeof english = {
   blanks: ['PUNTOS', 'MOTIVO'],
   add: (file) => `Para decidir tú lo que está pendiente, completa estas filas en ${file}:`,
   apply: 'Después aplícalas con:',
+  unused: (file) => `${file} no se aplicó a estas notas. Si es de esta clase, ejecuta:`,
   applied: (count) => `Decisiones aplicadas: ${count}`,
   rejected: (row) => `No se aplicó la decisión de la fila ${row}`,
   stale: {

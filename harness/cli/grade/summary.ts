@@ -1,4 +1,5 @@
 /** Prints grades for the terminal, as JSON, or for a reporter. */
+import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import {
@@ -15,6 +16,7 @@ import { gradeWords } from '../../../reports/grade/words.ts';
 import { staleDecisions, undecidedItems } from '../../contract/decisions.ts';
 import { exitCodes } from '../../contract/exit.ts';
 import { textIn, type Gradebook, type ItemGrade, type SubmissionGrade } from '../../contract/grading.ts';
+import { languageCodes } from '../../contract/language.ts';
 import { localized } from '../../contract/messages/index.ts';
 import type { RosterOptions } from '../../grading/exports/gradeFolder.ts';
 import { gradescopeResults } from '../../grading/exports/gradescope.ts';
@@ -75,25 +77,43 @@ export function gradesSummary(book: Gradebook, flags: SummaryFlags): string {
   const { out, language } = flags;
   const page = pathToFileURL(resolve(out, 'index.html')).href;
   const { totals, lists } = accountOf(book, language);
-  const account = [...totals, ...lists.flatMap(listLines), ...howToDecide(book, flags)];
+  const account = [
+    ...totals,
+    ...lists.flatMap(listLines),
+    ...unusedTables(book, flags),
+    ...howToDecide(book, flags),
+  ];
   return `${legible(gradeTable(localized(book.submissions, language), language))}\n\n${account.join('\n')}\n${noticeWords[language].results} ${page}\n`;
+}
+
+/** A table is never applied unasked, so a grading into a new folder would lose every appeal without a word. */
+function unusedTables({ decisions, shard }: Gradebook, flags: SummaryFlags): readonly string[] {
+  if (decisions !== undefined || shard !== undefined) return [];
+  return languageCodes
+    .map((code) => decisionWords(code).file)
+    .filter((file) => existsSync(file))
+    .map((file) => legible(`${decisionWords(flags.language).unused(file)} ${decideCommand(file, flags)}`));
 }
 
 /** The rows that would settle what is withheld, and the command that applies them. */
 function howToDecide(book: Gradebook, flags: SummaryFlags): readonly string[] {
-  const { out, language, roster, column, outOf, replaceGrades } = flags;
+  const { out, language } = flags;
   const rows = rowsToAdd(book, language);
   if (rows.length === 0) return [];
   const words = decisionWords(language);
   const file = book.decisions === undefined ? words.file : relative('.', resolve(out, book.decisions.file));
+  return [words.add(file), ...rows, `${words.apply} ${decideCommand(file, flags)}`].map(legible);
+}
+
+function decideCommand(file: string, flags: SummaryFlags): string {
+  const { out, language, roster, column, outOf, replaceGrades } = flags;
   const values = Object.entries({ '--out': out, '--roster': roster, '--column': column, '--out-of': outOf });
   const args = shellCommand([
     file,
     ...values.flatMap(([flag, value]) => (value === undefined ? [] : [flag, String(value)])),
     ...(replaceGrades === true ? ['--replace-grades'] : []),
   ]);
-  const command = commandIn(spelled(`npm run grade -- decide ${args}`), language);
-  return [words.add(file), ...rows, `${words.apply} ${command}`].map(legible);
+  return commandIn(spelled(`npm run grade -- decide ${args}`), language);
 }
 
 function listLines({ label, names, remedy }: AccountList): readonly string[] {

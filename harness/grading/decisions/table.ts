@@ -38,15 +38,16 @@ export function parseDecisions(text: string, file: string): DecisionTable {
   const lines = text.replace(/\r\n?/g, '\n');
   for (const separator of delimiters) {
     const { data, errors } = Papa.parse<string[]>(lines, { delimiter: separator, newline: '\n' });
-    const headerAt = data.findIndex(isHeader);
-    if (headerAt < 0) continue;
+    if (!data.some(isHeader)) continue;
     const [error] = errors;
     if (error !== undefined) throw badRow(file, (error.row ?? 0) + 1, message('decisions.quotes'));
-    const rows = data.flatMap((cells, at) =>
-      at <= headerAt || isBlank(cells) || isHeader(cells)
-        ? []
-        : [rowOf(cells, data[headerAt]!, at + 1, file)],
-    );
+    const rows: DecisionRow[] = [];
+    // Rows that are pasted from a grading's output bring their own header, whose order may differ.
+    let header: Row | undefined;
+    for (const [at, cells] of data.entries()) {
+      if (isHeader(cells)) header = cells;
+      else if (header !== undefined && !isBlank(cells)) rows.push(rowOf(cells, header, at + 1, file));
+    }
     return { separator, rows };
   }
   throw new UsageError(message('decisions.no-header', { file }));

@@ -61,13 +61,14 @@ export function writeGrades(
   { language, roster: given, decisions, classmates = [], onProgress }: Output,
 ): Gradebook {
   const roster = given && { ...given, entered: marked.entered };
+  const ungraded = (marked.reconciliation?.ungraded ?? []).map((name) => ({ name }));
   const book =
     decisions === undefined
       ? marked
       : applyDecisions(
           marked,
           decisions,
-          new SubmissionNames([...marked.submissions, ...classmates], roster),
+          new SubmissionNames([...marked.submissions, ...classmates, ...ungraded], roster),
           out,
         );
   const named = {

@@ -114,6 +114,25 @@ describe("the teacher's decisions", () => {
     assert.equal(groupsByCause(book.submissions[0]!.items)[0]!.blocked.length, 1);
   });
 
+  it('do not go to the namesake of a student who is not graded yet', async () => {
+    const book = bookOf([{ ...bo, name: 'Li Wu_1_assignsubmission_file' }]);
+    const reconciliation = { ...book.reconciliation!, ungraded: ['Li Wu_2_assignsubmission_file'] };
+    writeGrades(folder(), { ...book, reconciliation }, { language: 'en' });
+    writeFileSync(at('d.csv'), `${header}\nLi Wu,total,0,Late`);
+    assert.match(summary(await decideGrades({ out: folder(), decisions: at('d.csv') })), /is ambiguous/);
+  });
+
+  it('are pointed out if they lie in the current folder, and were not named', () => {
+    const before = process.cwd();
+    process.chdir(filesIn(folder(), { 'decisiones.csv': header }));
+    try {
+      assert.match(summary(bookOf([bo])), /decisiones\.csv was not applied.* decide decisiones\.csv/);
+      assert.doesNotMatch(summary(write([bo], [])), /not applied/);
+    } finally {
+      process.chdir(before);
+    }
+  });
+
   it('do not disclose a hidden item', () => {
     const item = itemGrade('x', 0, { title: 'secret', why: 'secret', visibility: 'hidden' });
     write([submissionGrade('cy', [item])], ['cy,x,5,Half right']);

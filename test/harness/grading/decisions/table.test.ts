@@ -24,6 +24,14 @@ describe('a table of decisions', () => {
       assert.deepEqual(rows, [{ submission: 'Íñigo', item: 'reads', points: 4.5, reason }]);
     });
 
+  it('is read by the nearest header above each row', () => {
+    const text = 'reason,item,points,team\nLate,total,1,ana\nsubmission,item,points,reason\nbo,total,2,Ill';
+    assert.deepEqual(
+      parseDecisions(text, 'd.csv').rows.map(({ submission }) => submission),
+      ['ana', 'bo'],
+    );
+  });
+
   it('is refused with the row and the cause, where it could be misread', () => {
     const errors = {
       'ana,reads,4,5,fine': /row 3: it has more cells/,
