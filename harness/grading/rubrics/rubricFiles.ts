@@ -63,12 +63,13 @@ export function readRubricFiles(rubric: Rubric, folder: string): RubricFiles {
     { subfolder: rubric.starter ?? '', copies: starter },
   ];
   for (const part of given) requireNoSecrets({ ...part, folder }, rubric, files);
-  if (solution !== undefined)
+  const inPlace = overlayInPlace(overlay, rubric);
+  if (solution !== undefined && !isWorkOutsideSource(solution, starter, inPlace))
     requireUnsolved(
       new Map(given.flatMap(({ subfolder, copies }) => [...under(subfolder, copies)])),
       solution,
     );
-  requireApart(starter, overlayInPlace(overlay, rubric));
+  requireApart(starter, inPlace);
   return files;
 }
 
@@ -162,16 +163,32 @@ function requireApart(starter: FileCopies, overlay: FileCopies): void {
  */
 function requireUnsolved(given: FileCopies, solution: string): void {
   if (given.size === 0) return;
-  const sources = readdirSync(solution, { recursive: true, encoding: 'utf8' })
-    .map((path) => join(solution, path))
-    .filter((file) => isSource(file) && isFile(file));
   let copy: string | undefined;
-  for (const source of sources) {
-    const code = readFileSync(source);
+  for (const source of sourcesIn(solution)) {
+    const code = readFileSync(join(solution, source));
     copy = [...given.keys()].find((path) => given.get(path)!.content.equals(code));
     if (copy === undefined) return;
   }
   if (copy !== undefined) throw new UsageError(message('rubric.secret-handed-out', { file: copy }));
+}
+
+/**
+ * Whether the solution differs from the starter only in other files than source, such as a header or a configuration.
+ * All its source then runs when the hand-out is graded, which shows whether work is left.
+ */
+function isWorkOutsideSource(solution: string, starter: FileCopies, overlay: FileCopies): boolean {
+  const isUnchanged = (path: string): boolean =>
+    (overlay.get(path) ?? starter.get(path))?.content.equals(readFileSync(join(solution, path))) === true;
+  const completesFile = [...starter.keys()].some(
+    (path) => isFile(join(solution, path)) && !isUnchanged(path),
+  );
+  return completesFile && sourcesIn(solution).every(isUnchanged);
+}
+
+/** Relative to the folder. */
+function sourcesIn(folder: string): readonly string[] {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return paths.filter((path) => isSource(path) && isFile(join(folder, path)));
 }
 
 function realFolder(field: keyof Rubric, folder: string): string {

@@ -105,6 +105,14 @@ describe("a rubric's files", () => {
     assert.equal(rubricHash(named), rubricHash(rubric));
   });
 
+  it("may have the solution's source in the starter, if students complete another file", () => {
+    const named = { ...rubric, starter: 'given' };
+    filesIn(folder(), { 'given/queue.py': '# secret', 'given/take.sql': '', 'solution/take.sql': 'DELETE' });
+    assert.doesNotThrow(() => filesOfRubric(named, folder()));
+    filesIn(folder(), { 'given/queue.py': '# yours', 'given/old.py': '# secret' });
+    assert.throws(() => filesOfRubric(named, folder()), /would get .*old\.py/);
+  });
+
   const earlier = 'export async function secret(t) { assert.ok(t.nodes); }';
   const testing = (test: string): Partial<Rubric> => ({ items: [visible, { ...hidden, tests: [test] }] });
   const refusals: readonly (readonly [string, Partial<Rubric>, Record<string, string>, RegExp])[] = [
