@@ -51,19 +51,23 @@ export class Bubblewrap implements Sandbox {
   readonly limits: Limits;
   private readonly machine: Machine;
   private readonly passwdFile: string;
+  private readonly emptyFile: string;
 
   /** `folder` receives the sandbox's passwd file, which names `home`. */
   constructor(folder: string, machine: Machine, limits: Limits, home = '/') {
     this.machine = machine;
     this.limits = limits;
     this.passwdFile = join(folder, 'passwd');
+    this.emptyFile = join(folder, '.empty');
     mkdirSync(folder, { recursive: true });
     writeFileSync(this.passwdFile, passwdWith(home));
+    writeFileSync(this.emptyFile, '');
   }
 
   enter(program: SandboxedProgram): readonly string[] {
-    const { machine, limits, passwdFile } = this;
-    return bubblewrapPrefix(program, { machine, limits, files: ['--ro-bind', passwdFile, '/etc/passwd'] });
+    const { machine, limits, passwdFile, emptyFile } = this;
+    const files = ['--ro-bind', passwdFile, '/etc/passwd'];
+    return bubblewrapPrefix(program, { machine, limits, files, emptyFile });
   }
 }
 
@@ -77,12 +81,14 @@ interface View {
   readonly limits: Limits;
   /** Arguments of bubblewrap that add single files, among them /etc/passwd. */
   readonly files: readonly string[];
+  /** Covers files with credentials. Without it they cannot be opened, which stops Cargo. */
+  readonly emptyFile?: string;
 }
 
 /** A command prefix that enters a sandbox. */
 export function bubblewrapPrefix(
   program: SandboxedProgram,
-  { machine, limits, files }: View,
+  { machine, limits, files, emptyFile = '/dev/null' }: View,
 ): readonly string[] {
   const { command, workingDirectory, writable, readable, temporary, disk, env = {} } = program;
   const { memoryMiB, fileMiB } = limits;
@@ -109,7 +115,9 @@ export function bubblewrapPrefix(
     ...files,
     ...[...reads].flatMap(readOnly),
     // A link that is not mounted itself leads to another of the tools.
-    ...tools.filter((tool) => reads.has(tool) || !isLink(tool)).flatMap(credentialMasks),
+    ...tools
+      .filter((tool) => reads.has(tool) || !isLink(tool))
+      .flatMap((tool) => credentialMasks(tool, emptyFile)),
     ...secretMasks([...mountedSystemFolders(), ...reads]),
     ...(disk === undefined ? [] : diskMounts(disk)),
     ...writable.flatMap((folder) => ['--bind', folder, folder]),

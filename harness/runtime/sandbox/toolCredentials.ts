@@ -6,21 +6,21 @@ import { orElse } from '../../base/orElse.ts';
 /** Cargo's, which hold nothing else. */
 const credentialFiles = ['credentials', 'credentials.toml'];
 /** Cargo's and npm's. A build may need their other settings, so they are hidden only if they hold a credential. */
-const settingFiles = ['config.toml', 'etc/npmrc'];
+const settingFiles = ['config', 'config.toml', 'etc/npmrc'];
 const credential = /(?:token|_auth|password)\s*=|:\/\/[^/\s]*@/i;
 
 /** What Maven needs of its configuration folder. The settings.xml beside these holds passwords. */
 export const mavenFiles: readonly string[] = ['m2.conf', 'logging', 'toolchains.xml'];
 
 /** The arguments of bubblewrap that cover the credentials in an installation. They go after its mount. */
-export function credentialMasks(installation: string): readonly string[] {
+export function credentialMasks(installation: string, emptyFile: string): readonly string[] {
   const pathsOf = (names: readonly string[]): readonly string[] =>
     names.map((name) => join(installation, name));
   const files = [
     ...pathsOf(credentialFiles).filter((file) => existsSync(file)),
     ...pathsOf(settingFiles).filter(holdsCredential),
   ];
-  return [...files.flatMap((file) => ['--ro-bind', '/dev/null', file]), ...mavenMask(installation)];
+  return [...files.flatMap((file) => ['--ro-bind', emptyFile, file]), ...mavenMask(installation)];
 }
 
 function holdsCredential(file: string): boolean {

@@ -65,8 +65,9 @@ describe('a program in a sandbox', () => {
       place('home/tool/conf/logging/simplelogger.properties', 'shown'),
       place('home/tool/etc/npmrc', '//example.org/:_authToken=secret'),
       place('home/.cargo/config.toml', '[registry]\ntoken = "secret"'),
+      place('home/.cargo/config', '[registry]\ntoken = "secret"'),
     ];
-    assert.equal(outputOf(`cat ${files.join(' ')} 2>/dev/null || true`), 'shown');
+    assert.equal(outputOf(`cat ${files.join(' ')}`), 'shown');
     assert.equal(outputOf(`cat ${place('home/.cargo/config.toml', '[build]')}`), '[build]');
   });
 
