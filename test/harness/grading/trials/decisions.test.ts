@@ -101,6 +101,7 @@ describe('the grade of a directed test', () => {
       storming.includes(task.options.test!) ? stormy(task) : correct(task);
     const grades = await gradeWith({ items }, simulate, held);
     assert.deepEqual(statuses(grades), ['passed', 'withheld', 'withheld', 'withheld', 'withheld']);
+    for (const { trials } of grades.slice(1, 4)) assert.notEqual(trials[0]!.evidence, undefined);
     assert.equal(grades[4]!.why, 'testing stopped at forgets-after-kill, because of a storm');
   });
 
