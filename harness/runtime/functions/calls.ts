@@ -1,6 +1,7 @@
 /** Keeps track of the calls of one test function, and decides how it has ended. */
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { types } from 'node:util';
 import { functionLimits, type FromFunction, type RunCall } from '../../contract/functionCalls.ts';
 import type { ErrorCause, TestEnding, TestError } from '../../contract/functionEvents.ts';
 import type { LocatedFunction } from '../../contract/functionName.ts';
@@ -141,6 +142,9 @@ export class Calls {
     const forgotten = this.forgottenCall();
     if (forgotten !== undefined) return this.end(notAwaited(forgotten));
     const place = this.placeOf(assertion);
+    // It may come from the function's own client, whose requests are not calls.
+    if ([assertion.actual, assertion.expected].some(types.isPromise))
+      return this.endWith('threw', new TypeError('an assertion was given a promise: add an await'), place);
     const caller = this.callerOf(assertion) ?? place;
     this.end({ ...failureOf(assertion, place), ...(caller !== place && { caller }) });
   }

@@ -21,6 +21,11 @@ interface Syntax {
   readonly end: number;
   readonly name?: string;
   readonly id?: Syntax;
+  readonly left?: Syntax;
+  readonly test?: Syntax;
+  readonly operator?: string;
+  readonly async?: boolean;
+  readonly arguments?: readonly Syntax[];
   readonly callee?: Syntax;
   readonly object?: Syntax;
   readonly property?: Syntax;
@@ -32,9 +37,10 @@ type Parents = ReadonlyMap<Syntax, Syntax>;
 /** `handed-on`: the caller of the surrounding function has to wait in its turn. */
 type Use = 'forgotten' | 'handed-on' | 'kept';
 
-const promiseMethods = ['then', 'catch', 'finally'];
 /** Given an async callback, they return a list of promises. */
 const listMakers = ['map', 'flatMap', 'from'];
+/** They take the promise of an async callback for `true`. */
+const predicateMethods = ['filter', 'find', 'findIndex', 'some', 'every'];
 const assertionsOfPromises = ['rejects', 'doesNotReject'];
 
 /** `stacks` has the frames of each call that the test has made, innermost first. */
@@ -49,7 +55,7 @@ export function missingAwaitIn(stacks: Iterable<readonly UserFrame[]>): MissingA
       if (call === undefined) break;
       // A function further out may have joined the list into one promise, which only makes fewer uses count as forgotten.
       isList ||= makesList(call);
-      const use = useOf(call, parents, isList);
+      const use = callsPredicate(call) ? 'forgotten' : useOf(call, parents, isList);
       if (use === 'forgotten') return { frame, name: calledName(call)!.name! };
       if (use === 'kept') break;
     }
@@ -62,7 +68,18 @@ function useOf(value: Syntax, parents: Parents, isList: boolean): Use {
   const parent = parents.get(value)!;
   switch (parent.type) {
     case 'ExpressionStatement':
+    case 'IfStatement':
+    case 'WhileStatement':
+    case 'BinaryExpression':
+    case 'TemplateLiteral':
       return 'forgotten';
+    case 'UnaryExpression':
+      return parent.operator === '!' ? 'forgotten' : 'kept';
+    case 'ConditionalExpression':
+      return value === parent.test ? 'forgotten' : useOf(parent, parents, isList);
+    case 'LogicalExpression':
+    case 'TSAsExpression':
+      return useOf(parent, parents, isList);
     case 'AwaitExpression':
       return makesList(value) ? 'forgotten' : 'handed-on';
     case 'ReturnStatement':
@@ -70,35 +87,59 @@ function useOf(value: Syntax, parents: Parents, isList: boolean): Use {
       return 'handed-on';
     case 'MemberExpression':
     case 'OptionalMemberExpression':
-      return isList || promiseMethods.includes(parent.property?.name ?? '') ? 'kept' : 'forgotten';
+      return isList ? 'kept' : useOfMember(parent, parents);
     case 'ArrayExpression':
       return parents.get(parent)?.type === 'CallExpression' ? useOf(parent, parents, true) : 'kept';
     case 'CallExpression':
       if (parent.callee?.object?.name === 'Promise') return useOf(parent, parents, false);
       return isAssertionOfValues(parent) ? 'forgotten' : 'kept';
     case 'VariableDeclarator':
-      return value === parent.id ? 'kept' : useOfVariable(parent, parents, isList);
+    case 'AssignmentExpression':
+      return useOfVariable(parent, parents, isList);
     default:
       return 'kept';
   }
 }
 
-function useOfVariable(declarator: Syntax, parents: Parents, isList: boolean): Use {
-  const id = declarator.id!;
-  if (id.type !== 'Identifier') return isList ? 'kept' : 'forgotten';
-  let scope = declarator;
+/** `then` makes another promise to follow. A chain that stands alone, or that catches its errors, is meant to run aside. */
+function useOfMember(member: Syntax, parents: Parents): Use {
+  const name = member.property?.name;
+  if (name === 'catch') return 'kept';
+  if (name !== 'then' && name !== 'finally') return 'forgotten';
+  const chain = parents.get(member)!;
+  return parents.get(chain)?.type === 'ExpressionStatement' ? 'kept' : useOf(chain, parents, false);
+}
+
+/** `write` is a declarator or an assignment. Its value is followed to the next write of that name in the source. */
+function useOfVariable(write: Syntax, parents: Parents, isList: boolean): Use {
+  const target = targetOf(write)!;
+  if (target.type !== 'Identifier') return target.type.endsWith('Pattern') && !isList ? 'forgotten' : 'kept';
+  let scope = write;
   while (!/Function|Method|Program/.test(scope.type)) scope = parents.get(scope)!;
-  const mentions = [...parentsIn(scope).keys()].filter((node) => node.name === id.name && node !== id);
-  // An earlier mention is not followed, since that could go round in a circle.
-  const isKept = mentions.some(
-    (mention) => mention.end <= declarator.end || useOf(mention, parents, isList) !== 'forgotten',
+  const mentions = [...parentsIn(scope).keys()].filter(
+    (node) => node.name === target.name && node !== target && parents.get(node)!.property !== node,
   );
-  return isKept ? 'kept' : 'forgotten';
+  // A variable that is only assigned here may be awaited by another function.
+  if (mentions.length === 0) return write.type === 'VariableDeclarator' ? 'forgotten' : 'kept';
+  const later = mentions.filter(({ end }) => end > write.end).sort((one, other) => one.end - other.end);
+  const nextWrite = later.findIndex((node) => targetOf(parents.get(node)!) === node);
+  const reads = nextWrite < 0 ? later : later.slice(0, nextWrite);
+  const isMisread = reads.length > 0 && reads.every((read) => useOf(read, parents, isList) === 'forgotten');
+  return isMisread ? 'forgotten' : 'kept';
+}
+
+function targetOf({ type, id, left }: Syntax): Syntax | undefined {
+  return type === 'AssignmentExpression' ? left : id;
 }
 
 function isAssertionOfValues(call: Syntax): boolean {
   const receiver = call.callee?.object ?? call.callee;
   return receiver?.name === 'assert' && !assertionsOfPromises.includes(calledName(call)?.name ?? '');
+}
+
+/** A client of the test's own may have a method of such a name too, but is not given a function. */
+function callsPredicate({ callee, arguments: given }: Syntax): boolean {
+  return predicateMethods.includes(callee?.property?.name ?? '') && given?.[0]?.async === true;
 }
 
 function makesList({ callee }: Syntax): boolean {

@@ -129,6 +129,7 @@ describe('the ending of a test function', () => {
       (t) => t.nodes[0].request('GET', '/', null, { headers: { a: '\r\nb' } }),
     ],
     'a promise as a body': ['threw', (t) => t.nodes[0].request('PUT', '/', Promise.resolve())],
+    'a promise in an assertion': ['threw', () => assert.equal(Promise.resolve(200), 200)],
     'a partition without another side': ['threw', (t) => t.partition(t.nodes)],
     'options for a node that is up': ['threw', (t) => t.nodes[0].start({ emptyDisk: true })],
     'a request that is still open': ['not-awaited', (t) => void t.nodes[0].request('GET', '/').then(String)],
