@@ -22,7 +22,7 @@ const loses = (must: readonly string[], may: readonly string[] = []): Losses => 
 const forgets = loses(['durable']);
 /** Replicas that merge wrongly may also fail to take a write after a partition, a restart or a skewed clock. */
 const merging = ['conflicts', 'newer-wins', 'clocks', 'catches-up', 'durable'];
-const neverResends = loses(['catches-up'], ['conflicts', 'durable']);
+const neverResends = loses(['catches-up'], ['conflicts', 'newer-wins', 'durable']);
 
 const replicas: Rows = {
   'never-loads': forgets,
@@ -46,7 +46,7 @@ const eventual: Rows = {
   'tombstone-dropped': loses(['newer-wins']),
   'missing-entry-as-equal': loses(['conflicts'], merging),
   'put-ignores-context': loses(['newer-wins'], merging),
-  'unreachable-peer-given-up': loses(['catches-up', 'conflicts'], ['durable']),
+  'unreachable-peer-given-up': loses(['catches-up', 'conflicts'], ['newer-wins', 'durable']),
 };
 
 const causal: Rows = {
@@ -61,7 +61,7 @@ const causal: Rows = {
   'context-ignored': loses(['causes']),
   'lamport-not-advanced-on-receive': loses(['newer-wins'], [...merging, 'causes']),
   'applied-vector-not-journaled': forgets,
-  'gap-skipped': loses(['catches-up', 'conflicts'], ['causes', 'durable']),
+  'gap-skipped': loses(['catches-up', 'conflicts'], ['causes', 'newer-wins', 'durable']),
   'state-overwrites': loses(['causes'], merging),
 };
 

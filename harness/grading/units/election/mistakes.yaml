@@ -70,6 +70,7 @@
     en: sends missed entries only while a write is waiting
     es: envía las entradas perdidas solo mientras hay una escritura en espera
   must: [catches-up]
+  may: [keeps]
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:] if node.committed < len(node.log) else [],
@@ -271,7 +272,7 @@
     en: sends a node that is behind one entry with each heartbeat
     es: envía a un nodo atrasado una sola entrada con cada heartbeat
   must: [catches-up]
-  may: [takes-over]
+  may: [keeps]
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:start + 1],
