@@ -403,6 +403,8 @@ export interface Gradebook {
     readonly separator: string;
     readonly records: readonly DecisionRecord[];
     readonly rejected: readonly RejectedDecision[];
+    /** What the gradebooks before this one had decided, and the table no longer does. */
+    readonly removed?: readonly DecisionRecord[];
   };
 }
 

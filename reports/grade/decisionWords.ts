@@ -22,6 +22,10 @@ const english = {
     label: 'The work or its maximum has changed since you decided',
     remedy: 'The decision still applies. Delete its row, or confirm it by editing its points or reason',
   },
+  removed: {
+    label: 'Earlier decisions that no longer apply',
+    remedy: 'Only one table is read. To keep them, put their rows in it',
+  },
   keptCsv: {
     label: 'grades.csv may have been edited, so it was kept as',
     remedy:
@@ -53,6 +57,10 @@ const spanish: typeof english = {
   stale: {
     label: 'El trabajo o su máximo cambió después de tu decisión',
     remedy: 'La decisión se sigue aplicando. Borra su fila, o confírmala editando sus puntos o su motivo',
+  },
+  removed: {
+    label: 'Decisiones anteriores que ya no se aplican',
+    remedy: 'Solo se lee una tabla. Para conservarlas, pon sus filas en ella',
   },
   keptCsv: {
     label: 'Puede que grades.csv se haya editado, así que se conservó como',

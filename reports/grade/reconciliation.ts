@@ -128,6 +128,7 @@ function warningsOf(
 ): readonly AccountList[] {
   const words = decisionWords(language);
   const { versions = [], keptCsv } = reconciliation ?? {};
+  const removed = decisions?.removed?.map(({ submission, item = 'total' }) => `${submission} (${item})`);
   return [
     ...versions.map((names, at) => ({
       label: words.version(at + 1, versions.length),
@@ -142,6 +143,7 @@ function warningsOf(
       ...words.stale,
       names: submissions.flatMap((grade) => staleDecisions(grade).map((id) => `${grade.name} (${id})`)),
     },
+    { ...words.removed, names: [...new Set(removed)] },
     { ...words.keptCsv, names: keptCsv === undefined ? [] : [keptCsv] },
   ];
 }

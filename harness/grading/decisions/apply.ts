@@ -19,12 +19,18 @@ export function applyDecisions(
   names: SubmissionNames,
   out: string,
 ): Gradebook {
-  const { applied, suspended, rejected } = matchDecisions(decisions, book, names);
+  const { applied, suspended, removed, rejected } = matchDecisions(decisions, book, names);
   const { file, separator } = decisions;
   return {
     ...book,
     submissions: book.submissions.map((grade) => decided(withoutDecisions(grade), applied)),
-    decisions: { file: relative(out, file), separator, records: [...applied, ...suspended], rejected },
+    decisions: {
+      file: relative(out, file),
+      separator,
+      records: [...applied, ...suspended],
+      removed,
+      rejected,
+    },
   };
 }
 

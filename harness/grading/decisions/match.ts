@@ -16,6 +16,8 @@ export interface MatchedDecisions {
   readonly applied: readonly DecisionRecord[];
   /** Earlier records whose rows cannot be applied now. If their submission returns changed, that must still be noticed. */
   readonly suspended: readonly DecisionRecord[];
+  /** Earlier records that have no row any more, perhaps because the teacher has named a second table. */
+  readonly removed: readonly DecisionRecord[];
   readonly rejected: readonly RejectedDecision[];
 }
 
@@ -32,11 +34,13 @@ export function matchDecisions(
     .flatMap(({ record }) => record ?? [])
     .map((record) => known.find((old) => isSame(old, record)) ?? aboutEarlierWork(record, earlier));
   const unapplied = matches.filter(({ record }) => record === undefined);
+  const inactive = known.filter((old) => !applied.some((record) => hasSameSubject(old, record)));
+  const hasRow = (old: DecisionRecord): boolean =>
+    unapplied.some(({ row }) => row.points === old.points && row.reason === old.reason);
   return {
     applied,
-    suspended: known
-      .filter((old) => !applied.some((record) => hasSameSubject(old, record)))
-      .filter((old) => unapplied.some(({ row }) => row.points === old.points && row.reason === old.reason)),
+    suspended: inactive.filter(hasRow),
+    removed: inactive.filter((old) => !hasRow(old)),
     rejected: matches.flatMap(({ row: { row }, why }) =>
       why === undefined ? [] : [withCoded({ row, why })],
     ),

@@ -133,6 +133,14 @@ describe("the teacher's decisions", () => {
     }
   });
 
+  it('are listed if a second table undoes them', async () => {
+    write([ana, bo], ['ana,total,15,Oral exam', 'bo,reads,5,Upheld']);
+    writeFileSync(at('appeals.csv'), `${header}\nbo,reads,6,Upheld`);
+    const book = await decideGrades({ out: folder(), decisions: at('appeals.csv') });
+    assert.match(summary(book), /no longer apply: ana \(total\)$/m);
+    assert.deepEqual(readGradebook(folder()), book);
+  });
+
   it('do not disclose a hidden item', () => {
     const item = itemGrade('x', 0, { title: 'secret', why: 'secret', visibility: 'hidden' });
     write([submissionGrade('cy', [item])], ['cy,x,5,Half right']);
