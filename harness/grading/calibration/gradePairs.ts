@@ -7,7 +7,7 @@ import { message } from '../../contract/messages/index.ts';
 import { withBothMistakes, type UnitProgram } from '../catalogue/unitPrograms.ts';
 import { makeGradeFolder } from '../exports/gradeFolder.ts';
 import type { JobOptions } from '../jobs.ts';
-import { pointsLostIn } from '../scoring/itemGrade.ts';
+import { inHundredths, pointsLostIn } from '../scoring/itemGrade.ts';
 import { gradePrograms, programsOfUnit } from './gradeUnit.ts';
 
 /** The flags of `grade calibrate --pairs`. */
@@ -76,7 +76,7 @@ export function pairsOf(programs: readonly UnitProgram[], seed: number): readonl
 
 export function pairGrade({ first, second, both }: Pair<SubmissionGrade>): PairGrade {
   const highest = ({ needsPerson, score, max, items }: SubmissionGrade): number =>
-    needsPerson ? max - pointsLostIn(items) : score;
+    needsPerson ? inHundredths(max - pointsLostIn(items)) : score;
   const brief = ({ name, score }: SubmissionGrade): PairGrade['both'] => ({ name, score });
   const marks = { first: brief(first), second: brief(second), both: brief(both) };
   if (both.score > Math.min(highest(first), highest(second))) return { ...marks, outcome: 'higher' };

@@ -47,7 +47,7 @@ export function withSearches(
   for (const program of searchable) {
     const own: Grades = new Map([...all].filter(([item]) => item.program === program));
     const promises = pricedPromises(own, records);
-    const charged = highestPriced(promises.filter(isBroken));
+    const charged = highestPriced(promises.filter((each) => isChargeable(each, own)));
     const open = promises.filter((each) => each.trial === undefined && costsMore(each, charged));
     if (open.length > 0) needed.push(searchOf(open, paper));
     else if (shrinks && charged !== undefined && charged.price > 0 && !charged.isShrunk)
@@ -113,11 +113,11 @@ function searchOf(
 
 /** The grades of the items that have any of `promises`, once no further search is needed. */
 function afterSearches(grades: Grades, promises: readonly PricedPromise[], { rubric }: Paper): Grades {
-  const charged = highestPriced(promises.filter((each) => isBroken(each) && each.price > 0));
+  const charged = highestPriced(promises.filter((each) => isChargeable(each, grades) && each.price > 0));
+  const hasOpenCrash = (each: PricedPromise): boolean =>
+    isBroken(each) ? !isChargeable(each, grades) : hasUnpromisedCrash(each, promises, grades);
   const crashed = highestPriced(
-    promises.filter(
-      (each) => each.price > 0 && costsMore(each, charged) && hasUnpromisedCrash(each, promises, grades),
-    ),
+    promises.filter((each) => each.price > 0 && costsMore(each, charged) && hasOpenCrash(each)),
   );
   const gradeOf = (item: RubricItem, before: ItemGrade): ItemGrade => {
     const own = promises.filter((each) => each.item === item.id);
@@ -133,7 +133,7 @@ function afterSearches(grades: Grades, promises: readonly PricedPromise[], { rub
     const evidence = { trials, ...(shown.crashOutput !== undefined && { hints: [] }) };
     if (doubt !== undefined) return { ...before, ...withheldItem(item, doubt.why, doubt.cause), ...evidence };
     const refuted = { ...before, ...gradeOfItem({ ...item, policy: 'all' }, [shown], 1), ...evidence };
-    return withPointsLeft(refuted, before.points - price);
+    return withPointsLeft({ ...refuted, trials: [...trials, ...searchCutShort(own)] }, before.points - price);
   };
   const searched = [...grades].filter(([{ id }]) => promises.some(({ item }) => item === id));
   return new Map(searched.map(([item, grade]) => [item, gradeOf(item, grade)]));
@@ -142,7 +142,12 @@ function afterSearches(grades: Grades, promises: readonly PricedPromise[], { rub
 /** Adds what was found to an item that keeps its points. Its search has held only if all its promises have. */
 function withEvidence(grade: ItemGrade, promises: readonly PricedPromise[]): ItemGrade {
   const broken = promises.find(isBroken);
-  if (broken !== undefined) return { ...grade, uncharged: [...(grade.uncharged ?? []), broken.trial!] };
+  if (broken !== undefined)
+    return {
+      ...grade,
+      trials: [...grade.trials, ...searchCutShort(promises)],
+      uncharged: [...(grade.uncharged ?? []), broken.trial!],
+    };
   const notFinished: GradedTrial = {
     name: searchName,
     outcome: 'undecided',
@@ -151,11 +156,17 @@ function withEvidence(grade: ItemGrade, promises: readonly PricedPromise[]): Ite
     seconds: 0,
   };
   const ended = promises.flatMap(({ trial }) => trial ?? []);
-  const cutShort = ended.find(({ outcome }) => outcome !== 'held');
+  const [cutShort] = searchCutShort(promises);
   return {
     ...grade,
     trials: [...grade.trials, cutShort ?? (ended.length < promises.length ? notFinished : ended[0]!)],
   };
+}
+
+/** The first search of these promises that neither held nor broke one, if there is any. */
+function searchCutShort(promises: readonly PricedPromise[]): readonly GradedTrial[] {
+  const unbroken = promises.filter((each) => !isBroken(each)).flatMap(({ trial }) => trial ?? []);
+  return unbroken.filter(({ outcome }) => outcome !== 'held').slice(0, 1);
 }
 
 /**
@@ -184,6 +195,11 @@ function doubtAboutCrash({ crashOutput, brokenPromise }: GradedTrial, grades: Gr
     .flatMap(({ trials }) => trials)
     .some(({ outcome, whyNotSimulated }) => outcome === 'held' && whyNotSimulated !== undefined);
   return real ? { why: inEveryLanguage(message('promise.doubtful-crash')), cause } : undefined;
+}
+
+/** A crash that is in doubt may end up costing nothing, so it must not spare promises of a lower price. */
+function isChargeable(promise: PricedPromise, grades: Grades): boolean {
+  return isBroken(promise) && doubtAboutCrash(promise.trial!, grades) === undefined;
 }
 
 function isBroken({ trial }: PricedPromise): boolean {

@@ -10,11 +10,11 @@ import { searchCrashOf } from '../../../../harness/grading/simulation/searchCras
 import { searchEnd, type SearchFinding } from '../../../../harness/grading/simulation/searchEnd.ts';
 import { estimatedSeconds } from '../../../../harness/grading/trials/estimate.ts';
 import { searchTrialOf } from '../../../../harness/grading/trials/searchTrial.ts';
-import { evidenceLine } from '../../../../reports/grade/itemEvidence.ts';
+import { evidenceLine, wasSearchCutShort } from '../../../../reports/grade/itemEvidence.ts';
 import { accountOf } from '../../../../reports/grade/reconciliation.ts';
 import { gradeWords } from '../../../../reports/grade/words.ts';
 import { submissionGrade } from '../exports/grades.ts';
-import { gradesFrom, neededRecords, paperOf, searchResult } from './marked.ts';
+import { gradesFrom, neededRecords, paperOf, searchResult, statusesOf } from './marked.ts';
 
 function item(id: string, fields: Partial<RubricItem> = {}): RubricItem {
   return { id, title: id, points: 1, tests: ['write-and-read'], promises: [{ rule: 'fresh' }], ...fields };
@@ -128,6 +128,28 @@ describe('marking with a search', () => {
       ),
       ['small,medium,large all', 'medium,large all', 'large all', 'medium 7'],
     );
+  });
+
+  it('lets a crash that is withheld spare no cheaper promise', () => {
+    const paper = {
+      ...paperOf({ ...rubric, items: [{ ...small, points: 40 }, large] }),
+      searchable: [undefined],
+    };
+    const records = neededRecords(paper, ({ search }) => {
+      if (search === undefined) return { whyNotSimulated: 'n1 crashed' };
+      const crashed = searchResult(search, ['small/answered']);
+      return crashed === undefined ? searchResult(search, broken) : { ...crash, ...crashed };
+    });
+    assert.equal(statusesOf(gradesFrom(paper, records)), 'withheld, failed');
+  });
+
+  it('flags a search that was cut short after a cheaper promise of the same item broke', () => {
+    const promising: RubricItem = { ...large, promises: [{ rule: 'fresh' }, { rule: 'written' }] };
+    for (const points of [8, 28]) {
+      const lost: RubricItem = { ...small, points, excuses: ['fresh'] };
+      const grade = graded({ ...smallLost, items: [lost, promising], facts: cutShort }).grades[1]!;
+      assert.deepEqual([grade.points, wasSearchCutShort(grade)], [points, true]);
+    }
   });
 
   it('generates the same runs whatever was lost', () => {
