@@ -141,6 +141,7 @@ code.again{font-size:.82rem;overflow-wrap:anywhere;user-select:all}
 .chart{min-width:0;font-size:16px}
 .plot .line-name{font-size:14px}
 #availability-chart,#availability-chart .line-name{font-size:18px}
+#availability-chart :is(.leader,.line-name:not(.chosen)){display:none}
 .control{margin:10px 0}
 .control>span{width:100%}
 }

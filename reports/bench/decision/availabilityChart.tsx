@@ -125,7 +125,8 @@ export function AvailabilityChart(props: ChartProps): JSX.Element | null {
         {words.howToRead(summary)}
         {unmarked.some(({ competes }) => competes) && words.hollowDots}
         {unmarked.some(({ competes }) => !competes) && words.smallDots}
-        {alternatives.length > 0 && words.namedDots}
+        {/* A phone has room for only the best one's name. */}
+        {alternatives.length > 0 && <span class="wide">{words.namedDots}</span>}
         {requirements.nines > 0 && words.redLine}
       </p>
     </div>

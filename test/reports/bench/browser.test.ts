@@ -142,6 +142,7 @@ describe('the benchmark page in a browser', () => {
 
   it('has controls that work by keyboard, and fit a phone', async () => {
     const { page } = await open(renderBench(bothGrids(), {}), { width: 390 });
+    assert.equal(await page.locator('#availability-chart .line-name:visible').count(), 1);
     await page.locator('#staleness-linearizable').focus();
     await page.keyboard.press('ArrowRight');
     assert.match(await page.locator('.answer').innerText(), /^one-round r=2 w=2\s+is the best/);
