@@ -4,6 +4,7 @@
  */
 import type { Guarantee } from './guarantee.ts';
 import type { Coded } from './messages/message.ts';
+import type { StoredDecisions } from './storedDecisions.ts';
 import type { Conditions, ItemPromise, RuleName, StatedPromise } from './statement.ts';
 import type { OptionValues } from './system.ts';
 import type { Pace } from './pace.ts';
@@ -326,23 +327,6 @@ export interface Decision {
   readonly isStale?: true;
 }
 
-/** A row of the table of decisions, with the submission's `hash` and the `max` for which it was written. */
-export interface DecisionRecord {
-  readonly submission: string;
-  /** Absent for the total. */
-  readonly item?: string;
-  readonly points: number;
-  readonly reason: string;
-  readonly hash: string;
-  readonly max: number;
-}
-
-/** A row of that table which could not be applied. */
-export interface RejectedDecision extends Coded {
-  readonly row: number;
-  readonly why: string;
-}
-
 /** A program that is a part of a unit, unchanged but for its comments. */
 export interface UnitCopy {
   readonly unit: string;
@@ -397,15 +381,7 @@ export interface Gradebook {
   /** Fingerprints of the roster cells that gradings filled in, to tell them from a teacher's own. */
   readonly entered?: readonly string[];
   readonly reconciliation?: Reconciliation;
-  readonly decisions?: {
-    /** The table, relative to the gradebook. Later gradings read it again. */
-    readonly file: string;
-    readonly separator: string;
-    readonly records: readonly DecisionRecord[];
-    readonly rejected: readonly RejectedDecision[];
-    /** What the gradebooks before this one had decided, and the table no longer does. */
-    readonly removed?: readonly DecisionRecord[];
-  };
+  readonly decisions?: StoredDecisions;
 }
 
 /** Accounts for every file and every student. */

@@ -1,13 +1,8 @@
 /** Puts the teacher's points into a gradebook, from which every output is then made. */
 import { relative } from 'node:path';
 import { withItems, withoutDecisions } from '../../contract/decisions.ts';
-import type {
-  Decision,
-  DecisionRecord,
-  Gradebook,
-  ItemGrade,
-  SubmissionGrade,
-} from '../../contract/grading.ts';
+import type { Decision, Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
+import type { DecisionRecord } from '../../contract/storedDecisions.ts';
 import type { SubmissionNames } from '../exports/submissionNames.ts';
 import type { Decisions } from './load.ts';
 import { matchDecisions } from './match.ts';

@@ -1,11 +1,6 @@
 /** Finds the submission and the item that each row of decisions is about. A doubtful row is rejected, never guessed at. */
-import type {
-  DecisionRecord,
-  Gradebook,
-  ItemGrade,
-  RejectedDecision,
-  SubmissionGrade,
-} from '../../contract/grading.ts';
+import type { Gradebook, ItemGrade, SubmissionGrade } from '../../contract/grading.ts';
+import type { DecisionRecord, RejectedDecision } from '../../contract/storedDecisions.ts';
 import { message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { idOf } from '../exports/clues.ts';
 import type { SubmissionNames } from '../exports/submissionNames.ts';
