@@ -83,7 +83,9 @@ export async function measureOnProcesses(
       if (responsive().length === 0 && all[0]?.unresponsive) throw all[0].unresponsive;
       const capacities = responsive().map(({ capacity }) => capacity?.perSecond ?? 0);
       pace = paceOf(capacities, plan.effort.real.rateMax);
-      latencyPace = paceOf(capacities, realLatencyRate(plan.effort));
+      // The remaining runs need the rate of those in the journal.
+      const keepsRate = !plan.isPlanned && all.some(isFromEarlierRelease);
+      latencyPace = keepsRate ? pace : paceOf(capacities, realLatencyRate(plan.effort));
       await measureLoads(plan, responsive(), latencyPace.perSecond, steps, clusters);
       for (const state of responsive()) await measureFreshness(plan, state, pace.perSecond, steps, clusters);
     } finally {
@@ -95,6 +97,11 @@ export async function measureOnProcesses(
     if (!(thrown instanceof Interrupted || workspace.signal.aborted)) error = thrown as Error;
   }
   return { measured: resultsOf(plan, all, latencyPace), error };
+}
+
+/** Resumed from a journal of the time when timeouts and rates followed only a network with placements. */
+function isFromEarlierRelease({ capacity }: Pick<SubjectState, 'capacity'>): boolean {
+  return capacity !== null && capacity.isSaturated === undefined;
 }
 
 function resultsOf(
@@ -112,7 +119,8 @@ function resultsOf(
     const prediction = freshness && predictSystem(system, freshness.surroundings);
     const results = realResultsOf({ ...state, loads, probed, prediction });
     const overhead = undelayed.runs.length > 0 && { overhead: overheadOf(undelayed.runs) };
-    return [system.subject.name, { ...results, ...overhead, timing: timingOf(system) }] as const;
+    const timing = !isFromEarlierRelease(state) && { timing: timingOf(system) };
+    return [system.subject.name, { ...results, ...overhead, ...timing }] as const;
   });
   return new Map([...unresponsiveResults, ...measured]);
 }

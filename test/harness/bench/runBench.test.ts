@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { OperationTimes } from '../../../harness/bench/load/operationTimes.ts';
 import { BenchFolder } from '../../../harness/bench/folder.ts';
 import { runBench, type BenchOptions, type BenchProgress } from '../../../harness/bench/runBench.ts';
 import { UsageError } from '../../../harness/contract/exit.ts';
-import { measured } from './plan/measured.ts';
+import { load, measured } from './plan/measured.ts';
 
 describe('runBench', () => {
   let out = '';
@@ -75,6 +76,36 @@ describe('runBench', () => {
     const compared = { ...question, baseline: out, out, signal };
     assert.equal((await runBench(compared)).results.repro, results.repro);
     await assert.rejects(runBench({ ...compared, placement: ['best'] }), /its nodes were placed in turn/);
+  });
+
+  it('measures again what an earlier journal judged without writes', async () => {
+    const isKept = async (readShare: number): Promise<boolean> => {
+      const config = { sim: true, model: 'raft', mix: `${100 * readShare}%`, set: [], sweep: [], seed: 1 };
+      const stored = measured({ loads: [load({ readShare })], hasFittedEnds: true });
+      BenchFolder.create('raft', config, out).store('sim raft', stored);
+      const { results } = await runBench({ resume: true, out, signal: AbortSignal.abort() });
+      return results.subjects[0]!.sim !== undefined;
+    };
+    assert.deepEqual([await isKept(0.5), await isKept(1)], [true, false]);
+  });
+
+  it('keeps the rate of an earlier journal of real processes, and claims no derived timeouts for it', async () => {
+    const config = { real: true, model: 'raft', latency: '20ms', set: [], sweep: [], seed: 1 };
+    const folder = BenchFolder.create('raft', config, out);
+    const { verdict } = measured();
+    const times = new OperationTimes().times();
+    const at = { p50: 40, p90: null, p99: null };
+    const versions = { shares: [], excluded: 0 };
+    folder.store('capacity raft', { perSecond: 400, clients: 16, steps: [] });
+    for (let block = 0; block < 8; block++) {
+      const run = { seed: block, block, all: at, read: at, write: at, perSecond: 100, lagMs: 0, repeated: 0 };
+      folder.store(`run raft, load 0, block ${block}`, { run, read: times, write: times, versions, verdict });
+    }
+    folder.store('freshness raft', null);
+    folder.store('failures raft', []);
+    folder.store('verdict raft', verdict);
+    const { real } = (await runBench({ resume: true, out })).results.subjects[0]!;
+    assert.deepEqual([real?.loads[0]?.perSecond, real?.timing], [100, undefined]);
   });
 
   it('writes the simulated report before it starts real processes', async () => {
