@@ -19,7 +19,7 @@ export interface Assessment {
   readonly exitCode: number;
 }
 
-/** Precedence: a violated guarantee, then a failed threshold, then an unmeasured threshold or a baseline with nothing to compare. */
+/** Precedence: a violated guarantee, then a failed threshold, then an unmeasured threshold or a baseline with too little to compare. */
 export function assess(
   results: BenchResults,
   thresholds: readonly Threshold[],
@@ -32,6 +32,6 @@ export function assess(
   if (results.subjects.some(isBroken)) return { ...found, exitCode: exitCodes.invalid };
   if (found.thresholds?.missed.length || found.baseline?.regressions.length)
     return { ...found, exitCode: exitCodes.threshold };
-  const isOpen = (found.thresholds?.unmeasured.length ?? 0) > 0 || found.baseline?.compared === 0;
+  const isOpen = (found.thresholds?.unmeasured.length ?? 0) > 0 || found.baseline?.hasPassed === false;
   return { ...found, exitCode: isOpen ? exitCodes.unknown : exitCodes.valid };
 }

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults, LoadResults, Percentiles } from '../../contract/bench.ts';
 import { listOf, message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import { failedShareMax, stoppedBy, worstNodeDown } from '../../decision/findings.ts';
+import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../../decision/findings.ts';
 import { usualTimeoutMs } from '../load/loadPlan.ts';
 import { holm } from '../statistics/holm.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
@@ -38,11 +38,13 @@ export interface Uncompared extends Where {
 export interface BaselineComparison {
   readonly regressions: readonly Regression[];
   readonly uncompared: readonly Uncompared[];
-  /** The number of figures that were compared. */
-  readonly compared: number;
+  /** Measurements without a regression, of which too little was compared to rule one out. */
+  readonly undecided: readonly Where[];
+  /** Something was compared, and nothing is a regression or undecided. */
+  readonly hasPassed: boolean;
 }
 
-/** With neither `worse` nor `reason`, the figure is no worse. */
+/** With neither `worse` nor `reason`, the figure is no worse. With both, it looks worse, but that proves nothing. */
 interface Outcome {
   readonly figure: Figure;
   readonly worse?: Phrase;
@@ -57,19 +59,44 @@ const increaseMin = 0.05;
 const runsMin = 5;
 
 export function compareWithBaseline(earlier: BenchResults, now: BenchResults): BaselineComparison {
-  const all = pairsOf(earlier, now).flatMap((pair) => outcomesOf(pair).map((outcome) => ({ pair, outcome })));
-  const tested = all.filter(({ outcome }) => outcome.p !== undefined);
-  const corrected = holm(tested.map(({ outcome }) => outcome.p!));
-  const byChance = new Set(tested.filter((_, at) => corrected[at]! > 0.05));
+  const pairs = pairsOf(earlier, now);
+  const outcomesByPair = allowingForChance(pairs.map(outcomesOf));
   const regressions: Regression[] = [];
   const uncompared: Uncompared[] = [];
-  for (const { pair, outcome } of all.filter((one) => !byChance.has(one))) {
-    const { subject, mode } = pair;
-    const { figure, worse, reason } = outcome;
-    if (reason !== undefined) uncompared.push({ subject, mode, figure, reason });
-    else if (worse !== undefined) regressions.push(withCoded({ subject, mode, found: worse }));
+  const undecided: Where[] = [];
+  for (const [at, { subject, mode, isReference }] of pairs.entries()) {
+    const outcomes = outcomesByPair[at]!;
+    for (const { figure, worse, reason } of outcomes) {
+      if (reason !== undefined) uncompared.push({ subject, mode, figure, reason });
+      else if (worse !== undefined) regressions.push(withCoded({ subject, mode, found: worse }));
+    }
+    if (isUndecided(outcomes, isReference)) undecided.push({ subject, mode });
   }
-  return { regressions, uncompared, compared: all.length - uncompared.length };
+  const hasPassed = pairs.length > 0 && regressions.length === 0 && undecided.length === 0;
+  return { regressions, uncompared, undecided, hasPassed };
+}
+
+/** A pass needs a median latency on both sides, and no figure that looks worse for an unknown cause. */
+function isUndecided(outcomes: readonly Outcome[], isReference: boolean): boolean {
+  const worsened = outcomes.filter(({ worse }) => worse !== undefined);
+  if (worsened.some(({ reason }) => reason === undefined)) return false;
+  // A user's program may have changed along with the method. A reference model has no code of the user's.
+  if (worsened.length > 0 && !isReference) return true;
+  return !outcomes.some(({ figure, reason }) => isMedian(figure) && reason !== 'samples');
+}
+
+function isMedian(figure: Figure): boolean {
+  return figure.endsWith('.p50');
+}
+
+/** Applies Holm's correction to the tests of all measurements together. */
+function allowingForChance(outcomesByPair: readonly (readonly Outcome[])[]): readonly (readonly Outcome[])[] {
+  const tested = outcomesByPair.flat().filter(({ p }) => p !== undefined);
+  const corrected = holm(tested.map(({ p }) => p!));
+  const insignificant = new Set(tested.filter((_, at) => corrected[at]! > 0.05));
+  const judged = (outcome: Outcome): Outcome =>
+    insignificant.has(outcome) ? { figure: outcome.figure } : outcome;
+  return outcomesByPair.map((outcomes) => outcomes.map(judged));
 }
 
 function outcomesOf(pair: Pair): readonly Outcome[] {
@@ -89,16 +116,18 @@ function outcomesOf(pair: Pair): readonly Outcome[] {
 function allowingForMethod({ before, now, mode, isReference }: Pair, outcome: Outcome): Outcome {
   const [was, is] = [before.loads[0], now.loads[0]];
   if (outcome.worse === undefined || was === undefined || is === undefined) return outcome;
-  // The slowest operations used to time out, and now have a latency.
+  // The slowest operations used to time out, and now have a latency. It takes many to move a median.
   const [wasMs = usualTimeoutMs, isMs = usualTimeoutMs] = [before, now].map(
     ({ timing }) => timing?.clientTimeoutMs,
   );
-  const waitsLonger = isMs > wasMs && was.all.errors > 0;
+  const failed = Math.max(...kinds.map((kind) => failedShare(was[kind]) ?? 0));
+  const waitsLonger = isMs > wasMs && failed > (isMedian(outcome.figure) ? failedShareMax : 0);
   // A reference model's resends shortened the tail. They also moved the median on a network that needs a lower rate.
   const hasOtherOptions = !isDeepStrictEqual(before.timing?.options ?? {}, now.timing?.options ?? {});
   const hasOtherRate = was.perSecond !== is.perSecond && (mode === 'sim' || hasOtherOptions);
-  const isRetimed = hasOtherRate || (hasOtherOptions && !outcome.figure.endsWith('p50'));
-  const isExplained = before.hasFittedEnds !== now.hasFittedEnds || waitsLonger || (isRetimed && isReference);
+  const isRetimed = hasOtherRate || (hasOtherOptions && !isMedian(outcome.figure));
+  const hasOtherEnds = before.hasFittedEnds !== now.hasFittedEnds;
+  const isExplained = waitsLonger || (isReference && (isRetimed || hasOtherEnds));
   return isExplained ? { ...outcome, reason: 'method' } : outcome;
 }
 

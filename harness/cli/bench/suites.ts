@@ -47,8 +47,11 @@ function casesOf(measured: SubjectResults, { results, assessment }: BenchOutcome
   if (baseline !== null) {
     const regressions = baseline.regressions.filter(isOwn).map(({ mode, found }) => `${mode}: ${found}`);
     const added = baseline.added.filter(isOwn).map(({ mode }) => `${mode}: not in the baseline`);
-    const doubts = baseline.compared === 0 ? [...added, 'nothing could be compared'] : added;
-    cases.push(caseOf('baseline', regressions, doubts));
+    const undecided = baseline.undecided
+      .filter(isOwn)
+      .map(({ mode }) => `${mode}: too little could be compared`);
+    const unmeasured = measurementsOf(measured).length === 0 ? ['not measured'] : [];
+    cases.push(caseOf('baseline', regressions, [...added, ...undecided, ...unmeasured]));
   }
   return cases;
 }

@@ -85,8 +85,10 @@ export function assessmentLines(
       styleText('yellow', (needsSaturation ? words.notSaturated : words.noData)(threshold, names(subjects))),
     ),
     ...(thresholds && missed.length + unmeasured.length === 0 ? [words.allThresholdsPassed] : []),
-    ...(baseline && baseline.compared > 0 && regressions.length === 0 ? [words.noRegressions] : []),
-    ...(baseline?.compared === 0 ? [styleText('yellow', words.nothingCompared)] : []),
+    ...(baseline?.hasPassed ? [words.noRegressions] : []),
+    ...(baseline?.hasPassed === false && regressions.length === 0
+      ? [styleText('yellow', words.tooLittleCompared)]
+      : []),
     ...uncomparedLines(uncompared, names, language),
     ...(added.length > 0 ? [styleText('yellow', words.notInBaseline(addedNames))] : []),
   ];

@@ -115,6 +115,29 @@ describe('comparison with a baseline', () => {
     assert.doesNotMatch(assessmentLines(assessment, 1, 'en').join(), /no regressions/);
   });
 
+  it('does not pass if one subject has no latency to compare', () => {
+    const none = times({});
+    const few = measured({ loads: [load({ read: none, write: none, all: none })] });
+    const [before, now] = [few, measured()].map((sim) =>
+      results(subject('quorum', { sim: measured() }), subject('raft', { sim })),
+    );
+    const { exitCode, baseline } = assess(now!, [], before!);
+    assert.deepEqual([exitCode, baseline?.undecided], [2, [{ subject: 'raft', mode: 'sim' }]]);
+  });
+
+  it('does not pass a slower program because its clients now wait longer', () => {
+    const exitCodeOf = (name: string, errors: number): number => {
+      const [fast, slow] = [1, 66].map((factor) => inSim(1, factor).subjects[0]!.sim!.loads[0]!);
+      const before = measured({ loads: [load({ write: { ...fast!.write, errors } })] });
+      const now = measured({ loads: [slow!], timing: { options: {}, clientTimeoutMs: 5000 } });
+      return assess(results(subject(name, { sim: now })), [], results(subject(name, { sim: before })))
+        .exitCode;
+    };
+    assert.equal(exitCodeOf('my-store', 1), 99);
+    assert.equal(exitCodeOf('my-store', 500), 2);
+    assert.equal(exitCodeOf('quorum', 500), 0);
+  });
+
   it('does not trust an earlier 100 % for writes that were never sent', () => {
     const [before, now] = [1, 0].map((write) =>
       only({
