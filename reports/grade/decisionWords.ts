@@ -72,6 +72,11 @@ const spanish: typeof english = {
   versionRemedy: 'Para que todos tengan las mismas pruebas, vuelve a calificar toda la clase, sin --only',
 };
 
+/** Whether a cell still has what a grading printed for the teacher to replace, in any language. */
+export function isPlaceholder(cell: string): boolean {
+  return [english, spanish].some(({ blanks }) => blanks.includes(cell));
+}
+
 export function decisionWords(language: string): typeof english {
   return language === 'es' ? spanish : english;
 }

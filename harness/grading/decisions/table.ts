@@ -1,6 +1,7 @@
 /** Parses the teacher's table of decisions, as spreadsheets save it in English or Spanish. */
 import Papa from 'papaparse';
 import { visible } from '../../../reports/data/text.ts';
+import { isPlaceholder } from '../../../reports/grade/decisionWords.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { delimiters } from '../../text/spreadsheet.ts';
@@ -66,6 +67,8 @@ function rowOf(cells: Row, header: Row, row: number, file: string): DecisionRow 
     throw badRow(file, row, message('decisions.not-points', { text: visible(cell('points')) }));
   if (!/\p{L}/u.test(cell('reason')))
     throw badRow(file, row, message('decisions.not-a-reason', { text: visible(cell('reason')) }));
+  if (isPlaceholder(cell('reason')))
+    throw badRow(file, row, message('decisions.placeholder', { text: cell('reason') }));
   const points = Math.round(100 * Number(cell('points').replace(',', '.'))) / 100;
   return { row, submission: cell('submission'), item: cell('item'), points, reason: cell('reason') };
 }

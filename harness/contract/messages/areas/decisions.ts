@@ -36,6 +36,12 @@ export const decisionMessages = {
     es: ({ text }) =>
       `el motivo "${text}" no tiene palabras. Escribe uno para tu estudiante y pon entre comillas los puntos con coma decimal`,
   }),
+  'decisions.placeholder': entry<Texts<'text'>>({
+    en: ({ text }) =>
+      `the reason is still the placeholder "${text}". Replace it with your own, which the student will read`,
+    es: ({ text }) =>
+      `el motivo sigue siendo el texto de relleno "${text}". Sustitúyelo por el tuyo, que leerá tu estudiante`,
+  }),
   'decisions.handed-in': entry<Texts<'file'>>({
     en: ({ file }) =>
       `${file} is among a student's files. Keep your decisions outside the submissions, and name them with --decisions`,

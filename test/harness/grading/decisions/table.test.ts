@@ -32,6 +32,14 @@ describe('a table of decisions', () => {
     );
   });
 
+  it('is refused while a reason is the printed placeholder, in either language', () => {
+    const rowsWith = (text: string) =>
+      parseDecisions(`entrega;criterio;puntos;motivo\nana;reads;4;${text}`, 'd.csv').rows;
+    assert.throws(() => rowsWith('REASON'), /row 2: the reason is still the placeholder "REASON"/);
+    assert.throws(() => rowsWith('" MOTIVO "'), /row 2: the reason is still the placeholder "MOTIVO"/);
+    assert.equal(rowsWith('MOTIVO MÉDICO')[0].reason, 'MOTIVO MÉDICO');
+  });
+
   it('is refused with the row and the cause, where it could be misread', () => {
     const errors = {
       'ana,reads,4,5,fine': /row 3: it has more cells/,
