@@ -96,7 +96,7 @@ function Table({
               </th>
               {hasScore && (
                 <td data-value={grade.needsPerson ? unknownRank : grade.score}>
-                  <b>{grade.needsPerson ? '?' : grade.score}</b> / {grade.max}
+                  <b>{grade.needsPerson ? '?' : words.number(grade.score)}</b> / {words.number(grade.max)}
                   {grade.decision && ' *'}
                 </td>
               )}
@@ -179,7 +179,7 @@ function Points({
       data-value={state === 'open' ? unknownRank : points}
       title={reasons.map((reason) => visible(reason, 300)).join('\n')}
     >
-      {symbols[state]} {state !== 'open' && state !== 'absent' && points}
+      {symbols[state]} {state !== 'open' && state !== 'absent' && words.number(points)}
       {items.some(({ decision }) => decision) && ' *'}
     </td>
   );

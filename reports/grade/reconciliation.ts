@@ -9,6 +9,7 @@ import { decisionWords } from './decisionWords.ts';
 import { wasSearchCutShort } from './itemEvidence.ts';
 import { contradictionText, scaleText } from './rosterWords.ts';
 import { withheldGroups, withheldWords } from './withheld.ts';
+import { gradeWords } from './words.ts';
 
 export interface Account {
   readonly title: string;
@@ -186,7 +187,7 @@ export function accountOf(book: Gradebook, language: string): Account {
     ...words.unequal,
     names: submissions
       .filter(({ name }) => group.includes(name))
-      .map(({ name, score }) => `${name} (${score})`),
+      .map(({ name, score }) => `${name} (${gradeWords(language).number(score)})`),
   }));
   const others = Object.entries(lists).map(([list, names]) => ({ label: words.lists[list as List], names }));
   const decided = submissions.flatMap((grade) => decisionsOf(grade, language)).length;

@@ -1,7 +1,10 @@
 /** The text of grade reports, by language. Explanations of violations come from reports/story. */
 import type { ItemStatus, Runtime, UnitCopy } from '../../harness/contract/grading.ts';
+import { decimal } from '../data/format.ts';
 
 export interface GradeWords {
+  /** With the language's decimal mark. */
+  readonly number: (points: number) => string;
   readonly of: (points: number, max: number) => string;
   readonly statuses: Readonly<Record<ItemStatus, string>>;
   /** Shown instead of the score of a withheld item, whose points are pending, not lost. */
@@ -80,6 +83,7 @@ export interface ClassWords {
 }
 
 const english: GradeWords = {
+  number: String,
   of: (points, max) => `${points} of ${max}`,
   statuses: {
     passed: 'passed',
@@ -168,6 +172,7 @@ const english: GradeWords = {
 };
 
 const spanish: GradeWords = {
+  number: (points) => decimal(String(points), 'es'),
   of: (points, max) => `${points} de ${max}`.replaceAll('.', ','),
   statuses: {
     passed: 'superado',
@@ -182,7 +187,7 @@ const spanish: GradeWords = {
   provisional:
     'Esta nota es provisional: algunos criterios no se pudieron decidir, y tu docente los revisará.',
   omitted: 'Criterios y pruebas omitidos',
-  leftOut: (points) => `omitido; sus ${points} puntos se excluyen de la nota máxima`,
+  leftOut: (points) => decimal(`omitido; sus ${points} puntos se excluyen de la nota máxima`, 'es'),
   otherTests: 'Pruebas omitidas en criterios que sí se calificaron',
   review: 'Requiere revisión manual',
   hidden: 'Pruebas ocultas',
@@ -243,7 +248,7 @@ const spanish: GradeWords = {
     submissions: (count) => (count === 1 ? '1 entrega' : `${count} entregas`),
     needsPerson: 'Requiere revisión manual',
     byItem: (unit) => `${unit}, criterio por criterio`,
-    outOf: (max) => `sobre ${max}`,
+    outOf: (max) => decimal(`sobre ${max}`, 'es'),
     mistakes: 'Errores más frecuentes',
     failedBy: (count, all) => `${count} de ${all} no ${count === 1 ? 'superó' : 'superaron'}:`,
     likelyCause: (count) => `Causa probable en ${count} ${count === 1 ? 'caso' : 'casos'}:`,

@@ -290,6 +290,14 @@ describe('the index of a class', () => {
     assert.equal(quorums, '|entrega|Lecturas al día|sobre 10|Writes stay|sobre 10|ana|✗ 0|✓ 10|');
   });
 
+  it("shows points with the language's decimal mark, and sorts by plain numbers", () => {
+    const submissions = [submissionGrade('ana', [itemGrade('reads', 2.5, { max: 7.5 })])];
+    const [en, es] = ['en', 'es'].map((language) => renderClass({ ...book, submissions }, language));
+    assert.match(en, /out of 7\.5<.*<b>2\.5<\/b> \/ 7\.5<.*~ 2\.5</s);
+    assert.match(es, /sobre 7,5<.*<b>2,5<\/b> \/ 7,5<.*~ 2,5</s);
+    assert.deepEqual(es.match(/(?<=data-value=")[^"]*/g), ['2.5', '2.5']);
+  });
+
   it('ranks the failed items, with their most common cause', () => {
     const submissions = (['failed', 'blocked', 'withheld', 'broken'] as const).map((status, at) => {
       const advice = { en: [{ label: 'Likely cause', text: at === 0 ? 'rare' : 'usual' }] };
