@@ -118,6 +118,14 @@ describe('the other pages', () => {
     assert.deepEqual(broken, []);
   });
 
+  for (const name of ['own-assignment', 'test-functions'])
+    it(`have the examples, sections and rows of ${name}.md in Spanish too`, () => {
+      // Whole blocks of code, and the marks that begin a heading, a table's row or a list's item.
+      const outlineOf = (file: string): readonly string[] =>
+        readFileSync(`harness/docs/${file}`, 'utf8').match(/^(```\w+\n[^]*?^```|#+ |\||- )/gm)!;
+      assert.deepEqual(outlineOf(`${name}.es.md`), outlineOf(`${name}.md`));
+    });
+
   for (const page of generatedPages)
     it(`have current tables in ${page}; \`npm run docs\` updates them`, async () => {
       assert.equal(readFileSync(page, 'utf8'), await currentPage(page));

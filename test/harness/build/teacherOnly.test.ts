@@ -28,6 +28,7 @@ describe("the students' package", () => {
     'harness/grading/units/README.md',
     'harness/grading/handout/store.py',
     'harness/docs/students.md',
+    'harness/docs/test-functions.es.md',
     'test/examples/rafts/pysyncobj/node.py',
     'test/submissions.md',
     'dist/programs/main.cjs',
