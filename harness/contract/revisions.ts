@@ -15,6 +15,8 @@ const since = {
   'assertion-callers': 2,
   /** A directed test that needs no restart does not restart a program that is not durable. */
   'no-needless-restart': 2,
+  /** In rounds, a leaderless program's pace leaves out the time spent waiting for a leader that never showed. */
+  'leaderless-pace': 2,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -122,7 +122,7 @@ export function recordSeed<Model extends System>(
     scenarioOf: (history) => ({
       seed,
       profile: plan.simProfile.name,
-      ...(campaign.test !== undefined && { revision: newestRevision }),
+      ...((campaign.test !== undefined || isScripted(plan)) && { revision: newestRevision }),
       timing: 0,
       nodes: config.nodes,
       concurrency: config.concurrency,

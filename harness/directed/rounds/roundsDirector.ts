@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { createPrng, type Prng } from '../../base/prng.ts';
 import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
+import { applies } from '../../contract/revisions.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
@@ -173,10 +174,15 @@ export class RoundsDirector implements Director {
     const sinceMs = port.elapsedMs();
     if (watch.seesLeaders) yield* awaitSeenLeader(this.run, group, this.ms(paces.election));
     const leader = watch.leaderOf(group);
-    if (leader === undefined)
-      return watch.seesLeaders && !this.mustServe ? undefined : yield* this.awaitService(sinceMs);
-    progress.onServed(port.elapsedMs() - sinceMs, leader !== this.leader);
-    return undefined;
+    if (leader !== undefined) {
+      progress.onServed(port.elapsedMs() - sinceMs, leader !== this.leader);
+      return undefined;
+    }
+    if (watch.seesLeaders && !this.mustServe) return undefined;
+    // Gossip can look like a leader's traffic. The wait is a multiple of the pace, which would then multiply in every round.
+    const { model, revision } = this.options;
+    const isWaitNeedless = model.leaderless === true && applies('leaderless-pace', revision);
+    return yield* this.awaitService(isWaitNeedless ? port.elapsedMs() : sinceMs);
   }
 
   private *awaitService(sinceMs = this.run.port.elapsedMs()): Waits<NodeId | undefined> {
