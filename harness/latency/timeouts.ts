@@ -82,6 +82,14 @@ const toMeasure = new Map<string, Limits>([
 /** A read may go from a proxy to a follower, on to the leader, and wait there for two rounds of heartbeats. */
 const ofProxies: Limits = { proxyAttemptMs: { trips: 6, tails: 3 } };
 
+/**
+ * Whether a reference model ever waits for a peer before it responds. If not, no load is too high for the network. A lower one
+ * would only lengthen the run, throughout which the nodes keep exchanging their states.
+ */
+export function waitsForPeers(model: string): boolean {
+  return toServe.has(model) || toMeasure.has(model);
+}
+
 export function timeoutNames(model: string): readonly string[] {
   return Object.keys(toServe.get(model) ?? {});
 }

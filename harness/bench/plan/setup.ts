@@ -34,7 +34,7 @@ import {
   targetsOf,
   type NamedTarget,
 } from './targets.ts';
-import { derivedOptions, roundTripOf } from '../../latency/timeouts.ts';
+import { derivedOptions, roundTripOf, waitsForPeers } from '../../latency/timeouts.ts';
 import { protocols } from '../deployment/protocols.ts';
 import { evenReadShare, rarerShareOf, rareShares } from '../load/mix.ts';
 
@@ -79,13 +79,15 @@ export function setupOf(config: BenchConfig, loaded?: SystemUnderTest): BenchSet
   const ofProgram = config.full ? longProgramEffort : programEffort;
   const effort = program === undefined ? ofModels : ofProgram;
   const isAnyModel = isPlanned && isDefault && config.model === undefined && config.set.length === 0;
+  const targets = targetsOf(isAnyModel ? { ...config, compare: `${defaultModel},raft` } : config, loaded);
+  const mayQueue = isPlanned || loaded !== undefined || targets.some(({ name }) => waitsForPeers(name));
   return {
     config,
     isPlanned,
     program,
-    targets: targetsOf(isAnyModel ? { ...config, compare: `${defaultModel},raft` } : config, loaded),
+    targets,
     network: config.clientsIn === undefined ? network : withClients(network, config.clientsIn),
-    effort: onNetwork(effort, network),
+    effort: mayQueue ? onNetwork(effort, network) : effort,
     loads: loadsOf(config, loaded !== undefined && workloadOf(loaded, program) !== 'register'),
   };
 }

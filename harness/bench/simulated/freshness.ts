@@ -10,7 +10,7 @@ import { simulateLoad } from './simulateLoad.ts';
 import { machineLatenciesFor } from './surroundings.ts';
 import type { VirtualSystem } from './virtualSystem.ts';
 import { forClients } from '../load/geography.ts';
-import { lightRate, roundTripOf } from '../../latency/timeouts.ts';
+import { lightRate, roundTripOf, waitsForPeers } from '../../latency/timeouts.ts';
 
 export interface ProbeSettings {
   /** Delays between the acknowledgement of a write and the start of its read. */
@@ -69,7 +69,9 @@ async function probe(
   { readsPerRun, perSecond: perSecondMax = defaultPerSecond }: ProbeSettings,
   purpose: string,
 ): Promise<void> {
-  const perSecond = Math.min(perSecondMax, rateFactor * lightRate(roundTripOf(system.network)));
+  const mayQueue = system.target.isSimulatable !== true || waitsForPeers(system.model.name);
+  const lightPerSecond = mayQueue ? rateFactor * lightRate(roundTripOf(system.network)) : Infinity;
+  const perSecond = Math.min(perSecondMax, lightPerSecond);
   const plan = {
     ...forClients(system.network),
     keys: 16,

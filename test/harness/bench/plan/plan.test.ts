@@ -143,3 +143,12 @@ describe('a benchmark plan', () => {
     assert.throws(() => planBench(config), /Did you mean 'quorum'\?/);
   });
 });
+
+describe('the load on a slow network', () => {
+  it('is lowered only if some model waits for its peers', () => {
+    const rateOf = (compare: string) =>
+      planBench({ sim: true, nodes: 3, set: [], sweep: [], seed: 1, latency: '100ms', compare }).effort
+        .latencyRate;
+    assert.deepEqual(['eventual,crdt', 'eventual,raft'].map(rateOf), [1000, 5]);
+  });
+});
