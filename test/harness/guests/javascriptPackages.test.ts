@@ -15,6 +15,18 @@ describe('a simulated JavaScript store', () => {
       assert.equal(apart.hash, together.hash);
     });
 
+  it('does not crash if an HTTP/2 session writes while its socket shuts down', async () => {
+    const submission = 'test/submissions/eventual-grpc';
+    const { failures, passed } = await simulate({
+      submission,
+      profile: 'rounds',
+      seed: 20,
+      seeds: 1,
+      jobs: 1,
+    });
+    assert.deepEqual([failures, passed], [[], 1]);
+  }).timeout(120_000);
+
   itLong('is caught losing writes over gRPC', async () => {
     const submission = 'test/submissions/eventual-grpc-wrong';
     const { failures } = await simulate({ ...quick, submission, seeds: 1, timeLimit: 2 });

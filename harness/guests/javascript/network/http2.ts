@@ -5,6 +5,7 @@
 import type { EventEmitter } from 'node:events';
 import type * as Http2 from 'node:http2';
 import type { Socket as RealSocket } from 'node:net';
+import { constants } from 'node:os';
 import { Duplex, Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { message } from '../../../contract/messages/index.ts';
@@ -17,7 +18,7 @@ import { Socket } from './socket.ts';
 type Call = (...args: unknown[]) => unknown;
 type Timed = Http2.Http2Session | Http2.Http2Stream;
 /** The socket through which Node's native code uses a JavaScript stream. */
-type Bridge = RealSocket & { readonly stream: Duplex };
+type Bridge = RealSocket & { readonly stream: Duplex; doWrite: Call };
 
 /** Loaded on first use, because few programs need it. */
 const real = (): typeof Http2 => process.getBuiltinModule('node:http2');
@@ -104,6 +105,7 @@ function adoptSession(host: NetworkHost, session: Http2.Http2Session): void {
   for (const name of addressFields)
     Object.defineProperty(bridged, name, { get: (): unknown => Reflect.get(socket, name) });
   if (socket instanceof Socket) bridged.address = () => socket.address();
+  refuseWritesDuringShutdown(bridged);
   useVirtualTimeout(host, session);
   useVirtualPing(host, session);
 
@@ -135,6 +137,15 @@ function adoptSession(host: NetworkHost, session: Http2.Http2Session): void {
   };
   releases.add(release);
   session.once('close', () => releases.delete(release));
+}
+
+/** A closing session may still answer a frame. A real socket fails that write, whereas the bridge would fail an assertion. */
+function refuseWritesDuringShutdown(bridged: Bridge): void {
+  const shutdown = symbolOf(bridged, 'kCurrentShutdownRequest');
+  if (shutdown === undefined) return;
+  const write = bridged.doWrite.bind(bridged);
+  bridged.doWrite = (...args) =>
+    Reflect.get(bridged, shutdown) === null ? write(...args) : -constants.errno.EPIPE;
 }
 
 function keyOf({ machine }: NetworkHost, holder: object, name: string): symbol {
