@@ -103,13 +103,17 @@ export function withheldItem(item: RubricItem, why: Text | Message, cause?: Caus
   });
 }
 
-/** An item that has failed, but keeps some points because the same mistake may have cost them elsewhere. Its reason says so. */
-export function withPointsLeft(lost: ItemGrade, left: number): ItemGrade {
+/** An item that has failed, but keeps some points. `explanation` is added to its reason. */
+export function withPointsLeft(
+  lost: ItemGrade,
+  left: number,
+  explanation: Message = message('promise.paid-in-part'),
+): ItemGrade {
   const points = inHundredths(left);
   if (points === 0) return { ...lost, points };
   const { why = '' } = lost;
   const reason = typeof why === 'string' ? inEveryLanguage(phraseOf(lost, why)) : why;
-  const translations = Object.entries(inEveryLanguage(message('promise.paid-in-part'))).map(
+  const translations = Object.entries(inEveryLanguage(explanation)).map(
     ([language, note]) => [language, `${textIn(reason, language).replace(/\.$/, '')}. ${note}`] as const,
   );
   return { ...lost, points, why: Object.fromEntries(translations) };

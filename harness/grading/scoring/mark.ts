@@ -6,20 +6,22 @@
  * 2. Anything else counts against the items that own it, or against none. Only a broken invariant without an owner counts where
  *    it broke (owners.ts).
  * 3. Once an item has proven the program unavailable, a later test that it did not complete is vacuous, not in doubt.
- * 4. A lack of durability is paid for once: nothing that crashes nodes counts against an item whose `crashesRequire` failed.
+ * 4. A lack of durability is paid for once: nothing that crashes nodes counts against an item whose `crashesRequire` failed, and
+ *    once a program forgets its data, a test that kills nodes costs no other item with directed tests.
  * 5. An item is blocked if one that it requires has earned nothing.
  * 6. Otherwise its policy turns what counts into points (itemGrade.ts), unless the state that it needs is missing (stateRules.ts).
- * 7. A trial is needed as long as it can change those points, prove who owns a violation, or decide rule 4 for another item.
+ * 7. A trial is needed as long as it can change the points of any item, prove who owns a violation, or decide rule 4 for another item.
  * 8. What a program lost is withheld if one of those trials has a doubt about the machine. What it earned stands.
  * 9. Each mistake is reported once, and no violation goes unreported (reporting.ts). That changes no points.
  * 10. A search checks the promises of the items that have earned points, and charges the most costly that breaks (promises.ts).
  * 11. A failed test that explains other failures gives back no more points than it costs (proofs.ts).
+ * 12. Failures that rule 4 would excuse cost no more than a lack of durability (durability.ts).
  *
- * Together they keep a law: one more failure among the same trials never raises the mark. The exception is a failed test of
- * durability, after which what happens at a restart no longer counts.
+ * Together they keep a law: one more failed trial or broken promise never raises the mark.
  */
 import type { Doubt, GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import { needsPace } from '../trials/plan.ts';
+import { withLimitedCostOfRestarts } from './durability.ts';
 import {
   blockedItem,
   doubtIn,
@@ -29,7 +31,7 @@ import {
   withheldItem,
 } from './itemGrade.ts';
 import { runningOrder } from './order.ts';
-import { findingsOf, killsNodes, mayProveOwnership, type Finding } from './owners.ts';
+import { findingsOf, forgetsData, killsNodes, mayCharge, mayProveOwnership, type Finding } from './owners.ts';
 import { trialNamesOf, type Marking, type NeededTrial, type Paper, type TrialRecord } from './paper.ts';
 import { withSearches } from './promises.ts';
 import { withoutGainsFromProofs } from './proofs.ts';
@@ -48,6 +50,8 @@ interface Account {
   readonly turn: Turn;
   /** The names of the trials that it still needs. Until there are none, the grades below mean nothing. */
   readonly missing: readonly string[];
+  /** The names of its trials that have not run, needed or not. */
+  readonly notRun: readonly string[];
   readonly standing: ItemGrade;
   /** Its own trials, and those charged to it. Those of a blocked item are not in `standing`. */
   readonly trials: readonly GradedTrial[];
@@ -59,6 +63,15 @@ interface Account {
 
 /** `records` are those of one submission. Every one that the paper plans counts, needed or not. */
 export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
+  const marking = markAllTrials(paper, records);
+  if ('needed' in marking) return marking;
+  return withLimitedCostOfRestarts(paper, records, marking.grades, (supposed) =>
+    markAllTrials(paper, supposed),
+  );
+}
+
+/** Rules 1 to 11. */
+function markAllTrials(paper: Paper, records: readonly TrialRecord[]): Marking {
   const tested = markTests(paper, records);
   if ('needed' in tested) return tested;
   const searched = withSearches(paper, records, tested.grades, { shrinks: true });
@@ -66,8 +79,12 @@ export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
   return withoutGainsFromProofs(paper, records, searched.grades, (supposed) => markTests(paper, supposed));
 }
 
-/** Marks the directed tests and the random runs: rules 1 to 9. */
-function markTests(paper: Paper, records: readonly TrialRecord[]): Marking {
+/** Marks the directed tests and the random runs: rules 1 to 9. With `skipsLostItems`, the losses are certain but may not be all. */
+export function markTests(
+  paper: Paper,
+  records: readonly TrialRecord[],
+  { skipsLostItems = false } = {},
+): Marking {
   const findings = findingsOf(paper, records);
   const accounts: Account[] = [];
   for (const item of runningOrder(paper.rubric))
@@ -75,6 +92,10 @@ function markTests(paper: Paper, records: readonly TrialRecord[]): Marking {
   const needed = neededBy(withTrialsOfDurability(accounts), paper, findings);
   if (needed.length > 0) return { needed };
   const { rubric } = paper;
+  // These come last, since the items that they could cost may be lost by then.
+  const forOthers = neededBy(withTestsForOthers(accounts, rubric, findings), paper, findings);
+  if (forOthers.length > 0 && !skipsLostItems)
+    return { needed: forOthers.map((trial) => ({ ...trial, isItemLost: true })) };
   const listed = rubric.items.map((item) => accounts.find((account) => account.item === item)!);
   return { grades: listed.map((account) => gradeOf(account, listed, rubric, findings)) };
 }
@@ -114,7 +135,7 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const settled = 'status' in plan ? plan : undefined;
   const alone = settled ?? gradeOfItem(item, entries, names.length);
   const trials = [...runs, ...charges];
-  const account = { item, turn, missing, trials, alone, missingAlone };
+  const account = { item, turn, missing, notRun, trials, alone, missingAlone };
 
   if (settled?.status === 'broken') return { ...account, standing: settled };
   if (turn.failedPrerequisite !== undefined)
@@ -137,18 +158,41 @@ function withTrialsOfDurability(accounts: readonly Account[]): readonly Account[
   );
 }
 
+/** A lost or blocked item still takes the tests that could cost another item. Otherwise its loss would hide a greater one. */
+function withTestsForOthers(
+  accounts: readonly Account[],
+  rubric: Rubric,
+  findings: readonly Finding[],
+): readonly Account[] {
+  const atStake = accounts.filter(({ standing }) => standing.points > 0 || standing.status === 'withheld');
+  const lost = accounts.filter(({ standing }) => !['passed', 'broken'].includes(standing.status));
+  return lost.map((account) => {
+    const mayCost = (name: string, { item, turn }: Account): boolean =>
+      mayCharge(name, account.item, item, rubric) &&
+      (!killsNodes({ name }) || paysForKills(item, turn, findings));
+    const missing = account.notRun.filter((name) => atStake.some((other) => mayCost(name, other)));
+    return { ...account, missing };
+  });
+}
+
+/** Whether a violation in another item's test that kills nodes can cost this item (rule 4). */
+function paysForKills(item: RubricItem, { crashes }: Turn, findings: readonly Finding[]): boolean {
+  return item.random === undefined ? !forgetsData(item.program, findings) : crashes;
+}
+
 /**
  * The violations that ran under other items and count against this one (rules 2 and 4). The measurement of the pace adds nothing to an
  * item that another violation has refuted.
  */
 function chargesAgainst(
   item: RubricItem,
-  { crashes }: Turn,
+  turn: Turn,
   findings: readonly Finding[],
   entries: readonly GradedTrial[],
 ): readonly GradedTrial[] {
+  const countsKills = paysForKills(item, turn, findings);
   const owned = findings.filter(
-    ({ trial, owners }) => owners.includes(item) && (crashes || !killsNodes(trial)),
+    ({ trial, owners }) => owners.includes(item) && (countsKills || !killsNodes(trial)),
   );
   const ofTests = owned.filter(({ record }) => !record.isMeasurement);
   const isRefuted = ofTests.length > 0 || entries.some(({ outcome }) => outcome === 'violated');

@@ -118,6 +118,27 @@ export function mayProveOwnership(item: RubricItem, test: string, findings: read
   });
 }
 
+/** Whether a violation in this test of `source` could cost `item`, although the item's own trials hold. */
+export function mayCharge(test: string, source: RubricItem, item: RubricItem, rubric: Rubric): boolean {
+  const directed = directedTestNamed(test);
+  if (directed === undefined || item === source || !canPay(item, source, 'invariant')) return false;
+  if (catchAllsAfter(source, rubric).includes(item)) return true;
+  const preparations: readonly string[] = Object.values(directed.reliesOn ?? {});
+  return (item.tests ?? []).some((name) => {
+    const symptom = directedTestNamed(name)?.owns;
+    return preparations.includes(name) || (symptom !== undefined && !ambiguous.has(symptom));
+  });
+}
+
+/** Whether the program has lost points for forgetting its data at a restart. */
+export function forgetsData(program: string | undefined, findings: readonly Finding[]): boolean {
+  return findings
+    .filter(
+      ({ source, record }) => source.program === program && source.points > 0 && record.name === restartTest,
+    )
+    .some(({ trial, isExcused }) => trial.outcome === 'violated' && !isExcused);
+}
+
 /** If one breach stays with the source, so does the whole trial. */
 function attributionOf(finding: Finding, rubric: Rubric, findings: readonly Finding[]): Attribution {
   const breaches = foreignBreachesIn(finding);
@@ -270,6 +291,6 @@ export function anomaliesIn({ symptoms = [] }: GradedTrial): readonly Symptom[] 
   return symptoms.filter((symptom) => symptom !== 'incomplete');
 }
 
-export function killsNodes({ name }: GradedTrial): boolean {
+export function killsNodes({ name }: Pick<GradedTrial, 'name'>): boolean {
   return faultsIn(directedTestNamed(name) ?? { steps: [] }).includes('kill');
 }

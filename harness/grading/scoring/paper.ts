@@ -51,6 +51,8 @@ export interface NeededTrial extends TrialId {
   readonly isUnlocked: boolean;
   /** An earlier item has proven that the program does not serve requests when it must. */
   readonly isUnavailable: boolean;
+  /** It runs only because a violation in it could cost another item. */
+  readonly isItemLost?: true;
 }
 
 /** The grades are in the rubric's order. The first needed trial has to run, and its result may spare any of the others. */

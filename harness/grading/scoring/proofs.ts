@@ -7,31 +7,35 @@ import type { ItemGrade, Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { doubtIn, inHundredths, pointsLostIn, withheldItem, withPointsLeft } from './itemGrade.ts';
 import { explainsOthers } from './owners.ts';
-import type { Marking, Paper, TrialId, TrialRecord } from './paper.ts';
+import type { Marking, Paper, TrialRecord } from './paper.ts';
 import { withSearches } from './promises.ts';
 import { obscuredItem } from './reporting.ts';
+import { gradesIfRestHold, supposedRecord, type Marker } from './supposed.ts';
 
-/** Marks all trials but the searches. */
-type MarkTests = (records: readonly TrialRecord[]) => Marking;
-
-/** `grades` include the searches, and are in the rubric's order. */
+/** `grades` include the searches, and are in the rubric's order. `markTests` marks all trials but the searches. */
 export function withoutGainsFromProofs(
   paper: Paper,
   records: readonly TrialRecord[],
   grades: readonly ItemGrade[],
-  markTests: MarkTests,
+  markTests: Marker,
 ): Marking {
   const { rubric } = paper;
   let result = grades;
   for (const program of new Set(rubric.items.map((item) => item.program))) {
     const sets = setsOfProofs(rubric, program, records);
     if (sets.length === 0) continue;
-    const tested = gradesIfHeld([], records, markTests);
+    const tested = gradesIfRestHold(records, markTests);
     let lowest = { grades, proofs: sets[0]! };
     for (const proofs of sets) {
-      const supposed = gradesIfHeld(proofs, records, markTests);
-      if (supposed.every((grade, at) => pointsLostIn([grade]) <= pointsLostIn([tested[at]!]))) continue;
-      const marking = withSearches(paper, records, supposed, { shrinks: false });
+      const supposed = records.map((one) =>
+        proofs.includes(one) ? supposedRecord(one, 'held', records) : one,
+      );
+      // The trials that were skipped because of the proofs run only if those have spared some item.
+      const atBest = gradesIfRestHold(supposed, markTests);
+      if (atBest.every((grade, at) => pointsLostIn([grade]) <= pointsLostIn([tested[at]!]))) continue;
+      const unproven = markTests(supposed);
+      if ('needed' in unproven) return unproven;
+      const marking = withSearches(paper, records, unproven.grades, { shrinks: false });
       if ('needed' in marking) return marking;
       if (pointsLostIn(marking.grades) > pointsLostIn(lowest.grades))
         lowest = { grades: marking.grades, proofs };
@@ -67,29 +71,6 @@ function setsOfProofs(
   const sets: (readonly TrialRecord[])[] = [];
   for (const group of alike.values()) sets.push(group, ...sets.map((set) => [...set, ...group]));
   return sets;
-}
-
-/** The trials that were skipped because of these failures are taken to hold too. */
-function gradesIfHeld(
-  failures: readonly TrialRecord[],
-  records: readonly TrialRecord[],
-  markTests: MarkTests,
-): readonly ItemGrade[] {
-  // A trial that holds would have shown as much of the nodes' state as the others.
-  const sampled = records.flatMap(({ runs }) => runs).filter(({ invariants }) => invariants !== undefined);
-  const state = sampled.length > 0 && {
-    invariants: [...new Set(sampled.flatMap(({ invariants }) => invariants!))],
-  };
-  const held = (id: TrialId): TrialRecord => ({
-    ...id,
-    runs: [{ name: id.name, outcome: 'held', repeat: '', seconds: 0, ...state }],
-  });
-  const supposed = records.map((record) => (failures.includes(record) ? held(record) : record));
-  for (;;) {
-    const marking = markTests(supposed);
-    if ('grades' in marking) return marking.grades;
-    supposed.push(...marking.needed.map(held));
-  }
 }
 
 /** Takes `gain` points from the program's items that earn less in `lowest`, in the rubric's order. */

@@ -219,6 +219,12 @@ export const promiseMessages = {
     en: () => 'it needs the simulator, and the runtime is `process`',
     es: () => 'necesita el simulador, y el runtime es `process`',
   }),
+  'promise.only-with-crashes': entry({
+    en: () =>
+      'The item keeps points, because it failed only in runs that crash nodes. That costs no more than failing the tests of durability.',
+    es: () =>
+      'El criterio conserva puntos, porque solo falló en ejecuciones con caídas de nodos. Eso no cuesta más que fallar las pruebas de durabilidad.',
+  }),
   'promise.paid-in-part': entry({
     en: () =>
       'The item keeps part of its points, because the same mistake may already have cost them in other items.',

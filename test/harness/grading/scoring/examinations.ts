@@ -157,6 +157,8 @@ const examinationOfRepair: fc.Arbitrary<Examination> = examination.chain(({ rubr
 export interface SearchedExamination extends Examination {
   /** The promises that the program breaks, in the order in which a search finds them. */
   readonly broken: readonly string[];
+  /** Its random runs fail only if they crash nodes. */
+  readonly needsCrashes: boolean;
 }
 
 export const searchedExamination: fc.Arbitrary<SearchedExamination> = fc
@@ -171,6 +173,7 @@ export const searchedExamination: fc.Arbitrary<SearchedExamination> = fc
       rubric: items.map((all) => ({ ...rubric, items: all })),
       results: fc.constant(results),
       broken: fc.shuffledSubarray([...promiseNames], { maxLength: 5 }),
+      needsCrashes: fc.boolean(),
     });
   });
 

@@ -43,30 +43,24 @@ function assertNoGain(before: readonly ItemGrade[], after: readonly ItemGrade[])
   assert.ok(sumOf(same, 'points') <= sumOf(decided, 'points'));
 }
 
-/** From every test and random run, and the searches that the marker then asks for. */
-function gradesWithSearch({ rubric, results, broken }: SearchedExamination): readonly ItemGrade[] {
+/** From the trials and searches that a grading would run. With `needsCrashes`, random runs hold if they crash no node. */
+function gradesWithSearch({
+  rubric,
+  results,
+  broken,
+  needsCrashes,
+}: SearchedExamination): readonly ItemGrade[] {
   const paper = { ...paperOf(rubric, paceTest), searchable: [undefined, 'second'] };
-  const tested = allRecords(paper, resultIn(results));
-  return gradesFrom(
-    paper,
-    neededRecords(paper, ({ search }) => searchResult(search!, broken), tested),
-  );
+  const records = neededRecords(paper, (trial) => {
+    if (trial.search !== undefined) return searchResult(trial.search, broken);
+    return needsCrashes && !trial.crashes && trial.name === 'seed 1' ? {} : resultIn(results)(trial);
+  });
+  return gradesFrom(paper, records);
 }
 
 /** Withheld points might have been earned before. */
 function assertNoHigherMark(before: readonly ItemGrade[], after: readonly ItemGrade[]): void {
   assert.ok(sumOf(after, 'points') <= inHundredths(sumOf(before, 'max') - pointsLostIn(before)));
-}
-
-/** Whether a failure of this trial shows that the program is not durable, so that trials with restarts no longer count. */
-function decidesRestarts({ rubric, results }: Examination, slot: string): boolean {
-  const item = rubric.items.find(({ id }) => slot.startsWith(`${id}/`));
-  if (item === undefined) return false;
-  const measuredRestarts =
-    results['pace']?.outcome === 'violated' && item.tests?.includes('forgets-after-kill');
-  return (
-    measuredRestarts === true || rubric.items.some(({ random }) => random?.crashesRequire?.includes(item.id))
-  );
 }
 
 /** From the trials that a grading would run. */
@@ -229,7 +223,7 @@ describe('the marker', () => {
     const law = fc.property(searchedExamination, fc.oneof(violation, diverged), (given, further) => {
       const before = gradesWithSearch(given);
       const held = Object.keys(given.results).filter((slot) => given.results[slot]!.outcome === undefined);
-      for (const slot of held.filter((each) => !decidesRestarts(given, each)))
+      for (const slot of held)
         assertNoHigherMark(
           before,
           gradesWithSearch({ ...given, results: { ...given.results, [slot]: further } }),

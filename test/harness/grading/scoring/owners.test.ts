@@ -242,7 +242,8 @@ describe('a violation while the pace is measured', () => {
   >;
   const stalls: Failures = { 'one-node-down': outage };
   const rows: readonly (readonly [string, readonly RubricItem[], Failures, readonly number[]])[] = [
-    ['costs a share of availability', [available, durable, random], stalls, [4, 1, 3]],
+    ['costs a share of availability', [available, { ...durable, points: 3 }, random], stalls, [4, 3, 3]],
+    ['costs no more than durability', [available, durable, random], stalls, [5, 1, 3]],
     ['costs that share once', [available, durable], { ...stalls, 'leader-away': outage }, [3, 1]],
     ['is free if no item demands restarts', [available, random], stalls, [6, 3]],
     [
@@ -259,9 +260,9 @@ describe('a violation while the pace is measured', () => {
     ],
     [
       'goes to random runs if it breaks an invariant',
-      [available, durable, random],
+      [available, { ...durable, points: 3 }, random],
       { 'one-node-down': { brokenInvariant: 'election-safety' } },
-      [6, 1, 0],
+      [6, 3, 0],
     ],
   ];
   for (const [name, items, failures, expected] of rows)

@@ -1,0 +1,114 @@
+/**
+ * Keeps a program from gaining by not storing its data. Once it has failed its tests of durability, what goes wrong after a restart
+ * costs nothing more. So a program that passes them is also marked as if it had not, and the higher mark counts: mistakes that only
+ * restarts show cost at most as much as having no durability at all.
+ */
+import type { ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
+import { inHundredths, pointsLostIn, withPointsLeft } from './itemGrade.ts';
+import { restartTest } from './owners.ts';
+import { trialNamesOf, type Marking, type Paper, type TrialId, type TrialRecord } from './paper.ts';
+import { gradesIfRestHold, supposedRecord, type Marker } from './supposed.ts';
+
+/** A trial that is supposed to have failed. */
+interface Failure extends TrialId {
+  readonly isRandom: boolean;
+}
+
+/** `grades` are what `marker` gives for `records`, in the rubric's order. */
+export function withLimitedCostOfRestarts(
+  paper: Paper,
+  records: readonly TrialRecord[],
+  grades: readonly ItemGrade[],
+  marker: Marker,
+): Marking {
+  if (pointsLostIn(grades) === 0) return { grades };
+  let result = grades;
+  for (const program of new Set(paper.rubric.items.map((item) => item.program))) {
+    let highest = grades;
+    const isHigher = (other: readonly ItemGrade[]): boolean =>
+      gainIn(other, grades) > gainIn(highest, grades);
+    for (const failures of waysToLackDurability(paper, program)) {
+      const supposed = withFailures(failures, records);
+      // Random runs without crashes are made only if they can matter.
+      if (!isHigher(gradesIfRestHold(supposed, marker))) continue;
+      const marking = marker(supposed);
+      if ('needed' in marking) return marking;
+      if (isHigher(marking.grades)) highest = marking.grades;
+    }
+    result = givenBack(gainIn(highest, grades), result, highest);
+  }
+  return { grades: result };
+}
+
+/** Each set of failed trials that would switch off some of the program's restarts. Most rubrics have one item for durability. */
+function waysToLackDurability(paper: Paper, program: string | undefined): readonly (readonly Failure[])[] {
+  let ways: readonly (readonly Failure[])[] = [[]];
+  for (const item of paper.rubric.items.filter((each) => each.program === program)) {
+    const trials = trialsOf(item, paper);
+    const choices = [
+      item.points > 0 ? trials.filter(({ name }) => name === restartTest) : [],
+      isRequiredForCrashes(item, paper.rubric) ? trials : [],
+    ].filter((choice) => choice.length > 0);
+    ways = ways.flatMap((way) => [way, ...choices.map((choice) => [...way, ...choice])]);
+  }
+  return ways.slice(1);
+}
+
+function isRequiredForCrashes({ id }: RubricItem, { items }: Rubric): boolean {
+  return items.some(({ random }) => random?.crashesRequire?.includes(id));
+}
+
+/** A random run is listed both with crashes and without. */
+function trialsOf({ id: item, tests = [] }: RubricItem, paper: Paper): readonly Failure[] {
+  return trialNamesOf(paper, item).flatMap((name) => {
+    const trial = { item, name, isMeasurement: false, crashes: true, isRandom: !tests.includes(name) };
+    return trial.isRandom ? [trial, { ...trial, crashes: false }] : [trial];
+  });
+}
+
+/** Only trials that held or did not run are changed, since what another has found may cost further items. */
+function withFailures(failures: readonly Failure[], records: readonly TrialRecord[]): readonly TrialRecord[] {
+  let supposed = records;
+  for (const failure of failures) {
+    const actual = supposed.find((record) => isSameTrial(record, failure));
+    if (actual !== undefined && actual.runs.at(-1)!.outcome !== 'held') continue;
+    supposed = [
+      ...supposed.filter((record) => record !== actual),
+      supposedRecord(failure, 'violated', records),
+    ];
+  }
+  return supposed;
+}
+
+function isSameTrial(record: TrialId, failure: Failure): boolean {
+  const hasSameFaults = !failure.isRandom || record.crashes === failure.crashes;
+  return (
+    !record.isMeasurement && record.item === failure.item && record.name === failure.name && hasSameFaults
+  );
+}
+
+/** The points that `other` is sure to have beyond `grades`. An item that is withheld in both makes no difference. */
+function gainIn(other: readonly ItemGrade[], grades: readonly ItemGrade[]): number {
+  let gain = 0;
+  for (const [at, { status, points, max }] of grades.entries()) {
+    if (status !== 'withheld') gain += other[at]!.points - points;
+    else if (other[at]!.status !== 'withheld') gain += other[at]!.points - max;
+  }
+  return inHundredths(gain);
+}
+
+/** Gives `gain` points to the items that earn more in `highest`, in the rubric's order. They still show what failed. */
+function givenBack(
+  gain: number,
+  grades: readonly ItemGrade[],
+  highest: readonly ItemGrade[],
+): readonly ItemGrade[] {
+  let owed = gain;
+  return grades.map((grade, at) => {
+    const given = Math.min(owed, highest[at]!.points - grade.points);
+    if (grade.status === 'withheld' || given <= 0) return grade;
+    owed = inHundredths(owed - given);
+    return withPointsLeft(grade, grade.points + given, message('promise.only-with-crashes'));
+  });
+}

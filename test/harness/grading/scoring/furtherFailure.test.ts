@@ -1,0 +1,68 @@
+/** Failures that switch off other trials, and so could raise a mark. */
+import assert from 'node:assert/strict';
+import { sumOf, textIn } from '../../../../harness/contract/grading.ts';
+import { loadRubric } from '../../../../harness/grading/rubrics/select.ts';
+import type { Result } from './examinations.ts';
+import { marked, neededRecords, paperOf, type ResultOf } from './marked.ts';
+
+const raft = loadRubric('raft');
+const stale: Result = { outcome: 'violated', symptoms: ['stale-read'], meetsOwnChecks: true };
+const lost: Result = { outcome: 'violated', symptoms: ['lost-write'] };
+const notRefused: Result = { outcome: 'violated', symptoms: ['not-refused'] };
+
+function byName(results: Record<string, Result>): ResultOf {
+  return ({ name }) => results[name];
+}
+
+function scoreOf(resultOf: ResultOf, rubric = raft) {
+  return sumOf(marked(rubric, resultOf), 'points');
+}
+
+describe('a violation that another item owns', () => {
+  it('is found although an earlier test has lost its item', () => {
+    assert.equal(scoreOf(byName({ 'partition-during-write': stale })), 80);
+    assert.equal(scoreOf(byName({ 'partition-during-write': stale, 'no-majority': notRefused })), 65);
+  });
+
+  it('is found although its item is blocked', () => {
+    const items = [
+      { id: 'a', title: 'A', points: 1, tests: ['confirmed-too-early'] },
+      { id: 'b', title: 'B', points: 1, tests: ['no-majority'], requires: ['a'] },
+      { id: 'c', title: 'C', points: 20, tests: ['stale-read'] },
+    ];
+    const rubric = { title: 'Lab', items };
+    assert.equal(scoreOf(byName({ 'no-majority': stale }), rubric), 2);
+    assert.equal(scoreOf(byName({ 'no-majority': stale, 'confirmed-too-early': lost }), rubric), 0);
+  });
+
+  it('is not looked for once no item has points to lose', () => {
+    const records = neededRecords(paperOf(raft), byName({ 'write-and-read': { outcome: 'violated' } }));
+    assert.equal(records.length, 1);
+  });
+});
+
+describe('a failure that needs a crash', () => {
+  const withCrashes: ResultOf = ({ item, crashes }) => (item === 'faults' && crashes ? lost : undefined);
+
+  it('costs no more than a lack of durability, and its item says so', () => {
+    const { status, points, why } = marked(raft, withCrashes).at(-1)!;
+    assert.deepEqual([status, points], ['failed', 5]);
+    assert.match(textIn(why!, 'en'), /only in runs that crash nodes/);
+    assert.equal(scoreOf(withCrashes), 90);
+    assert.equal(
+      scoreOf((trial) => (trial.item === 'durable' ? lost : withCrashes(trial))),
+      90,
+    );
+  });
+
+  it('costs the whole item if it also happens without one', () => {
+    assert.equal(
+      scoreOf(({ item }) => (item === 'faults' ? lost : undefined)),
+      85,
+    );
+  });
+
+  it('costs a program that forgets its data nothing more', () => {
+    assert.equal(scoreOf(byName({ 'forgets-after-kill': lost, 'followers-forget': stale })), 90);
+  });
+});
