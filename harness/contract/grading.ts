@@ -99,7 +99,7 @@ export interface RubricItem {
   readonly policy?: Policy;
   /** Overrides the rubric's. */
   readonly runtime?: RuntimeChoice;
-  /** Items that must earn points before this one runs. */
+  /** Items that must earn points before this one can. */
   readonly requires?: readonly string[];
   readonly visibility?: Visibility;
   /** Shown to students who lose points here. */

@@ -77,6 +77,8 @@ export const namedTests: readonly DirectedTest[] = [
   withFirstStep(paceWithoutRestarts),
 ];
 
+const testsByName = new Map(namedTests.map((test) => [test.name, test]));
+
 export function directedTestNamed(name: string): DirectedTest | undefined {
-  return namedTests.find((test) => test.name === name);
+  return testsByName.get(name);
 }

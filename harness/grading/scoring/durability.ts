@@ -3,8 +3,9 @@
  * costs nothing more. So a program that passes them is also marked as if it had not, and the higher mark counts: mistakes that only
  * restarts show cost at most as much as having no durability at all.
  */
-import type { ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
+import { decidingTrial, type ItemGrade, type RubricItem } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
+import { searchName } from '../../contract/statement.ts';
 import { inHundredths, pointsLostIn, withPointsLeft } from './itemGrade.ts';
 import { restartTest } from './owners.ts';
 import { trialNamesOf, type Marking, type Paper, type TrialId, type TrialRecord } from './paper.ts';
@@ -25,38 +26,50 @@ export function withLimitedCostOfRestarts(
   if (pointsLostIn(grades) === 0) return { grades };
   let result = grades;
   for (const program of new Set(paper.rubric.items.map((item) => item.program))) {
+    const markings: (readonly ItemGrade[])[] = [];
     let highest = grades;
     const isHigher = (other: readonly ItemGrade[]): boolean =>
       gainIn(other, grades) > gainIn(highest, grades);
     for (const failures of waysToLackDurability(paper, program)) {
       const supposed = withFailures(failures, records);
       // Random runs without crashes are made only if they can matter.
-      if (!isHigher(gradesIfRestHold(supposed, marker))) continue;
-      const marking = marker(supposed);
+      const atBest = gradesIfRestHold(supposed, marker);
+      const marking = isHigher(atBest) ? marker(supposed) : { grades: atBest };
       if ('needed' in marking) return marking;
       if (isHigher(marking.grades)) highest = marking.grades;
+      markings.push(marking.grades);
     }
     result = givenBack(gainIn(highest, grades), result, highest);
+    for (const other of markings)
+      if (pointsLostIn(other) < pointsLostIn(highest)) result = withUndecidedRuns(result, other);
   }
   return { grades: result };
 }
 
-/** Each set of failed trials that would switch off some of the program's restarts. Most rubrics have one item for durability. */
+/**
+ * The sets of failed trials that would switch off some of the program's restarts. One failed item of a `crashesRequire` is enough,
+ * and so is one that fails the test of restarts. So a set has at most one from each such list, however long that is.
+ */
 function waysToLackDurability(paper: Paper, program: string | undefined): readonly (readonly Failure[])[] {
+  const items = paper.rubric.items.filter((each) => each.program === program);
+  const trials = items.flatMap((item) => trialsOf(item, paper));
+  const trialsIn = (id: string): readonly Failure[] => trials.filter(({ item }) => item === id);
+  const forgetting = items
+    .filter(({ points }) => points > 0)
+    .map(({ id }) => trialsIn(id).filter(({ name }) => name === restartTest));
+  const required = paper.rubric.items.map(({ random }) => (random?.crashesRequire ?? []).map(trialsIn));
   let ways: readonly (readonly Failure[])[] = [[]];
-  for (const item of paper.rubric.items.filter((each) => each.program === program)) {
-    const trials = trialsOf(item, paper);
-    const choices = [
-      item.points > 0 ? trials.filter(({ name }) => name === restartTest) : [],
-      isRequiredForCrashes(item, paper.rubric) ? trials : [],
-    ].filter((choice) => choice.length > 0);
-    ways = ways.flatMap((way) => [way, ...choices.map((choice) => [...way, ...choice])]);
+  for (const choices of distinct([forgetting, ...required])) {
+    const extended = ways.flatMap((way) =>
+      choices.map((choice) => trials.filter((trial) => way.includes(trial) || choice.includes(trial))),
+    );
+    ways = distinct([...ways, ...extended]);
   }
   return ways.slice(1);
 }
 
-function isRequiredForCrashes({ id }: RubricItem, { items }: Rubric): boolean {
-  return items.some(({ random }) => random?.crashesRequire?.includes(id));
+function distinct<T>(values: readonly T[]): readonly T[] {
+  return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }
 
 /** A random run is listed both with crashes and without. */
@@ -98,6 +111,18 @@ function gainIn(other: readonly ItemGrade[], grades: readonly ItemGrade[]): numb
   return inHundredths(gain);
 }
 
+/** Withholds the failed items whose runs without crashes were inconclusive in `other`, since those runs decide what they keep. */
+function withUndecidedRuns(grades: readonly ItemGrade[], other: readonly ItemGrade[]): readonly ItemGrade[] {
+  return grades.map((grade, at) => {
+    const open = other[at]!;
+    const trial = decidingTrial(open.trials, true);
+    if (grade.status !== 'failed' || open.status !== 'withheld' || trial === undefined) return grade;
+    const { uncharged: _, ...withheld } = open;
+    const trials = [...new Set([...grade.trials, trial])];
+    return { ...withheld, trials, ...(grade.uncharged && { uncharged: grade.uncharged }) };
+  });
+}
+
 /** Gives `gain` points to the items that earn more in `highest`, in the rubric's order. They still show what failed. */
 function givenBack(
   gain: number,
@@ -109,6 +134,16 @@ function givenBack(
     const given = Math.min(owed, highest[at]!.points - grade.points);
     if (grade.status === 'withheld' || given <= 0) return grade;
     owed = inHundredths(owed - given);
+    if (inHundredths(grade.points + given) === grade.max) return withViolationsOf(grade, highest[at]!);
     return withPointsLeft(grade, grade.points + given, message('promise.only-with-crashes'));
   });
+}
+
+/** Reports explain only items that have lost points. So one that keeps them all lists its violations as costing nothing. */
+function withViolationsOf(failed: ItemGrade, { uncharged: _, ...passed }: ItemGrade): ItemGrade {
+  const violations = failed.trials.filter(({ outcome }) => outcome === 'violated' || outcome === 'vacuous');
+  const uncharged = [...violations, ...(failed.uncharged ?? [])];
+  // Supposed trials have no command.
+  const trials = passed.trials.filter(({ repeat, name }) => repeat !== '' || name === searchName);
+  return { ...passed, trials, ...(uncharged.length > 0 && { uncharged }) };
 }

@@ -63,18 +63,22 @@ interface Account {
 
 /** `records` are those of one submission. Every one that the paper plans counts, needed or not. */
 export function mark(paper: Paper, records: readonly TrialRecord[]): Marking {
-  const marking = markAllTrials(paper, records);
+  const marking = markAllTrials(paper, records, { shrinks: true });
   if ('needed' in marking) return marking;
   return withLimitedCostOfRestarts(paper, records, marking.grades, (supposed) =>
-    markAllTrials(paper, supposed),
+    markAllTrials(paper, supposed, { shrinks: false }),
   );
 }
 
 /** Rules 1 to 11. */
-function markAllTrials(paper: Paper, records: readonly TrialRecord[]): Marking {
+function markAllTrials(
+  paper: Paper,
+  records: readonly TrialRecord[],
+  options: { readonly shrinks: boolean },
+): Marking {
   const tested = markTests(paper, records);
   if ('needed' in tested) return tested;
-  const searched = withSearches(paper, records, tested.grades, { shrinks: true });
+  const searched = withSearches(paper, records, tested.grades, options);
   if ('needed' in searched) return searched;
   return withoutGainsFromProofs(paper, records, searched.grades, (supposed) => markTests(paper, supposed));
 }
@@ -121,7 +125,8 @@ function turnOf(item: RubricItem, earlier: readonly Account[]): Turn {
 function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonly Finding[]): Account {
   const plan = paper.plans.get(item.id)!;
   const names = trialNamesOf(paper, item.id);
-  const own = findings.filter(({ source, record }) => source === item && isOwnTrial(record, item, turn));
+  const ran = findings.filter(({ source, record }) => source === item && isOwnTrial(record, item, turn));
+  const own = withoutBrokenAfterLoss(item, ran);
   const entries = own.map((finding) => entryOf(finding, turn));
   const charges = chargesAgainst(item, turn, findings, entries);
   const runs = own.flatMap(({ record }, at) => [...record.runs.slice(0, -1), entries[at]!]);
@@ -129,7 +134,7 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const planned = names.length + charges.length;
 
   const isOpen = !isDecided(item, counted, planned);
-  const notRun = names.filter((name) => !own.some(({ record }) => record.name === name));
+  const notRun = names.filter((name) => !ran.some(({ record }) => record.name === name));
   const missing = notRun.filter((name) => isOpen || mayProveOwnership(item, name, findings));
   const missingAlone = isDecided(item, entries, names.length) ? [] : notRun;
   const settled = 'status' in plan ? plan : undefined;
@@ -144,6 +149,13 @@ function accountOf(item: RubricItem, turn: Turn, paper: Paper, findings: readonl
   const earned = gradeOfItem(item, counted, planned);
   const fault = earned.points > 0 ? stateFault(paper.rubric, item, runs) : undefined;
   return { ...account, standing: { ...earned, ...fault, trials } };
+}
+
+/** A test that runs after a violation has lost the item must not replace that reason by "the program does not run". */
+function withoutBrokenAfterLoss({ policy = 'all' }: RubricItem, own: readonly Finding[]): readonly Finding[] {
+  const lostAt = own.findIndex(({ trial, isExcused }) => trial.outcome === 'violated' && !isExcused);
+  if (policy !== 'all' || lostAt === -1) return own;
+  return own.filter(({ trial }, at) => at < lostAt || trial.outcome !== 'broken');
 }
 
 /** Even an item that can earn nothing takes its trials, if they decide whether an item that is not blocked crashes nodes. */

@@ -4,8 +4,13 @@ import { testsAvailability } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { needsPace } from '../trials/plan.ts';
 
+/** The marker asks for the order several times after each trial. */
+const orders = new WeakMap<readonly RubricItem[], readonly RubricItem[]>();
+
 /** The rubric's, but an item about availability or repair goes as early as its `requires` allow. */
 export function runningOrder({ items }: Rubric): readonly RubricItem[] {
+  const known = orders.get(items);
+  if (known !== undefined) return known;
   const order: RubricItem[] = [];
   let waiting = items;
   while (waiting.length > 0) {
@@ -16,6 +21,7 @@ export function runningOrder({ items }: Rubric): readonly RubricItem[] {
     order.push(next);
     waiting = waiting.filter((item) => item !== next);
   }
+  orders.set(items, order);
   return order;
 }
 

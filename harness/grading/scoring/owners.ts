@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { GradedTrial, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { Symptom } from '../../contract/symptom.ts';
 import { faultsIn, isShownBy } from '../../directed/directedTest.ts';
-import { directedTestNamed, unitTests } from '../../directed/index.ts';
+import { directedTestNamed, namedTests, unitTests } from '../../directed/index.ts';
 import { runningOrder } from './order.ts';
 import { trialNamesOf, type Paper, type TrialRecord } from './paper.ts';
 
@@ -291,6 +291,10 @@ export function anomaliesIn({ symptoms = [] }: GradedTrial): readonly Symptom[] 
   return symptoms.filter((symptom) => symptom !== 'incomplete');
 }
 
+const testsThatKill = new Set(
+  namedTests.filter((test) => faultsIn(test).includes('kill')).map(({ name }) => name),
+);
+
 export function killsNodes({ name }: Pick<GradedTrial, 'name'>): boolean {
-  return faultsIn(directedTestNamed(name) ?? { steps: [] }).includes('kill');
+  return testsThatKill.has(name);
 }

@@ -55,7 +55,7 @@ export function isPaidFor(trial: GradedTrial, grades: readonly ItemGrade[], { it
   const paid = grades
     .flatMap(({ trials }) => trials)
     .filter(({ outcome, isCharged }) => outcome === 'violated' || isCharged === true);
-  // An item skips its remaining tests once it has lost everything.
+  // An item may skip its remaining tests once it has lost everything.
   const lost = items.filter((item) =>
     grades.some(({ id, status, points }) => id === item.id && status === 'failed' && points === 0),
   );

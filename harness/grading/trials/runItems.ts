@@ -118,14 +118,14 @@ class ItemsRun {
     let marking = marker(this.paper, records);
     if ('needed' in marking) this.startMeasuring(marking.needed);
     while ('needed' in marking) {
-      this.reportProgress(marking.needed);
+      this.reportProgress(marking.needed, records);
       this.runAhead(marking.needed);
       const record = await this.run(marking.needed[0]!);
       if (record === undefined) return undefined;
       records.push(record);
       marking = marker(this.paper, records);
     }
-    this.reportProgress([]);
+    this.reportProgress([], records);
     return marking.grades;
   }
 
@@ -182,10 +182,15 @@ class ItemsRun {
     }
   }
 
-  private reportProgress(needed: readonly NeededTrial[]): void {
+  private reportProgress(needed: readonly NeededTrial[], records: readonly TrialRecord[]): void {
     // The marker asks for searches only after all other trials.
     const awaitsSearches = needed.some(({ name }) => name !== searchName);
+    // The tests that a lost item has skipped may still be asked for, once the other items have finished.
+    const awaitsLostItems = needed.some(({ name, isItemLost }) => name !== searchName && !isItemLost);
     const done = this.unreported
+      .filter(
+        ({ item, name }) => !awaitsLostItems || records.some((one) => one.item === item && one.name === name),
+      )
       .filter(({ name }) => name !== searchName || !awaitsSearches)
       .filter(({ item, name }) => !needed.some((one) => one.item === item && one.name === name));
     for (const { seconds } of done) this.context.onTrial?.(seconds);

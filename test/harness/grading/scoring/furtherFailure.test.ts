@@ -35,6 +35,12 @@ describe('a violation that another item owns', () => {
     assert.equal(scoreOf(byName({ 'no-majority': stale, 'confirmed-too-early': lost }), rubric), 0);
   });
 
+  it('is looked for without changing why the item was lost', () => {
+    const results = byName({ 'no-majority': notRefused, 'partition-during-write': { outcome: 'broken' } });
+    assert.ok(neededRecords(paperOf(raft), results).some(({ name }) => name === 'partition-during-write'));
+    assert.equal(marked(raft, results).find(({ id }) => id === 'majority')!.status, 'failed');
+  });
+
   it('is not looked for once no item has points to lose', () => {
     const records = neededRecords(paperOf(raft), byName({ 'write-and-read': { outcome: 'violated' } }));
     assert.equal(records.length, 1);
@@ -59,6 +65,40 @@ describe('a failure that needs a crash', () => {
     assert.equal(
       scoreOf(({ item }) => (item === 'faults' ? lost : undefined)),
       85,
+    );
+  });
+
+  it('is withheld, and still shown, if the runs without crashes are inconclusive', () => {
+    const late: Result = { outcome: 'undecided', why: 'out of time' };
+    const { status, why, trials } = marked(raft, (trial) => (trial.crashes ? withCrashes(trial) : late)).at(
+      -1,
+    )!;
+    assert.deepEqual([status, why], ['withheld', 'out of time']);
+    assert.deepEqual(
+      trials.map(({ outcome }) => outcome),
+      ['violated', 'undecided'],
+    );
+  });
+
+  it('costs the cheapest of 30 items for durability, without trying every subset', () => {
+    const durable = Array.from({ length: 30 }, (_, at) => ({
+      id: `d${at}`,
+      title: 'Durable',
+      points: 31 - at,
+      tests: ['followers-forget'],
+    }));
+    const random = { crashesRequire: durable.map(({ id }) => id) };
+    const items = [...durable, { id: 'faults', title: 'Faults', points: 15, random }];
+    assert.equal(marked({ title: 'Lab', items }, withCrashes).at(-1)!.points, 13);
+  });
+
+  it('is reported although durability is worth nothing', () => {
+    const items = raft.items.map((item) => (item.id === 'durable' ? { ...item, points: 0 } : item));
+    const { status, points, uncharged = [] } = marked({ ...raft, items }, withCrashes).at(-1)!;
+    assert.deepEqual([status, points], ['passed', 15]);
+    assert.deepEqual(
+      uncharged.map(({ symptoms }) => symptoms),
+      [['lost-write']],
     );
   });
 

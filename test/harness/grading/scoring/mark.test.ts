@@ -377,10 +377,10 @@ describe('the trials that a marking needs', () => {
       false,
     ],
     [
-      'a third item has a proof',
+      'a third item has a proof, since the program is also marked without that one',
       [item('third', { tests: ['missed-write'] }), repair, causes],
       { ...elsewhere(diverged), 'missed-write': diverged },
-      false,
+      true,
     ],
   ];
   for (const [title, items, given, expected] of proofs)

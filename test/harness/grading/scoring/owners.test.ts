@@ -299,13 +299,21 @@ describe('a violation in a test that kills nodes', () => {
     );
   });
 
-  it('is spared only if the tests of durability fail, even if their item is blocked', () => {
+  it('is reported, and costs nothing more, once the item for durability is blocked', () => {
     const blocked = { ...durable, requires: ['majority'] };
     const crashing = item('faults', { random: { crashesRequire: ['durable'] } });
     const items = [majority, blocked, restarts, crashing];
     const stale: Violations = { 'no-majority': ['not-refused'], 'followers-forget': ['stale-read'] };
     const forgets: Violations = { ...stale, 'forgets-after-kill': ['lost-write'] };
-    assert.equal(statusesWith(items, stale), 'failed, blocked by majority, passed, failed');
+    assert.equal(statusesWith(items, stale), 'failed, blocked by majority, passed, passed');
+    const grades = marked(
+      { title: 'Lab', items },
+      ({ name }) => stale[name] && { outcome: 'violated', symptoms: stale[name] },
+    );
+    assert.deepEqual(
+      grades.at(-1)!.uncharged?.map(({ name }) => name),
+      ['followers-forget'],
+    );
     assert.equal(statusesWith(items, forgets), 'failed, blocked by majority, passed, passed');
 
     const resultOf = ({ name }: { name: string }): Result | undefined =>
