@@ -32,8 +32,9 @@ export function withoutGainsFromProofs(
       );
       // The trials that were skipped because of the proofs run only if those have spared some item.
       const atBest = gradesIfRestHold(supposed, markTests);
-      if (atBest.every((grade, at) => pointsLostIn([grade]) <= pointsLostIn([tested[at]!]))) continue;
+      const hasSpared = atBest.some((grade, at) => pointsLostIn([grade]) > pointsLostIn([tested[at]!]));
       const unproven = markTests(supposed);
+      if (!hasSpared && !reopensItem(unproven, tested, records)) continue;
       if ('needed' in unproven) return unproven;
       const marking = withSearches(paper, records, unproven.grades, { shrinks: false });
       if ('needed' in marking) return marking;
@@ -44,6 +45,19 @@ export function withoutGainsFromProofs(
     result = takenBack(gain, result, lowest, rubric, program);
   }
   return { grades: result };
+}
+
+/** Whether an item had passed enough trials only thanks to the proofs. One that they spared its crashes is left to durability.ts. */
+function reopensItem(
+  unproven: Marking,
+  tested: readonly ItemGrade[],
+  records: readonly TrialRecord[],
+): boolean {
+  if ('grades' in unproven) return false;
+  const passed = tested.filter(({ status }) => status === 'passed').map(({ id }) => id);
+  return unproven.needed
+    .filter(({ item, isMeasurement }) => !isMeasurement && passed.includes(item))
+    .some(({ item, crashes }) => !crashes || records.every((one) => one.item !== item || one.crashes));
 }
 
 /** Each combination of the program's proofs. Those that explain the same violations go together, which leaves few combinations. */

@@ -47,6 +47,25 @@ describe('a violation that another item owns', () => {
   });
 });
 
+describe('a failed test of repair', () => {
+  it('does not spare the other trials of an item that needs only one pass', () => {
+    const diverged: Result = { outcome: 'violated', symptoms: ['diverged'] };
+    const items = [
+      { id: 'a', title: 'A', points: 1, tests: ['missed-while-away'] },
+      { id: 'b', title: 'B', points: 5, tests: ['effect-before-cause'], random: {}, policy: { atLeast: 1 } },
+    ];
+    const rubric = { title: 'Lab', items };
+    assert.equal(
+      scoreOf(({ item }) => (item === 'b' ? diverged : undefined), rubric),
+      1,
+    );
+    assert.equal(
+      scoreOf(() => diverged, rubric),
+      1,
+    );
+  });
+});
+
 describe('a failure that needs a crash', () => {
   const withCrashes: ResultOf = ({ item, crashes }) => (item === 'faults' && crashes ? lost : undefined);
 
