@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { ByLanguage } from '../harness/contract/language.ts';
+import { stallKind } from '../harness/contract/results.ts';
 import { describeTarget } from '../harness/contract/target.ts';
 import { anomaliesOf } from './data/anomalies.ts';
 import { faultPlotsOf, type FaultPlot } from './data/faultPlots.ts';
@@ -78,7 +79,7 @@ export function renderPage(
   const { results, language = 'en' } = view;
   const anomalies = anomaliesOf(view);
   const explanation =
-    results.valid === false && !results.internalFailure
+    results.valid === false && (!results.internalFailure || results.internalFailure.kind === stallKind)
       ? explainFirst(languages[language], results, anomalies, view)
       : undefined;
   const faults = faultPlotsOf(

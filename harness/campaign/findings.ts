@@ -15,7 +15,7 @@ import {
   withCoded,
   type Phrase,
 } from '../contract/messages/index.ts';
-import type { Results } from '../contract/results.ts';
+import { stallKind, type Results } from '../contract/results.ts';
 import { replayLine, runPaths } from '../store/runFolder.ts';
 import { explainStored } from '../engine/explainStored.ts';
 import { writeRunFolder, type Storage } from './failureFolder.ts';
@@ -178,7 +178,7 @@ export function diagnosisOf(
   language: Language = 'en',
 ): ShrunkFailure['diagnosis'] {
   const explained =
-    results.internalFailure === undefined
+    results.internalFailure === undefined || results.internalFailure.kind === stallKind
       ? explainStored(languages[language], folder, run.history, results, run)
       : undefined;
   if (explained === undefined) return undefined;

@@ -7,9 +7,9 @@ import type { RunConfig } from '../../harness/contract/config.ts';
 import type { Op, OpList } from '../../harness/contract/event.ts';
 import type { Explanation, Row } from '../../harness/contract/explanation.ts';
 import type { Language } from '../../harness/contract/language.ts';
-import { localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
+import { listOf, localized, message, phraseIn, type Phrase } from '../../harness/contract/messages/index.ts';
 import { decodeError } from '../../harness/contract/operationError.ts';
-import type { InternalFailure, Results } from '../../harness/contract/results.ts';
+import { stallKind, type InternalFailure, type Results } from '../../harness/contract/results.ts';
 import { implies } from '../../harness/verdict/levels.ts';
 import { anomaliesOf, type CheckedHistory, type FoundAnomaly } from '../data/anomalies.ts';
 import type { Band } from '../data/bands.ts';
@@ -17,12 +17,15 @@ import { capitalised } from '../data/format.ts';
 import { visible } from '../data/text.ts';
 import { historyDataOf, nemesisEventsOf } from '../data/view.ts';
 import { finderOf } from '../messages/transit.ts';
+import { absentNodes } from './absentNodes.ts';
 import { printedRows, stepRows } from './assertion.ts';
+import type { Cause } from './causeNames.ts';
 import { checkName } from './checkNames.ts';
 import { brokenInvariantOf, describeInvariant, situationOfWitness } from './circumstances.ts';
 import { clausesOf, crashesOnJourney, faultNameOf } from './clauses.ts';
 import type { Checked } from './context.ts';
 import type { Diagnosis } from './diagnosis.ts';
+import { failureHeadline } from './failure.ts';
 import { languages } from './languages.ts';
 import { ownNamesOf, rolesOf, withOwnNames } from './names.ts';
 import { isCrash } from './relevantFault.ts';
@@ -65,12 +68,67 @@ interface Surroundings
 
 type Violation = Pick<FoundAnomaly, 'anomaly' | 'checkers' | 'diagnosis' | 'lostWrite'>;
 
-/** Like `explainRun`, for violations that are already diagnosed and ranked. */
+/** Like `explainRun`, for violations that are already diagnosed and ranked. A stall is explained only if the cluster never formed. */
 export function explainFirst(
+  sentences: Sentences,
+  results: Pick<Checked, 'guarantee' | 'system'> & Pick<Results, 'internalFailure'>,
+  violations: readonly Violation[],
+  run: Surroundings = { operations: [], bands: [] },
+): Explanation | undefined {
+  const { language } = sentences;
+  const explanation = explainViolation(sentences, results, violations, run);
+  const stall = results.internalFailure?.kind === stallKind ? results.internalFailure : undefined;
+  const failure = explanation ?? (stall && explainStall(stall, language));
+  const cause = violations[0]?.diagnosis.cause;
+  if (failure === undefined || (cause !== undefined && causesBeforeJoining.includes(cause)))
+    return explanation;
+  const absent = absentNodes(run, stall?.timeNs ?? run.operations.at(-1)?.endNs ?? 0);
+  return absent.length === 0 ? explanation : withAbsentNodes(sentences, failure, absent);
+}
+
+/** These causes hold whether or not a cluster has formed, and say more about why a node seems to take no part. */
+const causesBeforeJoining: readonly Cause[] = [
+  'uncaught-error',
+  'type-changed',
+  'reads-find-nothing',
+  'no-messages',
+];
+
+function explainStall(stall: InternalFailure, language: Language): Explanation {
+  const [what = ''] = localized(stall, language).explanation.split('\n', 1);
+  return {
+    headline: failureHeadline(stall, language),
+    checkers: [],
+    others: 0,
+    what: `${capitalised(what)}.`,
+    rows: [],
+  };
+}
+
+/** Keeps what was seen, and drops every cause that was derived from it. */
+function withAbsentNodes(
+  { labels, language }: Sentences,
+  failure: Explanation,
+  absent: readonly string[],
+): Explanation {
+  const { lostWrite: _, faults: __, ...seen } = failure;
+  const absence = phraseIn(message('absent-nodes', { nodes: listOf(absent, 'and') }), language);
+  return {
+    ...seen,
+    headline: phraseIn(message('cluster-never-formed'), language),
+    what: `${absence} ${failure.headline}. ${failure.what}`,
+    rows: [
+      ...failure.rows.filter(({ label }) => label !== labels.cause && label !== labels.fix),
+      { label: labels.fix, text: phraseIn(message('absent-nodes-fix'), language) },
+    ],
+  };
+}
+
+function explainViolation(
   sentences: Sentences,
   { guarantee, system }: Pick<Checked, 'guarantee' | 'system'>,
   [violation, ...others]: readonly Violation[],
-  run: Surroundings = { operations: [], bands: [] },
+  run: Surroundings,
 ): Explanation | undefined {
   if (violation === undefined) return undefined;
   const { anomaly, checkers, diagnosis } = violation;

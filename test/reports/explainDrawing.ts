@@ -100,6 +100,7 @@ export function explain(drawing: string, scenario: Scenario = {}): Explained {
   assertLessEvidenceAddsNoCause(recorded, found.diagnosis);
   const explanation = explainFirst(scenario.language ?? en, results, [found], {
     ...view,
+    trace: recorded.trace,
     config: { ...run.config, ...scenario.config },
   });
   assert.ok(explanation);

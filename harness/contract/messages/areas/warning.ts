@@ -193,6 +193,22 @@ export const warningMessages = {
     es: ({ name, faults }) =>
       `${name} declara que pierde sus datos al caer (durable: false), pero los fallos de esta ejecución incluyen ${faults}`,
   }),
+  'cluster-never-formed': entry({
+    en: () => 'The cluster never formed, or does not replicate',
+    es: () => 'El clúster nunca se formó, o no replica',
+  }),
+  'absent-nodes': entry<Texts<'nodes'>>({
+    en: ({ nodes }) =>
+      `Before any fault, ${nodes} took no part in the writes that were acknowledged elsewhere.`,
+    es: ({ nodes }) =>
+      `Antes de cualquier fallo, las escrituras confirmadas en otros nodos se hicieron sin ${nodes}.`,
+  }),
+  'absent-nodes-fix': entry({
+    en: () =>
+      "look in the nodes' logs for a refused request to join. If it came too early, retry it, or paste your start commands into `ordeal init`, which finds the pause that they need. If all have joined, check that they receive and apply the writes",
+    es: () =>
+      'busca en los registros de los nodos una solicitud de unión rechazada. Si llegó demasiado pronto, reinténtala o pega tus comandos de arranque en `ordeal init`, que encuentra la pausa necesaria. Si todos se unieron, comprueba que reciben y aplican las escrituras',
+  }),
   'also-stalled': entry<Texts<'explanation'>>({
     en: ({ explanation }) => `the system also stalled: ${explanation}`,
     es: ({ explanation }) => `además, el sistema se estancó: ${explanation}`,
