@@ -14,6 +14,7 @@ import type { SystemUnderTest } from '../targets/systemUnderTest.ts';
 import type { Isolation } from '../guests/transport.ts';
 import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
+import { directedProfile, formatProfile, parseProfile } from './trials/profileName.ts';
 
 /** The options that all seeds share. Plain JSON: they are sent to workers and stored in shards. */
 export interface CampaignOptions {
@@ -162,17 +163,24 @@ export function campaignFor<Model extends System>(
     ...(schedule !== undefined && { entries: config.schedule }),
   };
   const bursts = flags.isSlow && settings.rate === undefined && { burstSeconds: flags.timeLimit };
-  return { target, settings, ...bursts, profiles: rotationOf({ target, model, config, workload }, flags) };
+  const { revision } = parseProfile(flags.profile);
+  const profiles = rotationOf({ target, model, config, workload }, flags);
+  return { target, settings, ...bursts, profiles, revision };
 }
 
-/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash`, plus any other flags given. */
+export interface RepeatedSeeds {
+  readonly seed: number;
+  /** Default: 1. */
+  readonly seeds?: number;
+  readonly profile?: string | undefined;
+  /** Without it, `profile` is written as it is. */
+  readonly revision?: number | undefined;
+}
+
+/** `npm run sim -- --model raft --seeds 1 --seed 123 --profile crash@2`, plus any other flags given. */
 export function simReproLine(
   flags: Partial<CampaignOptions>,
-  {
-    seed,
-    profile,
-    seeds = 1,
-  }: { readonly seed: number; readonly profile: string | undefined; readonly seeds?: number },
+  { seed, profile, revision, seeds = 1 }: RepeatedSeeds,
 ): string {
   // A user's test or a schedule may have another default.
   const isDefault =
@@ -182,7 +190,13 @@ export function simReproLine(
   const isOmitted = isCampaign ? flags.hasDefaultTimeLimit === true : isDefault;
   const timeLimit = isOmitted ? undefined : flags.timeLimit;
   const { args = [] } = flags;
-  const runs = flags.test === undefined ? { seeds, profile } : seeds > 1 && { seeds };
+  const runs =
+    flags.test === undefined
+      ? { seeds, profile: profile && formatProfile(profile, revision) }
+      : {
+          ...(seeds > 1 && { seeds }),
+          profile: formatProfile(directedProfile, parseProfile(flags.profile).revision),
+        };
   const words = flagArgs({ ...flags, ...runs, seed, timeLimit }, [
     ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
     ...(['test', 'seeds', 'seed', 'profile'] as const),

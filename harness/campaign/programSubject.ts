@@ -1,5 +1,6 @@
 /** Prepares a user's program to run seeds. Only worker processes import this: the program must not run in the caller's. */
 import type { NodeModel } from '../../nodes/kernel/model.ts';
+import type { Op } from '../contract/event.ts';
 import { functionNamed } from '../contract/functionName.ts';
 import { distinct, joined, phraseOf, withCoded } from '../contract/messages/index.ts';
 import type { InternalFailure } from '../contract/results.ts';
@@ -158,12 +159,19 @@ async function requireWorking(
   };
   const setup = runSetupOf(plan);
   const preflight = target.preflight?.(setup.run, plan, runPaths('.'));
-  const simulated = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run });
+  const isEnough = preflight?.isSatisfied ?? hasServedTwoKinds;
+  const simulated = await simulate(plan, { ...setup, run: preflight?.run ?? setup.run, isEnough });
   const { history, failure, isOverCallLimit, storm } = simulated;
   if (isOverCallLimit || storm !== undefined) return;
   if (failure !== null && history.length === 0) throw startError(failure, simulated);
   const problem = failure === null ? preflight?.diagnose(history, { url: (node) => `http://${node}` }) : null;
   if (problem?.kind === 'api') throw new ProgramError(problem);
+}
+
+/** Usually an update and a read. */
+function hasServedTwoKinds(history: readonly Op[]): boolean {
+  const served = history.filter(({ type, process }) => type === 'ok' && process !== 'nemesis');
+  return new Set(served.map(({ f }) => f)).size >= 2;
 }
 
 function startError(failure: InternalFailure, { warnings = [], caveats = [] }: Simulated): ProgramError {

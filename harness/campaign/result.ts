@@ -109,17 +109,17 @@ export interface SimResult extends Omit<Summary, 'failures'> {
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
-  const failures = summary.failures.map(({ seed, profile, kind, explanation, coded }) =>
+  const failures = summary.failures.map(({ seed, profile, revision, kind, explanation, coded }) =>
     withCoded({
       seed,
       profile,
       kind,
       explanation,
       coded,
-      repro: simReproLine(options, { seed, profile }),
+      repro: simReproLine(options, { seed, profile, revision }),
     }),
   );
-  const kinds = kindsOf(summary.failures, ({ seed, profile }) => simReproLine(options, { seed, profile }));
+  const kinds = kindsOf(summary.failures, (trial) => simReproLine(options, trial));
   const unknownRepro = summary.firstUnknown
     ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })
     : undefined;

@@ -18,6 +18,7 @@ import {
 } from './trials/profiles.ts';
 import { roundsProfile, syncsProfile } from './trials/roundsProfile.ts';
 import type { SimProfile } from './trials/simProfile.ts';
+import { directedProfile, parseProfile } from './trials/profileName.ts';
 
 type Planned = Pick<Plan, 'target' | 'model' | 'config' | 'workload'>;
 
@@ -50,8 +51,9 @@ interface Flags extends Partial<Record<(typeof timingFlags)[number], string | nu
 /** The profiles that consecutive seeds use in turn. Throws UsageError. */
 export function rotationOf(planned: Planned, flags: Flags): readonly SimProfile[] {
   const timing = flagArgs(flags, timingFlags);
-  if (flags.profile !== undefined) {
-    const profile = choose('profile', simProfiles, flags.profile);
+  const { name } = parseProfile(flags.profile);
+  if (name !== undefined && name !== directedProfile) {
+    const profile = choose('profile', simProfiles, name);
     const isScripted = scriptedProfiles.includes(profile);
     if (isScripted && timing.length > 0)
       throw new UsageError(

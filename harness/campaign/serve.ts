@@ -186,7 +186,11 @@ function rethrowWithRepro(
   seed: number,
 ): never {
   if (error instanceof UsageError || error instanceof HarnessError) throw error;
-  const repro = simReproLine(options, { seed, profile: profileOf(campaign, seed).name });
+  const repro = simReproLine(options, {
+    seed,
+    profile: profileOf(campaign, seed).name,
+    revision: campaign.revision,
+  });
   throw new HarnessError(
     `the simulator itself failed at seed ${seed}; reproduce it with\n  ${repro}\n${stackOf(error)}`,
   );

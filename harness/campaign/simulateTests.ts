@@ -10,6 +10,7 @@ import { perMinute, simResultOf, type SeedRange, type SimResult } from './result
 import { validate, type SimOptions } from './simulate.ts';
 import { Tally } from './trials/tally.ts';
 import { Workers } from './workers.ts';
+import { directedProfile, parseProfile } from './trials/profileName.ts';
 
 export interface TestResult extends SimResult {
   readonly test: string;
@@ -45,7 +46,7 @@ export async function simulateTests(
 ): Promise<number> {
   validate(options);
   const [unused] = flagArgs(options, [
-    'profile',
+    ...(parseProfile(options.profile).name === directedProfile ? [] : (['profile'] as const)),
     'rate',
     'concurrency',
     'timeLimit',

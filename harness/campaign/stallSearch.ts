@@ -14,8 +14,16 @@ export function shapeOf({ isLeftBehind }: InternalFailure): StallShape {
 }
 
 /** The trial of a run that gave up early, without its accusation. */
-export function unproven({ seed, profile, operations, hash, probes, virtualMs }: Trial): Trial {
-  const counts = { seed, profile, operations, hash, probes, ...(virtualMs !== undefined && { virtualMs }) };
+export function unproven({ seed, profile, revision, operations, hash, probes, virtualMs }: Trial): Trial {
+  const counts = {
+    seed,
+    profile,
+    revision,
+    operations,
+    hash,
+    probes,
+    ...(virtualMs !== undefined && { virtualMs }),
+  };
   const verdict = { kind: null, explanation: '', unknown: message('seemed-to-stall'), vacuous: false };
   return withCoded({ ...counts, ...verdict, outcome: 'stuck', seemsStalled: true });
 }

@@ -8,7 +8,7 @@ import { message, phraseOf, withCoded, type Phrase } from '../contract/messages/
 import type { System } from '../contract/system.ts';
 import { simJobProgram } from '../build/processes.ts';
 import { describeTarget } from '../contract/target.ts';
-import { HarnessError } from '../contract/exit.ts';
+import { HarnessError, UsageError } from '../contract/exit.ts';
 import { requireFunction } from '../engine/functionPlan.ts';
 import { watchdogReportIn } from '../guests/watchdog.ts';
 import { planTest, planTrial, profileOf, type Campaign } from './trials/trialPlan.ts';
@@ -40,6 +40,7 @@ import { withSoleWorker, type Perform } from './soleWorker.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { simRuntime } from '../simulator/abilities.ts';
 import { testsOf } from '../engine/applicableTests.ts';
+import { directedProfile, parseProfile } from './trials/profileName.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
 type SeedsPool = WorkerPool<SeedsTask, readonly Trial[]>;
@@ -249,12 +250,14 @@ export class Workers {
     const report = watchdogReportIn(stderr);
     const emptyTrial = { unknown: null, vacuous: false, operations: 0, probes: {} };
     const profile = profileOf(this.campaign, seed).name;
+    const { revision } = this.campaign;
     if (report?.isOfTest) {
       const unknown = phraseOf(report, report.explanation);
       return withCoded({
         ...emptyTrial,
         seed,
         profile,
+        revision,
         hash: report.kind,
         outcome: 'undecided',
         kind: null,
@@ -262,12 +265,16 @@ export class Workers {
         unknown,
       });
     }
-    return report && { ...report, ...emptyTrial, outcome: 'failed', seed, profile, hash: report.kind };
+    return (
+      report && { ...report, ...emptyTrial, outcome: 'failed', seed, profile, revision, hash: report.kind }
+    );
   }
 }
 
 /** Rejects a test that does not apply before anything starts. */
-function selectedTests({ target }: Campaign<System>, { test }: CampaignOptions): readonly string[] {
+function selectedTests({ target }: Campaign<System>, { test, profile }: CampaignOptions): readonly string[] {
+  if (test === undefined && parseProfile(profile).name === directedProfile)
+    throw new UsageError(message('directed-needs-test'));
   if (test === undefined) return [];
   const tests = test === 'all' ? testsOf(target, simRuntime) : [test];
   for (const name of tests) planTest(target, name, 0);

@@ -1,22 +1,47 @@
 /**
- * Revisions of how a run is played. A stored scenario has to replay the run that it recorded, so a change that would alter that
- * run applies only from a revision on. Everything else is played under the newest.
+ * Revisions of how a run is played. A stored scenario and a seed of a named profile have to keep their runs, so a change that
+ * would alter them applies only from a revision on. Everything else is played under the newest.
  */
 
-/** That of a scenario which names none. */
+/** That of the earliest scenarios. Revisions below 1 were numbered afterwards, and only scenarios have them. */
+export const oldestRevision = -2;
+/** That of a profile which is named without one. */
 export const firstRevision = 1;
 export const newestRevision = 2;
 
 /** The revision from which each behaviour applies. */
 const since = {
+  /** Faults aim at the observed leader, and end during restarts. */
+  'observed-nodes': -1,
+  /** Faults take keys out of use (generator/sparedKeys.ts). */
+  'spared-keys': -1,
+  /** The model is told the regions of the network. */
+  'known-regions': -1,
+  /** Sockets follow Linux's rules for addresses and ports (guests/sockets/portRules.ts). */
+  'strict-sockets': -1,
+  /** The disks of a `--system` are synced once it is ready. */
+  'durable-setup': -1,
+
+  /** A power loss can strike at a file call, and leave a program's file truncated or torn. */
+  'broken-files': 0,
+
+  /** The `protocol` of a `--system` decides its waits and checks. */
+  'declared-protocol': 1,
+  /** A write with O_DIRECT does not count as a sync. */
+  'unsynced-direct-writes': 1,
+  /** A busy loop of failed connections is slowed down. */
+  'slow-retries': 1,
+
   /** A test function's partition without a mode is `silent`, and not `drop`. */
   'silent-partitions': 2,
   /** A failed assertion records its `caller`, which the hash of a run covers. */
   'assertion-callers': 2,
   /** A directed test that needs no restart does not restart a program that is not durable. */
   'no-needless-restart': 2,
-  /** In rounds, a leaderless program's pace leaves out the time spent waiting for a leader that never showed. */
-  'leaderless-pace': 2,
+  /** In rounds, the pace leaves out the time spent waiting for a leader that was not needed, or only not seen. */
+  'steady-pace': 2,
+  /** A program's follower that names no leader has recovered once another node serves (run/recovery.ts). */
+  'prompt-recovery': 2,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

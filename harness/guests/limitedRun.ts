@@ -18,6 +18,8 @@ export class LimitedRun {
   private readonly simulation: Simulation;
   private readonly setup: RunSetup;
   private readonly plannedSeconds: number;
+  /** The length of the history when `isEnough` was last asked. */
+  private seenEvents = 0;
 
   constructor(simulation: Simulation, config: RunConfig, setup: RunSetup, nodes: number) {
     this.simulation = simulation;
@@ -42,7 +44,7 @@ export class LimitedRun {
   /** Takes one step. Returns false instead once the run is over, or has to be abandoned. */
   step(): boolean {
     if (this.simulation.isOver || this.loop.explanation !== undefined) return false;
-    if (this.exceedsEventLimit() || this.exceedsCallLimit()) return false;
+    if (this.exceedsEventLimit() || this.exceedsCallLimit() || this.hasSeenEnough()) return false;
     if (this.storms.exceeds(this.setup.excessMessagesMax ?? Infinity)) return false;
     this.simulation.step();
     return true;
@@ -57,6 +59,14 @@ export class LimitedRun {
       ...(storm !== undefined && { storm }),
       ...(this.exceedsCallLimit() && { isOverCallLimit: true }),
     };
+  }
+
+  private hasSeenEnough(): boolean {
+    const { isEnough } = this.setup;
+    const { history } = this.simulation;
+    if (isEnough === undefined || history.length === this.seenEvents) return false;
+    this.seenEvents = history.length;
+    return isEnough(history);
   }
 
   private exceedsEventLimit(): boolean {

@@ -117,10 +117,8 @@ export interface Machine extends Launch {
   readonly debugger?: NodeDebugger | undefined;
   /** Whether this run has `disk` faults. */
   readonly losesPower: boolean;
-  /** As in `Personality`. */
-  readonly syncsDirectWrites?: boolean | undefined;
-  /** As in `Personality`. */
-  readonly hasFreeRetries?: boolean | undefined;
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
   /** Printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean | undefined;
   /** Set if all nodes have one working directory. They get the same object, and the next run another. */

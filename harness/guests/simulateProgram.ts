@@ -28,6 +28,7 @@ import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
+import { applies } from '../contract/revisions.ts';
 import { faultNamed } from '../faults/index.ts';
 import { Executed } from './source/executed.ts';
 import { OwnFiles } from './source/ownFiles.ts';
@@ -312,6 +313,7 @@ function clusterOf(
   const { scheduler } = simulation;
   const { network } = transport;
   const { readyMs, hasDurableSetup } = program;
+  const { revision } = personality;
   const nodeOf = lookUpIn(processes, hooks);
   const actions = new ClusterActions({
     scheduler,
@@ -358,13 +360,14 @@ function clusterOf(
         done(problems);
       };
       const strike = (): void => actions.perform(list, onDone, damaged);
-      if (personality.revertsFiles === true) strike();
-      else timePowerLoss(list, processes, { scheduler, prng }, strike);
+      if (applies('broken-files', revision)) timePowerLoss(list, processes, { scheduler, prng }, strike);
+      else strike();
     },
     ask,
     startAll(start) {
       const ready = (): void => {
-        if (hasDurableSetup && !personality.hasVolatileSetup) for (const one of processes) one.syncDisk();
+        if (hasDurableSetup && applies('durable-setup', revision))
+          for (const one of processes) one.syncDisk();
         start();
         sampler?.start();
       };
@@ -374,14 +377,9 @@ function clusterOf(
 }
 
 /** The parts of a personality that act inside a process. */
-function rulesOf(
-  personality: Personality,
-): Pick<
-  ProcessSetup,
-  'preempts' | 'revertsFiles' | 'syncsDirectWrites' | 'hasFreeRetries' | 'hasFreeOutput'
-> {
-  const { preempts = false, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput } = personality;
-  return { preempts, revertsFiles, syncsDirectWrites, hasFreeRetries, hasFreeOutput };
+function rulesOf(personality: Personality): Pick<ProcessSetup, 'preempts' | 'revision' | 'hasFreeOutput'> {
+  const { preempts = false, revision, hasFreeOutput } = personality;
+  return { preempts, revision, hasFreeOutput };
 }
 
 function factsOfGuests(loaded: readonly LoadedNode[]): Pick<Simulated, 'isNative' | 'timesOutput'> {

@@ -21,6 +21,7 @@ import type { Turns } from './turns.ts';
 import type { Executed } from './source/executed.ts';
 import type { PowerCut } from './powerCut.ts';
 import type { DataCopy, DataLimits } from '../contract/dataCopy.ts';
+import { applies } from '../contract/revisions.ts';
 import { copyVirtualData } from './dataCopy.ts';
 
 export interface ProcessSetup
@@ -28,14 +29,7 @@ export interface ProcessSetup
     Launch,
     Pick<
       Machine,
-      | 'env'
-      | 'workingDirectory'
-      | 'preempts'
-      | 'losesPower'
-      | 'syncsDirectWrites'
-      | 'hasFreeRetries'
-      | 'hasFreeOutput'
-      | 'sharedFolder'
+      'env' | 'workingDirectory' | 'preempts' | 'losesPower' | 'revision' | 'hasFreeOutput' | 'sharedFolder'
     > {
   readonly node: NodeId;
   readonly create: (machine: Machine) => Guest;
@@ -45,8 +39,6 @@ export interface ProcessSetup
   readonly launchWith?: (changes: Variables) => Pick<Machine, 'args' | 'env'>;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
-  /** As in `Personality`. */
-  readonly revertsFiles?: boolean | undefined;
   readonly slowDisk?: SlowDisk | undefined;
   /** Called when a sync begins on a `slowDisk`. */
   readonly onSync?: (node: NodeId) => void;
@@ -184,7 +176,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     this.end();
     if (damage === undefined) return { count: 0 };
     const cut: PowerCut = {
-      damage: this.setup.revertsFiles === true ? 'revert' : damage,
+      damage: applies('broken-files', this.setup.revision) ? damage : 'revert',
       seed: seedOf(this.setup.prng.fork(`power-${this.incarnations}`)),
     };
     return this.lastGuest?.losePower?.(cut) ?? this.files.losePower(cut);
@@ -338,8 +330,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       tracesLines: trace !== undefined,
       debugger: this.setup.debugged?.debugger,
       losesPower: this.setup.losesPower,
-      syncsDirectWrites: this.setup.syncsDirectWrites,
-      hasFreeRetries: this.setup.hasFreeRetries,
+      revision: this.setup.revision,
       hasFreeOutput: this.setup.hasFreeOutput,
       sharedFolder: this.setup.sharedFolder,
       hasEndlessInput: transport.stdout !== undefined,

@@ -27,6 +27,8 @@ export interface RecoveryOptions {
   readonly probe: Action | null;
   /** The leader that a node has caught up with, if the nodes' state shows that. */
   readonly followed?: (node: NodeId) => NodeId | undefined;
+  /** Whether status 421 without a leader's name shows a follower, once another node has served the probe. */
+  readonly trustsRefusals?: boolean;
   readonly requests: BackgroundRequests;
   /** A node has responded to `probe`. */
   readonly onResponse?: (node: NodeId) => void;
@@ -38,6 +40,7 @@ export interface RecoveryOptions {
 
 const probeTimeoutMs = 500;
 const pauseMs = 50;
+const notLeader = 421;
 /**
  * How long a node must keep returning errors before it counts as recovered. Most elections finish within this time.
  */
@@ -58,6 +61,9 @@ export class Recovery {
   private readonly ready = new Set<NodeId>();
   /** When each node started returning errors. */
   private readonly failingSinceNs = new Map<NodeId, number>();
+  /** The nodes whose last response said that they do not lead. */
+  private readonly refusing = new Set<NodeId>();
+  private hasServed = false;
 
   constructor(options: RecoveryOptions) {
     this.options = options;
@@ -102,6 +108,8 @@ export class Recovery {
       if (nowNs >= sinceNs + stretch * errorGraceMs * 1e6 || (leader !== undefined && this.ready.has(leader)))
         this.ready.add(node);
     }
+    if (this.hasServed && this.options.trustsRefusals === true)
+      for (const node of this.refusing) this.ready.add(node);
     const request = toWire(profile, probe);
     const { attemptTimeoutMs = 0 } = this.options;
     const timeoutMs = attemptTimeoutMs > timingsDefault.attemptTimeoutMs ? attemptTimeoutMs : probeTimeoutMs;
@@ -126,6 +134,9 @@ export class Recovery {
     const namesLeader =
       attempt.kind === 'noEffect' && attempt.leader !== undefined && attempt.leader !== node;
     const isNotFound = outcome.kind === 'answer' && outcome.status === 404;
+    this.hasServed ||= attempt.kind === 'ok';
+    if (outcome.kind === 'answer' && outcome.status === notLeader) this.refusing.add(node);
+    else this.refusing.delete(node);
     if (attempt.kind === 'ok' || namesLeader || isNotFound) this.ready.add(node);
     // A broken connection counts as an error response: the program may fail on this key or use another protocol.
     else if (outcome.kind !== 'answer' && outcome.kind !== 'broken') this.failingSinceNs.delete(node);

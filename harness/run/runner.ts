@@ -24,10 +24,11 @@ import type { NodeResponse } from '../client/client.ts';
 import { ClientPool } from '../client/clientPool.ts';
 import { serviceOf } from '../client/profile.ts';
 import { keyValueProfile } from '../client/profiles/keyValue.ts';
-import type { RunConfig } from '../contract/config.ts';
+import { testsReferenceModel, type RunConfig } from '../contract/config.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
 import type { Phase, RunView } from '../contract/runView.ts';
 import type { Command, FirstWrite, Report, Run } from '../contract/runtime.ts';
+import { applies } from '../contract/revisions.ts';
 import { faultyPhase } from '../faults/schedule.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
 import { list } from '../generator/leaves.ts';
@@ -163,11 +164,13 @@ export class Runner implements Run {
   }
 
   private createRecovery(fronts: readonly NodeId[], entrances: readonly NodeId[]): Recovery {
-    const { config, workload, profile = keyValueProfile } = this.options;
+    const { config, workload, profile = keyValueProfile, state, revision } = this.options;
+    const showsFollowing = state?.raft !== undefined || testsReferenceModel(config);
     return new Recovery({
       nodes: () => (fronts.length > 0 ? entrances : this.faults.nodes),
       down: () => this.faults.down,
       followed: (node) => this.states?.followedBy(node),
+      trustsRefusals: !showsFollowing && applies('prompt-recovery', revision),
       profile,
       probe: probeOf(workload, serviceOf(profile)),
       requests: this.requests,

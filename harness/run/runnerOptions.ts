@@ -27,9 +27,9 @@ export interface RunnerOptions {
   } & Pick<System, 'protocol' | 'redundancy' | 'failoverTimeoutMs' | 'memberHooks'>;
   /** The node that the program is told to make its first leader. */
   readonly leader?: NodeId;
-  /** For scenarios without `observesNodes`, whose failures depend on it: faults guess the leader, and wait for restarts. */
+  /** For scenarios of the oldest revision, whose failures depend on it: faults guess the leader, and wait for restarts. */
   readonly hasLiteralFaults?: boolean;
-  /** That of a stored scenario (contract/revisions.ts). Default: the newest. */
+  /** See contract/revisions.ts. Default: the newest. */
   readonly revision?: number | undefined;
   /** Overrides the nodes that clients connect to. */
   readonly entrances?: readonly NodeId[];

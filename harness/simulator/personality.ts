@@ -34,18 +34,10 @@ export interface Personality {
   readonly preempts?: boolean;
   /** They act only during rounds. */
   readonly slowSyncs?: SlowSyncs | undefined;
-  /** For scenarios that were stored without the rules of guests/sockets/portRules.ts. */
-  readonly hasLenientSockets?: boolean;
-  /** For earlier scenarios: a busy loop of failed connections is not slowed down. */
-  readonly hasFreeRetries?: boolean;
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
   /** For stored failures: printing takes no virtual time and no random number. */
   readonly hasFreeOutput?: boolean;
-  /** For scenarios that were stored before any program had `hasDurableSetup`. */
-  readonly hasVolatileSetup?: boolean;
-  /** For scenarios that were stored when a power loss struck on time, and returned each file to its last synced content. */
-  readonly revertsFiles?: boolean;
-  /** For scenarios that were stored when a write with O_DIRECT counted as a sync. */
-  readonly syncsDirectWrites?: boolean;
 }
 
 /** The one-way latency between a client and a node. */

@@ -26,6 +26,8 @@ import type { FileStatements } from '../contract/source.ts';
 
 export interface RunSetup {
   readonly run: Run;
+  /** Abandons a program's run once its history has shown what the caller wants to know. */
+  readonly isEnough?: (history: readonly Op[]) => boolean;
   readonly personality: Personality;
   /** The source of all randomness in the cluster and its network. */
   readonly prng: Prng;

@@ -155,6 +155,8 @@ export interface RunningSystem {
 export interface Preflight {
   /** Wraps the original run, and ends it early if its history would be uncheckable. */
   readonly run: Run;
+  /** Whether `diagnose` will find nothing, however the run goes on. */
+  readonly isSatisfied?: (history: readonly Op[]) => boolean;
   /** Why the history cannot be checked, or null if it can. Call it when the run has ended. */
   diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null;
 }

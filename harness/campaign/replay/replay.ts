@@ -3,6 +3,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
+import { oldestRevision } from '../../contract/revisions.ts';
 import { selectsProgram, type CampaignOptions } from '../campaign.ts';
 import {
   originalSchedulePath,
@@ -26,6 +27,7 @@ import {
 } from './replacement.ts';
 import { retry, runUntilFound } from './retries.ts';
 import { replaySummary } from './summary.ts';
+import { directedProfile, formatProfile } from '../trials/profileName.ts';
 
 export interface ReplayOptions extends FindingOptions, Replacement, Pick<CampaignOptions, 'isolation'> {
   /** Replay only the scenario, even if it passes. */
@@ -59,11 +61,17 @@ export function openReplay(
 
 /** The options under which the scenario's seed gives the run that failed. The scenario itself overrides what they add. */
 function originalOptions(path: string, { options, scenario }: ScenarioFile): CampaignOptions {
-  if (scenario.moves !== undefined || options.test !== undefined) return options;
+  if (scenario.moves !== undefined) return options;
+  const { revision = oldestRevision } = scenario;
+  if (options.test !== undefined) return { ...options, profile: formatProfile(directedProfile, revision) };
   // `latest` will point elsewhere once a failure is stored.
   const real = realpathSync(path);
   const schedule = originalSchedulePath(statSync(real).isDirectory() ? real : dirname(real));
-  return { ...options, profile: scenario.profile, ...(existsSync(schedule) && { schedule }) };
+  return {
+    ...options,
+    profile: formatProfile(scenario.profile, revision),
+    ...(existsSync(schedule) && { schedule }),
+  };
 }
 
 /** The checkers of another workload would misread the scenario's operations. Throws UsageError. */

@@ -15,6 +15,7 @@ import { planSession } from '../session/sessionPlan.ts';
 import type { Scenario } from '../trials/scenario.ts';
 import type { StoredFailure } from './failures.ts';
 import { originOf, possiblePrograms, type Origin } from './origin.ts';
+import { withRevision } from './earlierScenarios.ts';
 
 export interface ScenarioFile {
   readonly version: 1;
@@ -61,8 +62,9 @@ export function readScenario(path: string): OpenedScenario {
   }
   const problems = schemaProblems('scenario', stored);
   if (problems.length > 0) throw new UsageError(`${file} is malformed: ${problems.join('; ')}`);
+  const valid = stored as ScenarioFile;
   try {
-    return withProgramFound(withValidSession(stored as ScenarioFile), file);
+    return withProgramFound(withValidSession({ ...valid, scenario: withRevision(valid.scenario) }), file);
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(`${file} is malformed: ${error.message}`) : error;
   }

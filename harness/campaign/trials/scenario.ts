@@ -3,10 +3,9 @@ import type { System } from '../../contract/system.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import { choose } from '../../text/choice.ts';
 import type { Op } from '../../contract/event.ts';
-import { firstRevision, newestRevision } from '../../contract/revisions.ts';
+import { applies, newestRevision, oldestRevision } from '../../contract/revisions.ts';
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
-import { losesPower } from '../../faults/disk.ts';
 import { asTriggered } from '../../faults/triggered.ts';
 import type { Invocation } from '../../generator/generator.ts';
 import { exhausted } from '../../generator/leaves.ts';
@@ -37,7 +36,7 @@ export interface Scenario {
   /** Together with the profile, it determines the model's options and the speeds of the network and the disks. */
   readonly seed: number;
   readonly profile: string;
-  /** See contract/revisions.ts. Default: the first. */
+  /** See contract/revisions.ts. Default: the oldest. */
   readonly revision?: number;
   /** Selects the random latencies and timeouts. 0 selects those of the seed. */
   readonly timing: number;
@@ -49,26 +48,8 @@ export interface Scenario {
   readonly operations: readonly ScriptedOperation[] | null;
   readonly rate: number | null;
   readonly hasFinalReads: boolean;
-  /** Whether faults aim at the observed leader and end during restarts. Absent in scenarios from before they did. */
-  readonly observesNodes?: boolean;
   /** If true, only faults lose, duplicate or reorder messages. */
   readonly hasQuietNetwork: boolean;
-  /** Whether faults take keys out of use (generator/sparedKeys.ts). Absent in scenarios from before they did. */
-  readonly sparesKeys?: boolean;
-  /** Whether the model is told the regions of the network. Absent in scenarios from before it was. */
-  readonly knowsRegions?: boolean;
-  /** Whether sockets follow Linux's rules for addresses and ports. Absent in scenarios from before they did. */
-  readonly hasStrictSockets?: boolean;
-  /** Whether the disks of a `--system` are synced once it is ready. Absent in scenarios from before they were. */
-  readonly hasDurableSetup?: boolean;
-  /** Whether a power loss can leave a program's file truncated or torn. Absent in scenarios from before it could. */
-  readonly breaksFiles?: boolean;
-  /** Whether the `protocol` of a `--system` decides its waits and checks. Absent in scenarios from before it did. */
-  readonly followsProtocol?: boolean;
-  /** Whether a power loss can undo a write with O_DIRECT that was not synced. Absent in scenarios from before it could. */
-  readonly losesDirectWrites?: boolean;
-  /** Whether a busy loop of failed connections is slowed down. Absent in scenarios from before it was. */
-  readonly slowsRetries?: boolean;
   /** Whether printing takes no virtual time and no random number, so that an added log line leaves the run as it is. */
   readonly hasFreeOutput?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
@@ -122,7 +103,7 @@ export function recordSeed<Model extends System>(
     scenarioOf: (history) => ({
       seed,
       profile: plan.simProfile.name,
-      ...((campaign.test !== undefined || isScripted(plan)) && { revision: newestRevision }),
+      revision: plan.revision ?? newestRevision,
       timing: 0,
       nodes: config.nodes,
       concurrency: config.concurrency,
@@ -131,15 +112,7 @@ export function recordSeed<Model extends System>(
       operations: workload.isAdaptive ? null : scriptOf(history),
       rate: workload.isAdaptive ? config.rate : null,
       hasFinalReads: true,
-      observesNodes: true,
       hasQuietNetwork: false,
-      sparesKeys: true,
-      hasStrictSockets: true,
-      slowsRetries: true,
-      ...(config.system !== undefined && { hasDurableSetup: true }),
-      ...(plan.model.protocol !== undefined && { followsProtocol: true }),
-      ...(losesPower(config.faults) && { breaksFiles: true, losesDirectWrites: true }),
-      ...(config.latency !== undefined && { knowsRegions: true }),
       ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
       ...(plan.script && { rounds: plan.script.rounds }),
       ...(plan.actions && { actions: plan.actions, operations: null }),
@@ -156,18 +129,17 @@ export function planScenario<Model extends System>(
   campaign: Campaign<Model>,
   scenario: Scenario,
 ): TrialPlan<Model> {
-  const plan = planEvents(scenario.followsProtocol === true ? campaign : withoutProtocol(campaign), scenario);
+  const { target } = campaign;
+  if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
+  const { revision = oldestRevision } = scenario;
+  const declared = applies('declared-protocol', revision) ? campaign : withoutProtocol(campaign);
+  const plan = planEvents({ ...declared, revision }, scenario);
   const personality = {
     ...plan.personality,
-    hasLenientSockets: scenario.hasStrictSockets !== true,
-    hasVolatileSetup: scenario.hasDurableSetup !== true,
-    hasFreeRetries: scenario.slowsRetries !== true,
     hasFreeOutput: scenario.hasFreeOutput === true,
-    revertsFiles: scenario.breaksFiles !== true,
-    syncsDirectWrites: scenario.losesDirectWrites !== true,
     slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
   };
-  return { ...plan, personality, revision: scenario.revision ?? firstRevision };
+  return { ...plan, personality, revision };
 }
 
 function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campaign<Model> {
@@ -178,9 +150,8 @@ function withoutProtocol<Model extends System>(campaign: Campaign<Model>): Campa
 
 function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: Scenario): TrialPlan<Model> {
   const { seed, timing, nodes, concurrency, rate, schedule, operations } = scenario;
-  const { target } = campaign;
-  if (scenario.moves !== undefined) return planSession(target, sessionIn(target.settings, scenario));
-  const ignoresRegions = scenario.knowsRegions !== true;
+  const { target, revision } = campaign;
+  const ignoresRegions = !applies('known-regions', revision);
   // A directed test is its own script.
   if (campaign.test !== undefined) {
     const settings: PlanSettings = { ...target.settings, ignoresRegions };
@@ -205,14 +176,14 @@ function planEvents<Model extends System>(campaign: Campaign<Model>, scenario: S
     awaitsCatchUp: scenario.demandsCatchUp === true && plan.awaitsCatchUp,
     workload: {
       ...workload,
-      keepsKeys: workload.keepsKeys === true || scenario.sparesKeys !== true,
+      keepsKeys: workload.keepsKeys === true || !applies('spared-keys', revision),
       ...(operations !== null && { generator: () => scripted(operations, workload.precondition) }),
       ...(!hasFinalReads && { finalGenerator: () => exhausted }),
     },
     personality: scenario.hasQuietNetwork
       ? { ...personality, network: { ...personality.network, ...quietNetwork } }
       : personality,
-    hasLiteralFaults: scenario.observesNodes !== true,
+    hasLiteralFaults: !applies('observed-nodes', revision),
     prng: timing === 0 ? prng : prng.fork(`timing-${timing}`),
   };
 }

@@ -63,6 +63,8 @@ export interface Finding extends Coded {
 export interface Trial extends Coded {
   readonly seed: number;
   readonly profile: string;
+  /** See contract/revisions.ts. Absent in the shards of older releases. */
+  readonly revision?: number | undefined;
   /** What it counts as. The fields below describe it. */
   readonly outcome: RunOutcome;
   /** `crash`, the name of an invariant, or the checker that found a violation; null if nothing failed. */
@@ -143,7 +145,7 @@ export function modelSetupOf(plan: SimPlan<NodeModel>, trace?: Trace): Simulatio
 export function runSetupOf(plan: SimPlan, run: PlannedRun = runnerOf(plan)): RunSetup {
   return {
     run,
-    personality: plan.personality,
+    personality: { ...plan.personality, revision: plan.revision },
     prng: plan.prng,
     limitMs: deadlineMsOf(plan) + run.followUpsMs,
     callLimit: plan.callLimit,
@@ -185,6 +187,7 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,
+    revision: plan.revision,
     operations: history.filter(({ type }) => type === 'invoke').length,
     ...(simulated.isNative && { virtualMs: Math.round(simulated.timeNs / 1e6) }),
     hash,

@@ -7,6 +7,7 @@ import { createPrng, type Prng } from '../../base/prng.ts';
 import { paceOf, stretchOf } from '../../contract/pace.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
+import { newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import { planSearch } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
@@ -31,6 +32,7 @@ import { isTrap } from '../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../generator/bursts.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { planDirected } from '../../engine/directedPlan.ts';
+import { directedProfile } from './profileName.ts';
 
 /** What all seeds of a campaign share. */
 export interface Campaign<Model extends System = NodeModel> {
@@ -39,6 +41,8 @@ export interface Campaign<Model extends System = NodeModel> {
   readonly settings: PlanSettings & { readonly workload: string };
   /** Consecutive seeds use these in turn. */
   readonly profiles: readonly SimProfile[];
+  /** See contract/revisions.ts. Default: the newest. */
+  readonly revision?: number | undefined;
   /** If set, a few operations come in bursts during this time, instead of at a steady rate. */
   readonly burstSeconds?: number;
   /** A directed test that every seed runs instead. */
@@ -107,6 +111,10 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 }
 
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
+  return { ...planSeed(campaign, seed), revision: campaign.revision ?? newestRevision };
+}
+
+function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
   const profile = profileOf(campaign, seed);
   if (profile === roundsProfile) return planRounds(campaign, seed);
@@ -282,7 +290,7 @@ export function planTest<Model extends System>(
   return {
     ...plan,
     ...(isSearch && { excessMessagesMax }),
-    simProfile: { name: 'directed' },
+    simProfile: { name: directedProfile },
     personality,
     prng: createPrng(`directed/${seed}`),
   };

@@ -179,20 +179,31 @@ export class RoundsDirector implements Director {
       return undefined;
     }
     if (watch.seesLeaders && !this.mustServe) return undefined;
-    // Gossip can look like a leader's traffic. The wait is a multiple of the pace, which would then multiply in every round.
-    const { model, revision } = this.options;
-    const isWaitNeedless = model.leaderless === true && applies('leaderless-pace', revision);
-    return yield* this.awaitService(isWaitNeedless ? port.elapsedMs() : sinceMs);
+    return yield* this.awaitService(sinceMs);
   }
 
   private *awaitService(sinceMs = this.run.port.elapsedMs()): Waits<NodeId | undefined> {
     const { progress, port } = this.run;
     const group = this.groups.current;
+    const probedMs = port.elapsedMs();
     const server = yield* this.mustServe
       ? progress.demand(group)
       : progress.awaitService(group, this.ms(paces.election));
-    if (server !== undefined) progress.onServed(port.elapsedMs() - sinceMs, false);
+    if (server === undefined) return undefined;
+    const servedMs = port.elapsedMs();
+    const fromMs = this.wasWaitNeedless(servedMs - probedMs) ? probedMs : sinceMs;
+    progress.onServed(servedMs - fromMs, false);
     return server;
+  }
+
+  /**
+   * Gossip can look like a leader's traffic, and a group that serves promptly had a leader that was not seen. The wait for one
+   * is a multiple of the pace, which would multiply in every round if such a wait counted.
+   */
+  private wasWaitNeedless(probingMs: number): boolean {
+    const { model, revision } = this.options;
+    if (!applies('steady-pace', revision)) return false;
+    return model.leaderless === true || probingMs <= this.run.progress.paceMs;
   }
 
   /** Moves on to the group's leader, or else to the node that served. Returns false if the group has to elect one first. */

@@ -1,5 +1,10 @@
 /** Translates between a grading and `sim`: a trial's options one way, and commands and errors for the student the other. */
-import { simDefaults, simReproLine, type CampaignOptions } from '../../campaign/campaign.ts';
+import {
+  simDefaults,
+  simReproLine,
+  type CampaignOptions,
+  type RepeatedSeeds,
+} from '../../campaign/campaign.ts';
 import { message, rewritten, type Phrase } from '../../contract/messages/index.ts';
 import type { TrialContext } from '../trials/runTrial.ts';
 import { studentCommand } from '../trials/studentCommand.ts';
@@ -19,10 +24,10 @@ export function campaignOptions(given: TrialOptions): Partial<CampaignOptions> {
 /** The command for the student's machine. */
 export function repeatLine(
   options: SimRun['options'],
-  { seed, profile, seeds = 1 }: { readonly seed: number; readonly profile?: string; readonly seeds?: number },
+  seeds: RepeatedSeeds,
   { studentOptions }: Context,
 ): string {
-  return studentCommand(simReproLine(options, { seed, profile, seeds }), studentOptions);
+  return studentCommand(simReproLine(options, seeds), studentOptions);
 }
 
 /** Without the grader's paths, and without the advice for users of `sim` that follows it. */

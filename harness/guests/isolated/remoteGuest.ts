@@ -156,16 +156,16 @@ export class RemoteGuest implements Guest {
 
 function factsOf(machine: Machine): MachineFacts {
   const { script, args, env, hostname, pid, incarnation, workingDirectory, sharedFolder } = machine;
-  const { preempts, losesPower, syncsDirectWrites, tracesLines, hasEndlessInput } = machine;
+  const { preempts, losesPower, tracesLines, hasEndlessInput } = machine;
   if (sharedFolder !== undefined && !sharedFolders.has(sharedFolder))
     sharedFolders.set(sharedFolder, ++lastSharedFolder);
   return {
     ...{ script, args, env, hostname, pid, incarnation, workingDirectory },
     subfolder: machine.subfolder,
-    hasFreeRetries: machine.hasFreeRetries,
+    revision: machine.revision,
     hasFreeOutput: machine.hasFreeOutput,
     hasNewDisk: machine.hasNewDisk,
-    ...{ preempts, losesPower, syncsDirectWrites, tracesLines, hasEndlessInput },
+    ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },

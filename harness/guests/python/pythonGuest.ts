@@ -15,6 +15,7 @@ import type { SourceNote } from '../source/notes.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
 import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
+import { applies } from '../../contract/revisions.ts';
 
 /** How much of stderr explains an exit code. */
 const tail = { characters: 2000, lines: 3 };
@@ -76,7 +77,7 @@ export class PythonGuest implements Guest {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
       hasFreeOutput: machine.hasFreeOutput === true,
-      slowsRetries: machine.hasFreeRetries !== true,
+      slowsRetries: applies('slow-retries', machine.revision),
       tracesLines: machine.tracesLines,
       isDebugged: pdb !== undefined,
       isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },

@@ -6,6 +6,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { JsonObject } from '../../base/json.ts';
 import type { Prng } from '../../base/prng.ts';
 import type { LinkRule } from '../../contract/runtime.ts';
+import { applies } from '../../contract/revisions.ts';
 import { clientHopUs } from '../../simulator/personality.ts';
 import { Opaque, SimNetwork } from '../../simulator/network.ts';
 import type { TransportParts } from '../transport.ts';
@@ -90,7 +91,7 @@ export const observer = 'observer' as NodeId;
 
 export class SocketNetwork {
   readonly network: SimNetwork;
-  /** Absent if the personality has lenient sockets. */
+  /** Absent in revisions without strict sockets. */
   readonly rules: PortRules | undefined;
   private readonly parts: TransportParts;
   private readonly addresses: Addresses;
@@ -113,7 +114,9 @@ export class SocketNetwork {
     this.parts = parts;
     this.addresses = addresses;
     this.protocols = protocols;
-    this.rules = personality.hasLenientSockets ? undefined : new PortRules(simulation.scheduler, addresses);
+    this.rules = applies('strict-sockets', personality.revision)
+      ? new PortRules(simulation.scheduler, addresses)
+      : undefined;
     this.binaries = trace?.limits && new BinaryRecorder(trace.limits.binaryBytes);
     this.clientPrng = prng.fork('clients');
     this.network = new SimNetwork(
@@ -212,7 +215,7 @@ export class SocketNetwork {
     const { simulation, personality } = this.parts;
     if (!this.addresses.nodes.has(from.node)) return;
     this.network.onFailedConnection?.(from.node, to);
-    if (personality.hasFreeRetries !== true)
+    if (applies('slow-retries', personality.revision))
       connection.handshakeUs += from.retries.onFailure(to, simulation.scheduler.nowUs);
   }
 

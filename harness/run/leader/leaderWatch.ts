@@ -161,7 +161,7 @@ export class LeaderWatch {
     return others[(hint === undefined ? this.guesses : this.guesses >> 1) % others.length] ?? hint ?? null;
   }
 
-  /** The node that `leader` means in a scenario without `observesNodes`: the route taken literally, or else the first node. */
+  /** The node that `leader` means in a scenario of the oldest revision: the route taken literally, or else the first node. */
   get literalTarget(): NodeId | null {
     const { nodes, assumed } = this.options;
     const { writers, route } = this;

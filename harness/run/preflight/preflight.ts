@@ -111,6 +111,11 @@ export class Preflight implements Run {
       : [];
   }
 
+  /** Whether the program has understood these kinds of request, and all others that it was sent. */
+  understands(kinds: readonly ActionKind[]): boolean {
+    return this.evidence.size === 0 && kinds.every((kind) => this.understood.has(kind));
+  }
+
   on(report: Report, nowNs: number): readonly Command[] {
     const { run } = this.options;
     if (this.hasEnded || (this.evidence.size === 0 && nowNs > watchDurationNs)) return run.on(report, nowNs);

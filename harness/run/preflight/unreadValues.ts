@@ -55,6 +55,11 @@ export function neverFound({ acknowledged, read }: Omit<Values, 'written'>): boo
   return acknowledged > 0 && read.length > 0 && read.every((value) => value === null);
 }
 
+/** Whether some read has returned a value that rules out every mistake in this file. */
+export function hasReadValue(history: readonly Op[]): boolean {
+  return resultsIn(history).read.some((value) => value !== null && typeof value !== 'string');
+}
+
 /** Without further evidence, the violation stands, but the mapping is the first thing to check. */
 export function unreadWarnings(
   history: readonly Op[],

@@ -19,7 +19,13 @@ import { Preflight as ApiCheck } from '../../run/preflight/preflight.ts';
 import { apiProblem } from '../../run/preflight/problem.ts';
 import { routesIn } from '../../run/preflight/routes.ts';
 import { unreadBody } from '../../run/preflight/unreadBody.ts';
-import { keyNotSent, neverFound, valuesIn, valuesInText } from '../../run/preflight/unreadValues.ts';
+import {
+  hasReadValue,
+  keyNotSent,
+  neverFound,
+  valuesIn,
+  valuesInText,
+} from '../../run/preflight/unreadValues.ts';
 import type { RunPaths } from '../../store/runFolder.ts';
 import type { LinkTraffic } from '../../runtime/process/links/link.ts';
 import type { RunningCluster } from '../systemUnderTest.ts';
@@ -65,6 +71,9 @@ export function submissionPreflight(
     printed: (node) => printedBy(paths.nodes, node),
     readyMs: readyMsOf(manifest),
   });
+
+  const needed = workload.needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];
+  const isSatisfied = (history: readonly Op[]): boolean => check.understands(needed) && hasReadValue(history);
 
   function diagnose(history: readonly Op[], cluster: Pick<RunningCluster, 'url'>): Problem | null {
     const { mismatches, unresponsive: unresponsiveKind } = check;
@@ -112,7 +121,7 @@ export function submissionPreflight(
     });
   }
 
-  return { run: check, diagnose };
+  return { run: check, diagnose, isSatisfied };
 }
 
 /** A program that misparses its peer list runs as independent stores, which would explain any resulting violation. */

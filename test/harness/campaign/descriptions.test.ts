@@ -126,7 +126,7 @@ describe('a test of Raft', function () {
     const { campaign } = await openProgram(options);
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
     assert.deepEqual(schemaProblems('scenario', { version: 1, options, scenario }), []);
-    const { followsProtocol: _, ...earlier } = scenario;
+    const earlier = { ...scenario, revision: 0 };
     const reasons = [scenario, earlier].map((one) => whyNoProgress(planScenario(campaign, one)));
     assert.deepEqual(reasons, [undefined, 'undeclared']);
   });

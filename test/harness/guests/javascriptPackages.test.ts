@@ -19,7 +19,7 @@ describe('a simulated JavaScript store', () => {
     const submission = 'test/submissions/eventual-grpc';
     const { failures, passed } = await simulate({
       submission,
-      profile: 'rounds',
+      profile: 'rounds@2',
       seed: 20,
       seeds: 1,
       jobs: 1,

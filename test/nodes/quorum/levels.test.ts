@@ -90,7 +90,7 @@ describe('quorum: regions and levels', () => {
       latency: 'wan:tokyo,seoul',
     });
     const scenario = recordSeed(campaign, 1).scenarioOf([]);
-    const { knowsRegions: _, ...earlier } = scenario;
+    const { revision: _, ...earlier } = scenario;
     assert.equal(planScenario(campaign, scenario).config.options['regions'], 'tokyo,seoul,tokyo');
     assert.equal(planScenario(campaign, earlier).config.options['regions'], undefined);
   });

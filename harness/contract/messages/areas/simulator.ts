@@ -180,6 +180,16 @@ export const simulatorMessages = {
     en: () => '--native applies only to a program that a command starts: omit it',
     es: () => '--native solo se aplica a un programa que se arranca con un comando: omítelo',
   }),
+  'unknown-revision': entry<{ given: string; newest: number }>({
+    en: ({ given, newest }) =>
+      `--profile ${given}: the revision after @ must be from 1 to ${newest}. A later one needs a newer Ordeal`,
+    es: ({ given, newest }) =>
+      `--profile ${given}: la revisión tras la @ debe estar entre 1 y ${newest}. Una posterior necesita un Ordeal más reciente`,
+  }),
+  'directed-needs-test': entry({
+    en: () => 'the profile directed applies only to a directed test: add --test NAME',
+    es: () => 'el perfil directed solo se aplica a una prueba dirigida: añade --test NOMBRE',
+  }),
   'not-simulatable': entry<Texts<'name'>>({
     en: ({ name }) => `${name} cannot be simulated`,
     es: ({ name }) => `${name} no se puede simular`,

@@ -3,6 +3,7 @@
  * so in doubt a call counts as one, as in ../../../runtime/power/README.md.
  */
 import { message } from '../../../contract/messages/index.ts';
+import { applies } from '../../../contract/revisions.ts';
 import type { DurableFiles } from '../../durableFiles.ts';
 import { deletedFilesOf, filesBelow } from '../../fileLimits.ts';
 import { Unsupported } from '../../machine.ts';
@@ -133,7 +134,7 @@ function stallNs({ machine }: Kernel, isNew: boolean): number {
 export function diskWorkOf({ machine }: Kernel, file: DiskFile, syncs: boolean): DiskWork | undefined {
   if (syncs || file.isSynchronous) return 'sync';
   if (!file.isDirect) return undefined;
-  return machine.syncsDirectWrites === true ? 'sync' : 'transfer';
+  return applies('unsynced-direct-writes', machine.revision) ? 'transfer' : 'sync';
 }
 
 /** Undefined if the work makes nothing durable. Null stands for all files. The entries of a folder are durable already. */

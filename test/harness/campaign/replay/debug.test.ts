@@ -36,7 +36,6 @@ const scenario = {
   ],
   rate: null,
   hasFinalReads: false,
-  observesNodes: false,
   hasQuietNetwork: true,
 };
 

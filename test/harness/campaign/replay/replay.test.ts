@@ -106,7 +106,6 @@ describe('a replay whose scenario passes', function () {
       operations: [{ key: 'counter', f: 'add', value: 1, thread: 0, atUs: 0 }],
       rate: null,
       hasFinalReads: false,
-      observesNodes: false,
       hasQuietNetwork: true,
     };
     const replay = join(out(), 'crash.json');

@@ -53,7 +53,7 @@ function printedWith(
         create,
         preempts: false,
         losesPower: true,
-        syncsDirectWrites,
+        revision: syncsDirectWrites ? 0 : undefined,
         prng: createPrng(at),
         simulation,
         transport,

@@ -102,7 +102,7 @@ describe('a way to save a file', function () {
       assert.equal((await runCommand(['sim', '--replay', latest, '--exact', '--no-store'])).code, 1);
 
       const stored = readScenario(latest);
-      const { breaksFiles: _, ...scenario } = stored.scenario;
+      const scenario = { ...stored.scenario, revision: -1 };
       const earlier = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
       assert.equal((await runCommand(['sim', '--replay', earlier, '--exact', '--no-store'])).code, 0);
     },

@@ -17,7 +17,7 @@ function world(host: string, place: Partial<NodeAddress> = {}, hasLenientSockets
   const scheduler = new Scheduler();
   const parts = {
     simulation: { scheduler, hash: new TraceHash() },
-    personality: { ...quietPersonality, hasLenientSockets },
+    personality: { ...quietPersonality, revision: hasLenientSockets ? -2 : undefined },
     prng: createPrng(1),
   };
   const target = { host: 'beta', address: '10.0.0.2', port: 80, ...place };

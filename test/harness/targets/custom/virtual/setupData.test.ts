@@ -66,7 +66,7 @@ describe('a power loss in a simulated test', function () {
   it('spares the setup of node too, except in a scenario of an earlier release', async () => {
     assert.match((await failureOf('node')).message, /n1 exited with code 13/);
     const stored = readScenario(`${folder()}/latest`);
-    const { hasDurableSetup: _, ...earlier } = stored.scenario;
+    const { revision: _, ...earlier } = stored.scenario;
     const replayed = async (scenario: object): Promise<string> => {
       const replay = written(folder(), 'scenario.json', JSON.stringify({ ...stored, scenario }));
       return (await simulate({ replay, store: false })).failures[0]!.explanation;

@@ -1,0 +1,30 @@
+/** The value of `--profile`: a profile's name and a revision of the simulator, as in `rounds@2`. */
+import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
+import { firstRevision, newestRevision } from '../../contract/revisions.ts';
+
+/** Stands for the profile of a directed test, which brings its own faults. */
+export const directedProfile = 'directed';
+
+export interface ChosenProfile {
+  /** Undefined if none was named. */
+  readonly name: string | undefined;
+  readonly revision: number;
+}
+
+/** Does not check the name. Throws UsageError. */
+export function parseProfile(given: string | undefined): ChosenProfile {
+  if (given === undefined) return { name: undefined, revision: newestRevision };
+  const at = given.indexOf('@');
+  if (at < 0) return { name: given, revision: firstRevision };
+  const digits = given.slice(at + 1);
+  const revision = Number(digits);
+  if (!/^\d+$/.test(digits) || revision < firstRevision || revision > newestRevision)
+    throw new UsageError(message('unknown-revision', { given, newest: newestRevision }));
+  return { name: given.slice(0, at), revision };
+}
+
+/** A revision before the first cannot be named, so the first stands in for it. */
+export function formatProfile(name: string, revision: number = firstRevision): string {
+  return revision > firstRevision ? `${name}@${revision}` : name;
+}
