@@ -82,8 +82,9 @@ function wasIgnored(node: string, run: Run, joinedNs: number): boolean {
   const find = finderOf(run);
   // A connection that a fault refuses leaves no message.
   const untilNs = Math.min(joinedNs, ...run.bands.map(({ fromNs }) => fromNs));
-  if (run.config?.runtime !== 'sim' || find === undefined || find.isComplete?.(0, untilNs) === false)
-    return false;
+  // The stored log of a real run lists its gaps, and that of a simulated one does not.
+  const isSimulated = run.trace !== undefined || find?.isComplete === undefined;
+  if (!isSimulated || find === undefined || find.isComplete?.(0, untilNs) === false) return false;
   const earlier = find(0, untilNs, (line) => isBetweenNodes(line) && line.includes(`"to":"${node}"`));
   const inbound = transitsOf(earlier.filter(({ to }) => to === node));
   const silenceNs = untilNs - (inbound.at(-1)?.sentNs ?? 0);

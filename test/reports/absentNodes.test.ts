@@ -11,7 +11,7 @@ import { syntheticRun } from './syntheticRun.ts';
 
 const neverFormed = /^The cluster never formed/;
 const submission = { folder: 'store', manifest: { run: ['node'] } };
-const config = { submission, runtime: 'sim', model: 'raft', nodes: 2 };
+const config = { submission, model: 'raft', nodes: 2 };
 
 function sent(from: string, to: string, atS: number, message: Json) {
   return { from, to, sentNs: atS * 1e9, timeNs: atS * 1e9, fate: 'arrived', message } as const;
