@@ -18,10 +18,10 @@ import { errorKinds, isDefinite } from '../contract/errors.ts';
 import { encodeError } from '../contract/operationError.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
-import { isEmptyAboveResult, isMissingKeyBody, lookupKinds, meaningOf } from './responses.ts';
+import { isAbsentFromTable, isEmptyAboveResult, isMissingKeyBody, lookupKinds, meaningOf } from './responses.ts';
 import { doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
-import { malformed, resultOf } from './profile.ts';
+import { keyOf, malformed, resultOf } from './profile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
@@ -126,7 +126,7 @@ function successOutcome(
       : indeterminate(`${statusCode} without a body`);
   const body = isEmpty ? {} : content;
   if (!isObject(body)) return textOutcome(profile, action, response);
-  const meaning = meaningOf(profile, action.kind, body);
+  const meaning = meaningOf(profile, action.kind, body, keyOf(action));
   if (meaning === 'nothing') return { kind: 'ok', result: null };
   if (meaning === 'fail' || meaning === 'mismatch')
     return noEffect(`${statusCode} with ${textOf(body)}`, meaning === 'mismatch');
@@ -142,7 +142,7 @@ function successOutcome(
       : indeterminate(
           `${statusCode} with a number that overflows, or nesting deeper than ${nestingMax} levels`,
         );
-  if (isEmptyAboveResult(profile, action.kind, body)) return { kind: 'ok', result: null };
+  if (isEmptyAboveResult(profile, action.kind, body) || isAbsentFromTable(profile, action, body)) return { kind: 'ok', result: null };
   if (profile.isForeign === true && profile.isTranslated !== true)
     return indeterminate(`${statusCode} without the result: ${textOf(body)}`);
   // A translating client moves the result to another field, so include the original value in the error.

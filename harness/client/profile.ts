@@ -107,13 +107,17 @@ function templatesOf(operation: ApiOperation): Templates {
 export function resultOf(profile: ApiProfile, action: Action, body: Json): Json | typeof malformed {
   const { result, siblings } = operationOf(profile, action.kind);
   if (result === undefined) return action.kind === 'sell' ? true : null;
-  const found = at(body, result);
+  const found = at(body, result, keyOf(action));
   if (found !== undefined)
     return shaped(action, profile.isForeign === true ? withNumbers(action.kind, found) : found);
   const values = siblings === undefined ? undefined : at(body, siblings);
   if (!Array.isArray(values)) return malformed;
   const [first = null] = values as readonly Json[];
   return values.length > 1 ? { values } : first;
+}
+
+export function keyOf(action: Action): string | undefined {
+  return 'key' in action ? action.key : undefined;
 }
 
 const none: Fields = {};
@@ -134,12 +138,13 @@ function operationOf(profile: ApiProfile, kind: ActionKind): ApiOperation {
   return operation;
 }
 
-/** The value at a dotted path of field names and array indexes, or undefined. */
-export function at(body: Json, path: string): Json | undefined {
+/** The value at a dotted path of field names and array indexes, or undefined. A step `{key}` stands for `key`. */
+export function at(body: Json, path: string, key?: string): Json | undefined {
   if (path === '') return body;
   let found: Json = body;
   // Fast path: most paths are a single name.
-  for (const step of path.includes('.') ? path.split('.') : [path]) {
+  for (const name of path.includes('.') ? path.split('.') : [path]) {
+    const step = name === '{key}' ? (key ?? name) : name;
     if (found === null || typeof found !== 'object' || !Object.hasOwn(found, step)) return undefined;
     const next: Json | undefined = (found as { readonly [key: string]: Json })[step];
     if (next === undefined) return undefined;

@@ -1,5 +1,5 @@
 /** Interprets the body of a successful response: by the API profile's rules, or else by common naming conventions. */
-import { fieldsOf, type Json } from '../base/json.ts';
+import { fieldsOf, isObject, type Json } from '../base/json.ts';
 import type { Action, ActionKind } from '../contract/action.ts';
 import type { ResponseMeaning, ApiProfile } from '../contract/apiProfile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
@@ -12,7 +12,7 @@ import {
   meaningOfLookup,
   noValueText,
 } from './foreignResponses.ts';
-import { at } from './profile.ts';
+import { at, keyOf } from './profile.ts';
 
 /** Actions that look up or take a value. For these, a missing key is a valid result. */
 export const lookupKinds: ReadonlySet<ActionKind> = new Set([
@@ -31,6 +31,7 @@ export function meaningOf(
   { operations, isOwnProto = false, isForeign = false }: ApiProfile,
   kind: ActionKind,
   body: Json,
+  key?: string,
 ): ResponseMeaning | 'mismatch' | null {
   const { answers, result } = operations[kind] ?? {};
   if (answers === undefined && isOwnProto) return meaningOfMessage(kind, body, result);
@@ -44,7 +45,7 @@ export function meaningOf(
   if (isMissing) return flagsFailure(body) || defersToLeader(body) ? 'info' : 'nothing';
   if (!isForeign || isOwnProto) return null;
   return lookupKinds.has(kind)
-    ? meaningOfLookup(kind, body, (result === undefined ? null : at(body, result)) ?? null)
+    ? meaningOfLookup(kind, body, (result === undefined ? null : at(body, result, key)) ?? null)
     : meaningOfUpdate(body);
 }
 
@@ -61,6 +62,19 @@ export function isEmptyAboveResult({ operations }: ApiProfile, kind: ActionKind,
     const outer = at(body, steps.slice(0, depth).join('.'));
     if (outer === null || (step === '0' && Array.isArray(outer) && outer.length === 0)) return true;
     if (mayReportFailure({ ...fieldsOf(outer), [step]: null })) return false;
+  }
+  return false;
+}
+
+/** Whether a lookup got the table in which `{key}` names its result, without that key and with no hint of a failure. */
+export function isAbsentFromTable({ operations }: ApiProfile, action: Action, body: Json): boolean {
+  const steps = operations[action.kind]?.result?.split('.') ?? [];
+  const key = keyOf(action);
+  if (key === undefined || !lookupKinds.has(action.kind)) return false;
+  for (const [depth, step] of steps.entries()) {
+    const outer = at(body, steps.slice(0, depth).join('.'));
+    if (!isObject(outer) || mayReportFailure({ ...outer, [step]: null })) return false;
+    if (step === '{key}') return !Object.hasOwn(outer, key);
   }
   return false;
 }

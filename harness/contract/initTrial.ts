@@ -56,6 +56,12 @@ export type Searched = (Unmapped | Mapped) & {
 export interface Unmapped {
   readonly kind: 'unmapped';
   readonly speaksGrpc?: boolean;
+  /** Some node gave an HTTP response. */
+  readonly speaksHttp?: boolean;
+  /** The step that failed. */
+  readonly step?: 'write' | 'read';
+  /** A node responded to that step with status 500, or broke the connection. */
+  readonly hasServerError?: boolean;
   /** The most telling requests, each with its response. */
   readonly exchanges: readonly string[];
 }

@@ -50,6 +50,10 @@ export interface Manifest {
   /** A second port of each node, at which its peers reach it. */
   readonly peerPort?: number;
   readonly startOrder?: readonly StartGroup[];
+  /** The processes first start one at a time, with this pause between them. */
+  readonly startPauseSeconds?: number;
+  /** Left by an `init` that failed, so that the next one knows its own file. Runs ignore it. */
+  readonly draft?: { readonly checksum: string; readonly isModelGuessed: boolean };
   /** All processes run in one working copy. */
   readonly sharedFolder?: boolean;
   readonly env?: Readonly<Record<string, string>>;

@@ -323,6 +323,12 @@ function clusterOf(
     prng: prng.fork('starts'),
   });
 
+  function startAfter(wave: number, ready: () => void): void {
+    const pauseMs = wave + 1 < waves.length ? (program.startPauseMs?.(config) ?? 0) : 0;
+    if (pauseMs === 0) startFrom(wave + 1, ready);
+    else scheduler.after(pauseMs * 1000, () => startFrom(wave + 1, ready));
+  }
+
   function startFrom(wave: number, ready: () => void): void {
     const nodes = waves[wave];
     if (nodes === undefined) return ready();
@@ -330,8 +336,8 @@ function clusterOf(
     for (const node of nodes) {
       const onStarted = (problems: readonly string[]): void => {
         if (problems.length > 0 || !starting.delete(node) || starting.size > 0) return;
-        if (hooks === undefined) startFrom(wave + 1, ready);
-        else hooks.afterWave(wave, () => startFrom(wave + 1, ready));
+        if (hooks === undefined) startAfter(wave, ready);
+        else hooks.afterWave(wave, () => startAfter(wave, ready));
       };
       actions.perform([{ kind: 'start', node }], onStarted, () => undefined);
     }

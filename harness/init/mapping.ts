@@ -49,6 +49,9 @@ export class MappingSearch {
   private readonly reads: readonly Request[];
   /** The first write to each route with each status. */
   private readonly seen = new Map<string, Probe>();
+  /** The latest response to each read that followed an accepted write. */
+  private readonly seenReads = new Map<Request, Probe>();
+  private accepted: Probe | undefined;
   private mayBeStarting = false;
 
   /** `base` is the API that the manifest describes, which is tried first. */
@@ -69,11 +72,16 @@ export class MappingSearch {
       if (found !== undefined) return found;
       await sleep(300);
     }
-    const routed = [...this.seen.values()].filter((probe) => !lacksRoute(probe));
-    const telling = routed.length > 0 ? routed : [...this.seen.values()];
+    const { accepted } = this;
+    const failed = [...(accepted === undefined ? this.seen : this.seenReads).values()];
+    const routed = failed.filter((probe) => !lacksRoute(probe));
+    const telling = [...(accepted === undefined ? [] : [accepted]), ...(routed.length > 0 ? routed : failed)];
     return {
       kind: 'unmapped',
-      exchanges: telling.slice(0, exchangesMax).map(describe),
+      step: accepted === undefined ? 'write' : 'read',
+      exchanges: telling.slice(0, exchangesMax).map(this.base.isTranslated === true ? describeCall : describe),
+      speaksHttp: [...this.seen.values()].some(({ response }) => response.kind === 'answer'),
+      hasServerError: failed.some((probe) => [500, 'broken'].includes(statusOf(probe))),
     };
   }
 
@@ -119,6 +127,7 @@ export class MappingSearch {
           if (lacksRoute(probe) || (isEarly && probe.outcome.kind !== 'ok')) closed.add(`${node} ${route}`);
           const accepted = accepting(write, probe, profile);
           if (accepted === undefined) continue;
+          this.accepted = probe;
           const found = await this.complete({ write: accepted, hasStringValues }, node, [key, value], waitMs);
           if (found !== undefined) return found;
           break;
@@ -145,7 +154,8 @@ export class MappingSearch {
       await sleep(pauseMs);
       for (const request of this.reads) {
         const probe = await this.prober.read(this.profileOf({ ...half, read: request }), node, key);
-        const result = pathOf(value, probe);
+        const result = pathOf(value, probe)?.replace(key, '{key}');
+        this.seenReads.set(request, probe);
         if (result === undefined) continue;
         const isSame = (request as ApiOperation).result === result;
         const read = isSame ? request : { ...request, result };
@@ -293,6 +303,12 @@ function isNotUnderstood(probe: Probe): boolean {
 function textOf({ response }: Probe): string {
   if (response.kind !== 'answer') return response.kind === 'broken' ? response.why : '';
   return response.raw?.text ?? JSON.stringify(response.body);
+}
+
+/** An adapter's operation has no route or status of its own. */
+function describeCall(probe: Probe): string {
+  const { action, request, response } = probe;
+  return `${action.kind} ${JSON.stringify(request.body)} → ${textOf(probe).slice(0, 200) || response.kind}`;
 }
 
 function describe(probe: Probe): string {

@@ -44,16 +44,17 @@ export async function tryProgram(
     }
     const [first] = prober.entrances as [NodeId];
     const { response } = await prober.read(profile, first, prober.newKey());
-    const isMisunderstood = response.kind !== 'answer' && profile.isOwnProto !== true;
+    const isAdapted = profile.isTranslated === true;
+    const isMisunderstood = response.kind !== 'answer' && !isAdapted && profile.isOwnProto !== true;
     if (isMisunderstood && (await protocolAt(cluster.endpoint(first))) === 'grpc')
       return { kind: 'unmapped', speaksGrpc: true, exchanges: [] };
     const unfinished: BuiltInApi[] = [];
-    for (const api of builtIns) {
+    for (const api of isAdapted ? [] : builtIns) {
       const support = await supportOf(prober, api, joinMs);
       if (support === 'likely') return { kind: 'recognised', api };
       if (support === 'unfinished') unfinished.push(api);
     }
-    const search = new MappingSearch(prober, profile, candidates);
+    const search = new MappingSearch(prober, profile, isAdapted ? { writes: [], reads: [] } : candidates);
     const found = await search.find(readyMs);
     if ('kind' in found) return { ...found, unfinished };
     const written = { key: prober.newKey(), value: prober.newValue() };
@@ -65,7 +66,7 @@ export async function tryProgram(
       writes.push(await prober.write(mapping.profile, node, prober.newKey(), prober.newValue()));
     return {
       kind: 'mapped',
-      api: mapping.api,
+      api: isAdapted ? { ...(mapping.api.values && { values: mapping.api.values }) } : mapping.api,
       ...spread,
       unfinished,
       unclearMissing: mapping.unclearMissing,
@@ -77,7 +78,7 @@ export async function tryProgram(
       writers: writes.filter(({ outcome }) => outcome.kind === 'ok').map(({ node }) => nodeNumber(node)),
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: await hasTraffic(cluster),
-      unserved: await search.unserved(mapping),
+      unserved: isAdapted ? {} : await search.unserved(mapping),
       losesData:
         kills && (await losesData(cluster, prober, storeSample(prober, mapping.profile, written), readyMs)),
     };

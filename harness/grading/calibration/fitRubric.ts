@@ -45,6 +45,7 @@ const interfaceRules: readonly string[] = [
   'run',
   'sharedFolder',
   'startOrder',
+  'startPauseSeconds',
   'stdin',
   'transport',
 ] satisfies (keyof ProgramRules)[];

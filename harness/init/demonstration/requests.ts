@@ -137,7 +137,9 @@ function readingsOfPair(write: Exchange, read: Exchange): readonly Reading[] {
   const values = written.filter((word) => !asked.includes(word));
   const squeezed = (text: string): string => text.replaceAll(/[\s\\]/g, '');
   const returned = /^\S+ 2/.test(read.response) ? squeezed(read.response.split(headEnd)[1] ?? '') : '';
-  const readings = keys.flatMap((key) =>
+  // A read of the whole table names no key, but its response does.
+  const listed = values.filter((word) => returned.includes(`"${word}":`));
+  const readings = [...keys, ...listed].flatMap((key) =>
     values.map((value): Reading => {
       const placeholders = new Map([
         [key, '{key}'],

@@ -2,8 +2,9 @@
 import { setMaxListeners } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
-import { messageOf } from '../../contract/exit.ts';
+import { Interrupted, messageOf } from '../../contract/exit.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import type { ClusterAction } from '../../contract/runtime.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
@@ -49,10 +50,11 @@ export class Lifecycle {
   }
 
   async start(): Promise<void> {
-    const { startOrder, client, clientRole } = this.deployment;
+    const { startOrder, startPauseMs = 0, client, clientRole } = this.deployment;
     const { signal } = this.context;
     await this.processes.addAll();
     for (const [at, group] of startOrder.entries()) {
+      if (at > 0 && startPauseMs > 0) await pause(startPauseMs, signal);
       await this.processes.startGroup(group);
       await Promise.all(group.map((node) => this.hook('started', node)));
       await this.client.addRoles(this.deployment, at, this.nodes, signal);
@@ -115,6 +117,12 @@ export class Lifecycle {
     const folders = processes.nodes.map((node) => processes.place(node).dataDirectory);
     await Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true })));
   }
+}
+
+async function pause(ms: number, signal: AbortSignal): Promise<void> {
+  await sleep(ms, undefined, { signal }).catch(() => {
+    throw new Interrupted(message('interrupted-starting'));
+  });
 }
 
 /** Says where the data of the run in `folder` is. */

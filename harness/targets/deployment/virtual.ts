@@ -24,9 +24,10 @@ export function virtualDeployment(
   deploymentOf: (config: RunConfig) => Deployment,
   dialect?: Dialect,
   grpcOn?: (machine: Machine) => GrpcService | undefined,
-): Pick<VirtualProgram, 'startWaves' | 'programOf' | 'connect' | 'reach'> {
+): Pick<VirtualProgram, 'startWaves' | 'startPauseMs' | 'programOf' | 'connect' | 'reach'> {
   return {
     startWaves: (config) => deploymentOf(config).startOrder,
+    startPauseMs: (config) => deploymentOf(config).startPauseMs ?? 0,
     programOf: (node, config) => programIn(deploymentOf(config), node, config),
     reach: (config) => (environment) =>
       reachOf(placesOf(deploymentOf(config)), environment, grpcOn?.(environment.machine)),

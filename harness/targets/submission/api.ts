@@ -195,7 +195,8 @@ function missingPlaceholders(
     (field) =>
       !optionalFields.has(`${kind} ${field}`) && (base === undefined || usesPlaceholder(base, field)),
   );
-  return needed.filter((field) => !usesPlaceholder(operation, field));
+  const readsTable = kind === 'read' && operation.result?.split('.').includes('{key}') === true;
+  return needed.filter((field) => !usesPlaceholder(operation, field) && !(readsTable && field === 'key'));
 }
 
 function usesPlaceholder({ path = '', body = null }: Partial<ApiOperation>, field: string): boolean {

@@ -17,9 +17,12 @@ export function submissionDeployment(manifest: Manifest, nodes: number, options:
     program: (place) => programOf(manifest, clusterPlace(place, nodes), options),
   });
   const proxies = proxiesOf(manifest);
+  const waves = startWaves(manifest, nodes);
+  const startPauseMs = Math.round(1000 * (manifest.startPauseSeconds ?? 0));
   return {
     roles: [roleOf('nodes', 0, nodes), ...(proxies === 0 ? [] : [roleOf('proxy', nodes, proxies)])],
-    startOrder: startWaves(manifest, nodes),
+    startOrder: startPauseMs === 0 ? waves : waves.flat().map((node) => [node]),
+    startPauseMs,
     clientRole: isProxied(manifest) ? 'proxy' : 'nodes',
     peering: 'links',
     options,

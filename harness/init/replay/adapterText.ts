@@ -1,0 +1,176 @@
+/** Writes an adapter that repeats what the user's commands sent. It runs outside any sandbox, so all data is escaped. Pure. */
+import type { Call, Part, Replay, Turn } from '../../contract/replay.ts';
+import { endOf, hasShape, isGeneralError, lengthByteOf, shapesOf } from './shapes.ts';
+import { bytesOf, isHttp, withoutFraming } from './templates.ts';
+import { overHttp, overTcp, quoted } from './transports.ts';
+
+/** A request among the start commands, such as one to join. */
+export interface SetupRequest extends Turn {
+  /** The index of its receiver among the nodes and proxies. */
+  readonly process: number;
+  readonly halfCloses: boolean;
+}
+
+const header = `// A client adapter, which init wrote from what your commands sent. You may edit it.
+// See "Client adapters" in harness/docs/your-program.md. Each character of a string is one byte.
+import { connect } from 'node:net';
+import { NotApplied } from 'ordeal';`;
+
+const byte = `// The lowest byte of a length. How the protocol encodes one beyond the limit is not known.
+function byte(length, limit) {
+  if (length > limit) throw new NotApplied('the key or the value is too long for this adapter');
+  return String.fromCharCode(length);
+}`;
+
+const randomLike = String.raw`const randomLike = (example) => example.replace(/(?<=\w)\w/g, () => Math.floor(10 * Math.random()));`;
+
+const matching = String.raw`// How the protocol quotes other characters is not known.
+function word(field) {
+  if (!/^[\w.:-]+$/.test(field)) throw new NotApplied('this adapter cannot send ' + JSON.stringify(field));
+  return String(field);
+}
+
+function match(shapes, reply, key) {
+  const sources = shapes.map(({ source }) => source.replaceAll('<key>', key).replaceAll('<value>', '([\\w.:-]+)'));
+  return sources.map((source) => new RegExp(source).exec(reply)).find(Boolean);
+}
+
+const unknown = (reply) => 'unknown reply ' + JSON.stringify(reply.slice(0, 200));
+
+// The values sent that are not numbers. Any other word in the place of a value may be an error.
+const words = new Set();
+
+// Null if the key is missing, and undefined if the reply is not known.
+function valueIn(reply, key) {
+  if (match(replies.missing, reply, key)) return null;
+  const value = isWhole(reply) ? match(replies.found, reply, key)?.[1] : undefined;
+  return /^\d+$/.test(value) || words.has(value) ? value : undefined;
+}
+
+async function read(node, { key }) {
+  const isKnown = (reply) => valueIn(reply, key) !== undefined || match(replies.refused, reply, key);
+  const reply = await send(node, requests.read(word(key)), isKnown);
+  const value = valueIn(reply, key);
+  if (value === undefined) throw new NotApplied(unknown(reply));
+  return value;
+}
+
+async function write(node, { key, value }) {
+  if (!/^\d+$/.test(value)) words.add(word(value));
+  const isKnown = (reply) => match([...replies.written, ...replies.refused], reply, key);
+  const reply = await send(node, requests.write(word(key), word(value)), isKnown);
+  if (!match(replies.written, reply, key)) throw new Error(unknown(reply));
+}`;
+
+const writeAtLeader = `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
+// real writes only after it has accepted one to a spare key.
+const accepting = new WeakSet();
+
+async function writeAtLeader(node, entry) {
+  if (!accepting.has(node)) {
+    await write(node, { key: 'ordealspare', value: 1 }).catch((error) => {
+      throw new NotApplied(error.message);
+    });
+    accepting.add(node);
+  }
+  await write(node, entry).catch((error) => {
+    accepting.delete(node);
+    throw error;
+  });
+}`;
+
+const setup = `// Repeats each request until it gets the recorded kind of reply, since there may be no leader yet.
+async function setup({ nodes, proxies }) {
+  for (const { to, over, done, ...call } of setupRequests) {
+    for (let attempt = 1; ; attempt++) {
+      const reply = await over([...nodes, ...proxies][to], call, (text) => done.test(text));
+      if (done.test(reply)) break;
+      if (attempt === 10) throw new Error('unknown reply ' + JSON.stringify(reply.slice(0, 200)));
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+    }
+  }
+}`;
+
+/** Whether its replies tell a write that was done from one that was not. */
+export function isUsable({ written, refused }: Replay): boolean {
+  const shapes = shapesOf(written);
+  const distinct = refused.filter(({ reply }) => written.every((sample) => sample.reply !== reply));
+  return shapes.length > 0 && !distinct.some((sample) => hasShape(shapes, sample));
+}
+
+/** Without `replay`, the adapter only sets the cluster up, and requests follow the manifest's `api`. */
+export function adapterText(replay: Replay | undefined, setupRequests: readonly SetupRequest[]): string {
+  const transport = replay && transportOf(bytesOf(replay.write.request, { key: 'k', value: '1' }));
+  const transports = [transport, ...setupRequests.map(({ sent }) => transportOf(sent))];
+  const hasSetup = setupRequests.length > 0;
+  const hasFollowers = replay !== undefined && replay.refused.length > 0;
+  const fields = [
+    // The default would open a connection without a request, on which some servers crash.
+    transports.includes('overTcp') && 'connect: (node) => node',
+    hasSetup && 'setup',
+    replay && `operations: { read, ${hasFollowers ? 'write: writeAtLeader' : 'write'} }`,
+  ];
+  const sections = [
+    header,
+    hasSetup && `const setupRequests = [\n${setupRequests.map(setupLine).join('')}];`,
+    ...(replay === undefined ? [] : [...protocolOf(replay), `const send = ${transport};`, matching]),
+    hasFollowers && writeAtLeader,
+    hasSetup && setup,
+    transports.includes('overTcp') && overTcp,
+    transports.includes('overHttp') && overHttp,
+    `export default { ${fields.filter(Boolean).join(', ')} };\n`,
+  ];
+  return sections.filter(Boolean).join('\n\n');
+}
+
+function transportOf(request: string): 'overHttp' | 'overTcp' {
+  return isHttp(request) ? 'overHttp' : 'overTcp';
+}
+
+function setupLine({ process, sent, received, halfCloses }: SetupRequest): string {
+  const [shape = '^$'] = shapesOf([{ key: '\u{102}', value: '\u{102}', reply: received }]);
+  const done = isHttp(sent) ? '^2' : shape;
+  const request = `request: ${quoted(withoutFraming(sent))}${halfCloses ? ', halfCloses: true' : ''}`;
+  return `  { to: ${process}, over: ${transportOf(sent)}, ${request}, done: /${done}/ },\n`;
+}
+
+function protocolOf({ write, read, written, found, missing, refused }: Replay): readonly string[] {
+  const samples = { written, found, missing: missing.filter((sample) => !isGeneralError(sample)), refused };
+  const replies = Object.entries(samples).map(
+    ([name, each]) => `  ${name}: [${shapesOf(each).map((shape) => `/${shape}/`).join(', ')}],\n`,
+  );
+  const length = lengthByteOf(found);
+  const isWhole = length ? `(reply) => reply.length === reply.charCodeAt(${length.at}) + ${length.rest}` : '() => true';
+  const parts = [...write.request, ...read.request];
+  return [
+    `const requests = {\n  write: (key, value) => ${callText(write)},\n  read: (key) => ${callText(read)},\n};`,
+    `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
+    `// Whether a reply with a value is as long as it says, if it says so.\nconst isWhole = ${isWhole};`,
+    ...(parts.some((part) => part.kind === 'length' && part.digits === undefined) ? [byte] : []),
+    ...(parts.some(({ kind }) => kind === 'id') ? [randomLike] : []),
+  ];
+}
+
+function callText({ opening, request, halfCloses }: Call): string {
+  const steps = opening.map(({ sent, received }) => `{ send: ${quoted(sent)}, until: /${endOf(received)}/ }`);
+  const fields = [
+    ...(steps.length > 0 ? [`opening: [${steps.join(', ')}]`] : []),
+    `request: ${request.map(partText).join(' + ')}`,
+    ...(halfCloses ? ['halfCloses: true'] : []),
+  ];
+  return `({\n${fields.map((field) => `    ${field},\n`).join('')}  })`;
+}
+
+/** The parts come from a process beside the program, so not even their names and numbers are copied. */
+function partText(part: Part): string {
+  const variable = (name: string): string => (name === 'key' ? 'key' : 'value');
+  if (part.kind === 'bytes') return quoted(part.bytes);
+  if (part.kind === 'id') return `randomLike(${quoted(part.example)})`;
+  if (part.kind === 'time') return `(Date.now() + '000000').slice(0, ${Number(part.digits)})`;
+  if (part.kind !== 'length') return variable(part.kind);
+  const terms = part.of.map((name) => `${variable(name)}.length`);
+  const sum = [...(part.base === 0 ? [] : [Number(part.base)]), ...terms].join(' + ');
+  // A varint needs a second byte from 128 on. A length that was seen near or beyond that is a plain byte.
+  if (part.digits === undefined) return `byte(${sum}, ${part.base < 114 ? 127 : 255})`;
+  return part.digits === 1 ? `String(${sum})` : `String(${sum}).padStart(${Number(part.digits)}, '0')`;
+}

@@ -1,0 +1,184 @@
+/** Finds the key, the value, lengths and identifiers in a client's recorded requests. */
+import { randomInt } from 'node:crypto';
+import type { Conversation } from '../../contract/demonstration.ts';
+import type { Call, Calls, Entry, Length, Part, Turn } from '../../contract/replay.ts';
+
+/** One run of the client's commands, with the key and the value that it is supposed to have used. */
+export interface Take extends Entry {
+  readonly conversations: readonly Conversation[];
+}
+
+interface Request extends Turn {
+  readonly before: readonly Turn[];
+  readonly conversation: Conversation;
+}
+
+const requestsMax = 20;
+const requestBytesMax = 2000;
+/** Outside Latin-1, so no recorded byte equals them. */
+export const marks = { key: '\u{100}', value: '\u{101}' } as const;
+const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
+
+export function isText(bytes: string): boolean {
+  return /^[\t\r\n -~\u0100\u0101]*$/.test(bytes) || !/[^\P{Cc}\s]|\uFFFD/u.test(decoded(bytes));
+}
+
+function decoded(bytes: string): string {
+  return Buffer.from(bytes.replaceAll(/[\u0100\u0101]/g, ''), 'latin1').toString();
+}
+
+export function isHttp(bytes: string): boolean {
+  return /^[A-Z]+ \/\S* HTTP\/1/.test(bytes);
+}
+
+/** Without the headers that belong to one connection, which `fetch` sets by itself. */
+export function withoutFraming(sent: string): string {
+  const framing = /\r\n(host|content-length|connection|accept-encoding|user-agent|upgrade|http2-settings):.*/gi;
+  return isHttp(sent) ? sent.replaceAll(framing, '') : sent;
+}
+
+function requestsIn(conversations: readonly Conversation[]): readonly Request[] {
+  const all = conversations.flatMap((conversation) => {
+    const turns = (conversation.turns ?? []).filter(({ sent }) => sent !== '' && sent.length < requestBytesMax);
+    return turns.map(({ sent, received }, at) => ({
+      sent: withoutFraming(sent),
+      received,
+      before: isHttp(sent) ? [] : turns.slice(0, at),
+      conversation,
+    }));
+  });
+  if (all.length !== 1) return all.slice(0, requestsMax);
+  // As in `printf 'SET a 1\nGET a\n' | nc`.
+  const only = all[0]!;
+  const lines = only.sent.split(only.sent.startsWith('*') ? /(?<=\n)(?=\*)/ : /(?<=\n)/);
+  return lines.slice(0, requestsMax).map((sent) => ({ ...only, sent }));
+}
+
+function wordsIn(text: string): readonly string[] {
+  return [...new Set(text.match(/\w+(?:[.-]\w+)*/g))];
+}
+
+export function replaceWord(text: string, word: string, replacement: string): string {
+  return text.replaceAll(/\w+(?:[.-]\w+)*/g, (each) => (each === word ? replacement : each));
+}
+
+/** In binary data, the byte beside a word may happen to be a letter. */
+function has(bytes: string, word: string): boolean {
+  return isText(bytes) ? wordsIn(bytes).includes(word) : bytes.includes(word);
+}
+
+/** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
+export function entriesIn(conversations: readonly Conversation[], commands: readonly string[]): readonly Entry[] {
+  const typed = wordsIn(commands.join(' ').replaceAll(/\\[rn]/g, ' '));
+  const scoreOf = (word: string): number => 2 * Number(typed.includes(word)) - Number(fieldName.test(word));
+  const requests = requestsIn(conversations);
+  const scored = requests.flatMap((write, at) =>
+    requests.slice(at + 1).flatMap((read) => {
+      const content = isHttp(write.sent) ? write.sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' ') : write.sent;
+      const words = (isText(content) ? wordsIn(content) : typed.filter((word) => has(content, word))).toReversed();
+      const keys = words.filter((word) => has(read.sent, word));
+      const values = words.filter((word) => !keys.includes(word));
+      return keys.flatMap((key) =>
+        values.map((value) => {
+          const score = scoreOf(key) + scoreOf(value) + Number(has(read.received, value));
+          return { key, value, score };
+        }),
+      );
+    }),
+  );
+  const ranked = scored.toSorted((one, other) => other.score - one.score);
+  return [...new Map(ranked.map(({ key, value }) => [`${key} ${value}`, { key, value }])).values()];
+}
+
+/** The last write and the last read, since a client may have been redirected before. */
+export function pairIn({ conversations, key, value }: Take): Record<keyof Calls, Request> | undefined {
+  const requests = requestsIn(conversations).filter(({ sent }) => has(sent, key));
+  const at = requests.findLastIndex(({ sent }) => has(sent, value));
+  const later = requests.slice(at + 1);
+  const read = later.find(({ received }) => has(received, value)) ?? later[0];
+  return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
+}
+
+/** Undefined if the two takes differ in a way that cannot be reproduced, as in a checksum. */
+export function callsOf(one: Take, other: Take): Calls | undefined {
+  const [first, second] = [pairIn(one), pairIn(other)];
+  if (first === undefined || second === undefined) return undefined;
+  const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
+    const { sent, before, conversation } = second[kind];
+    const request = partsOf([first[kind].sent, one], [sent, other]);
+    const opening = before.filter((turn) => !has(turn.sent, other.key));
+    return request && { opening, request, halfCloses: conversation.halfCloses === true };
+  });
+  return write && read && { write, read };
+}
+
+function tokensOf(bytes: string, { key, value }: Entry): readonly string[] {
+  const marked = isText(bytes)
+    ? replaceWord(replaceWord(bytes, key, marks.key), value, marks.value)
+    : bytes.replaceAll(key, marks.key).replaceAll(value, marks.value);
+  return marked.match(/[\da-f][\da-f-]{7,}|\d+|[^]/g) ?? [];
+}
+
+type Sent = readonly [bytes: string, entry: Entry];
+
+function partsOf(one: Sent, other: Sent): readonly Part[] | undefined {
+  const [tokens, twins] = [tokensOf(...one), tokensOf(...other)];
+  if (tokens.length !== twins.length) return undefined;
+  const parts: Part[] = [];
+  for (const [at, token] of tokens.entries()) {
+    const part =
+      token === twins[at]
+        ? constantPart(token, tokens.slice(at + 1, at + 4).join(''), one[1])
+        : (lengthOf([token, one[1]], [twins[at]!, other[1]], tokens[at - 1]) ?? generatedPart(token));
+    if (part === undefined) return undefined;
+    const last = parts.at(-1);
+    if (part.kind !== 'bytes' || last?.kind !== 'bytes') parts.push(part);
+    else parts[parts.length - 1] = { kind: 'bytes', bytes: last.bytes + part.bytes };
+  }
+  return parts;
+}
+
+function constantPart(token: string, following: string, entry: Entry): Part {
+  for (const kind of ['key', 'value'] as const) {
+    if (token === marks[kind]) return { kind };
+    // RESP, memcached and netstrings put a length right before its field.
+    const precedes = new RegExp(`^(\r?\n|:)${marks[kind]}`).test(following);
+    if (precedes && token === String(entry[kind].length)) return { kind: 'length', base: 0, of: [kind], digits: 1 };
+  }
+  return { kind: 'bytes', bytes: token };
+}
+
+/** A number that grew by as much as the key, the value or both. */
+function lengthOf([token, entry]: Sent, [twin, other]: Sent, previous = ''): Length | undefined {
+  const isDecimal = /^\d+$/.test(token + twin) && previous !== '\0';
+  if (!isDecimal && (token + twin).length !== 2) return undefined;
+  const numberOf = (text: string): number => (isDecimal ? Number(text) : text.charCodeAt(0));
+  for (const of of [['key'], ['value'], ['key', 'value']] as const) {
+    const base = numberOf(token) - sizeOf(of, entry);
+    if (base === numberOf(twin) - sizeOf(of, other))
+      return { kind: 'length', base, of, ...(isDecimal && { digits: token.startsWith('0') ? token.length : 1 }) };
+  }
+  return undefined;
+}
+
+function sizeOf(fields: Length['of'], entry: Entry): number {
+  return fields.reduce((sum, field) => sum + entry[field].length, 0);
+}
+
+function generatedPart(token: string): Part | undefined {
+  const isNow = /^\d{10,19}$/.test(token) && Math.abs(Number(token.slice(0, 10)) - Date.now() / 1000) < 3600;
+  if (isNow) return { kind: 'time', digits: token.length };
+  return token.length >= 8 ? { kind: 'id', example: token } : undefined;
+}
+
+export function bytesOf(parts: readonly Part[], entry: Entry): string {
+  const fill = (part: Part): string => {
+    if (part.kind === 'bytes') return part.bytes;
+    if (part.kind === 'time') return `${Date.now()}000000`.slice(0, part.digits);
+    if (part.kind === 'id') return part.example.replaceAll(/(?<=\w)\w/g, () => String(randomInt(10)));
+    if (part.kind !== 'length') return entry[part.kind];
+    const length = part.base + sizeOf(part.of, entry);
+    return part.digits === undefined ? String.fromCharCode(length) : String(length).padStart(part.digits, '0');
+  };
+  return parts.map(fill).join('');
+}
