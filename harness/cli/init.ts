@@ -7,6 +7,7 @@ import { shellQuote } from '../text/shellQuote.ts';
 import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
 import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
 import { composeFileIn, draftOf, type Draft, type InitSettings } from '../init/draft.ts';
+import { isUneditedDraft, resumedDraft } from '../init/earlierAttempt.ts';
 import type { Language } from '../contract/language.ts';
 import { commandIn } from '../text/commandIn.ts';
 import { joined, message, phrase, phraseIn, withCoded, type Phrase } from '../contract/messages/index.ts';
@@ -20,7 +21,8 @@ import { print, printNote } from './terminal.ts';
 type Flags = InitSettings & { readonly force?: boolean; readonly language: Language };
 
 const examples = `
-Without --start or --run, it reads the compose file, or asks on a terminal.
+Without --start or --run, it goes on through the manifest's adapter, reads the
+compose file, or asks on a terminal.
 --run may use the placeholders in harness/docs/your-program.md.
 
 Examples:
@@ -64,12 +66,15 @@ async function init(folder: string, { language, ...flags }: Flags): Promise<void
   const file = manifestToCreate(folder, flags.force === true);
   const compose =
     (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
-  const settings = await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language);
+  const resumed = resumedDraft(file, flags, compose !== undefined);
+  const settings =
+    resumed?.settings ??
+    (await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language));
   if (flags.client !== undefined && settings.start === undefined)
     throw new UsageError(message('init.client-needs-start'));
   const stop = stopOnSignals(() => note(message('init.stopping')));
   try {
-    const draft = await draftFor(folder, settings, note, stop.signal);
+    const draft = resumed ?? (await draftFor(folder, settings, note, stop.signal));
     note(message('init.trying', { file }));
     report(folder, file, await tryAndWrite(folder, draft, language, stop.signal), language);
   } finally {
@@ -88,13 +93,18 @@ function report(folder: string, file: string, result: InitResult, language: Lang
     language,
   );
   if (failure !== undefined) {
+    const again = commandIn(`${spelled('npm run init --')} ${shellQuote(folder)}`, language);
+    const { client } = manifest;
     const next =
-      adapter === undefined
+      client === undefined
         ? message('init.untested', { file, command })
-        : message('init.fill-in', { file: resolve(folder, adapter), command });
+        : message(adapter === undefined ? 'init.check-adapter' : 'init.fill-in', {
+            file: resolve(folder, client),
+            command: isUneditedDraft(file) ? again : `${again} --force`,
+          });
     throw new ProgramError(
       withCoded({
-        kind: adapter === undefined ? 'start' : 'api',
+        kind: result.gap === undefined ? 'start' : 'api',
         explanation: joined([failure, ...notes, next], '\n'),
       }),
     );

@@ -18,7 +18,13 @@ import { errorKinds, isDefinite } from '../contract/errors.ts';
 import { encodeError } from '../contract/operationError.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
-import { isAbsentFromTable, isEmptyAboveResult, isMissingKeyBody, lookupKinds, meaningOf } from './responses.ts';
+import {
+  isAbsentFromTable,
+  isEmptyAboveResult,
+  isMissingKeyBody,
+  lookupKinds,
+  meaningOf,
+} from './responses.ts';
 import { doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
 import { keyOf, malformed, resultOf } from './profile.ts';
@@ -142,7 +148,8 @@ function successOutcome(
       : indeterminate(
           `${statusCode} with a number that overflows, or nesting deeper than ${nestingMax} levels`,
         );
-  if (isEmptyAboveResult(profile, action.kind, body) || isAbsentFromTable(profile, action, body)) return { kind: 'ok', result: null };
+  if (isEmptyAboveResult(profile, action.kind, body) || isAbsentFromTable(profile, action, body))
+    return { kind: 'ok', result: null };
   if (profile.isForeign === true && profile.isTranslated !== true)
     return indeterminate(`${statusCode} without the result: ${textOf(body)}`);
   // A translating client moves the result to another field, so include the original value in the error.

@@ -1,5 +1,9 @@
 /** The commands that `init` runs in namespaces to learn how a program is started and used, and what it sees. */
 import type { Phrase } from './messages/message.ts';
+import type { Replay, Turn } from './replay.ts';
+
+/** How long a person takes to start the next node. By then, a lone first node has usually elected itself. */
+export const personPauseSeconds = 4;
 
 export interface DemonstrationRequest {
   /** The program's folder, without links in its path. The commands find `copy` in its place. */
@@ -13,13 +17,19 @@ export interface DemonstrationRequest {
   readonly env: Readonly<Record<string, string>>;
   /** How many processes must listen. */
   readonly serversMin: number;
+  /** Wait between the start commands, as a person would. */
+  readonly isPaced: boolean;
 }
 
 export interface Demonstration {
   /** In the order of their start. */
   readonly servers: readonly Server[];
-  /** The start commands without a server that kept running, or that came last, such as a request to join. */
+  /** The start commands without a server that kept running, or that came last and sent no request. */
   readonly portless: readonly string[];
+  /** The connections of the start commands that were requests, such as one to join. */
+  readonly setup: readonly Conversation[];
+  /** The client's protocol, if its requests also worked with other keys and values. */
+  readonly replay: Replay | undefined;
   /** The client's connections, in each of two runs of its commands. */
   readonly takes: readonly (readonly Conversation[])[];
   /** The client's commands, with the end of their output. */
@@ -64,4 +74,8 @@ export interface Conversation {
   readonly port: number;
   readonly sent: string;
   readonly received: string;
+  /** The same bytes, in the order in which the two sides spoke. */
+  readonly turns?: readonly Turn[];
+  /** The client closed its side before the last reply. */
+  readonly halfCloses?: boolean;
 }

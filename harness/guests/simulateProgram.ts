@@ -112,7 +112,8 @@ export class ProgramSimulator {
     const wait = new FirstWriteWait();
     const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
-    const limitMs = setup.limitMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
+    const pausesMs = (waves.length - 1) * (program.startPauseMs?.(config) ?? 0);
+    const limitMs = setup.limitMs + pausesMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
     const simulation = new Simulation({ ...setup, limitMs, hostFunction: () => tester?.port }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };

@@ -1,5 +1,6 @@
 /** The adapter that `init` leaves for the user to fill in. Until then it throws, so that no run can reach a verdict. Pure. */
 import type { ByLanguage, Language } from '../contract/language.ts';
+import { overTcp } from './replay/transports.ts';
 
 /** `operations`: no request was found. `calls`: nor for its gRPC service. `setup`: the nodes did not form a cluster. */
 export type Gap = 'operations' | 'calls' | 'setup';
@@ -84,6 +85,43 @@ const calls = (comments: Comments): string => `    // ${comments.write}
       throw unfinished('read');
     },
 `;
+
+const overLines = (comments: Comments): string => `    // ${comments.write}
+    async write(node, { key, value }) {
+      // const reply = await overTcp(node, { request: \`SET \${key} \${value}\\n\` }, isLine);
+      // if (reply !== 'OK\\n') throw new Error(reply);
+      throw unfinished('write');
+    },
+
+    // ${comments.read}
+    async read(node, { key }) {
+      // const reply = await overTcp(node, { request: \`GET \${key}\\n\` }, isLine);
+      // return reply === 'NONE\\n' ? null : /^VALUE (.+)\\n/.exec(reply)[1];
+      throw unfinished('read');
+    },
+`;
+
+/** For a store that speaks neither HTTP nor gRPC. */
+export function tcpTemplate(language: Language): string {
+  const comments = commentsIn[language];
+  return `// ${comments.about}
+import { connect } from 'node:net';
+${imports}
+
+// ${comments.notApplied}
+const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);
+
+const isLine = (reply) => reply.endsWith('\\n');
+
+export default {
+  connect: (node) => node,
+  operations: {
+${overLines(comments)}  },
+};
+
+${overTcp}
+`;
+}
 
 export function adapterTemplate(gap: Gap, isCounter: boolean, language: Language): string {
   const comments = commentsIn[language];

@@ -15,6 +15,10 @@ export interface Conclusion {
   readonly failure?: Phrase;
   /** What an adapter has to supply. */
   readonly gap?: Gap;
+  /** The program speaks neither HTTP nor gRPC. */
+  readonly isPlainTcp?: boolean;
+  /** The program throws on the user's own requests, which no adapter can mend. */
+  readonly hasThrown?: boolean;
 }
 
 /** A client's default limit is a second, and requests take longer under load. */
@@ -23,12 +27,16 @@ const slowMs = 500;
 export function conclude(draft: Draft, findings: Searched): Conclusion {
   const { manifest, settings } = draft;
   if (findings.kind === 'unmapped') {
-    const lines = [message('init.unmapped'), ...findings.exchanges];
+    const lines = [
+      message(findings.step === 'read' ? 'init.read-failed' : 'init.write-failed'),
+      ...findings.exchanges,
+    ];
     return {
       manifest,
       notes: unfinishedNotes(draft, findings),
       failure: joined(lines, '\n  '),
       gap: 'operations',
+      isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
     };
   }
   const { slowestMs, losesData, writers, missed = [], unserved = {} } = findings;
@@ -59,7 +67,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   const notes = [
     ...unfinishedNotes(draft, findings),
     ...routeNotes(api),
-    ...missingKeyNotes(findings),
+    ...missingKeyNotes(findings, manifest),
     ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
     ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
     ...(losesData ? [message('init.not-durable')] : []),
@@ -101,10 +109,14 @@ function routeNotes({ operations }: ApiOverrides): readonly Phrase[] {
 }
 
 /** Only the user knows whether the same response may also report a failure. */
-function missingKeyNotes({ unclearMissing, learntMissing }: Mapped): readonly Phrase[] {
+function missingKeyNotes({ unclearMissing, learntMissing }: Mapped, { client }: Manifest): readonly Phrase[] {
   if (learntMissing !== undefined) return [message('init.learnt-missing', { exchange: learntMissing })];
   if (unclearMissing === undefined) return [];
-  return [message('init.unclear-missing', { exchange: unclearMissing })];
+  return [
+    message(client === undefined ? 'init.unclear-missing' : 'init.adapter-missing', {
+      exchange: unclearMissing,
+    }),
+  ];
 }
 
 function metadataOf({ operations }: ApiOverrides): readonly string[] {

@@ -39,6 +39,13 @@ export interface Draft {
   readonly refuted?: readonly BuiltInApi[];
   /** Why no mapping can describe the demonstrated client. */
   readonly unmappable?: Phrase | undefined;
+  /** The text of an adapter that repeats demonstrated requests, with which the trial runs. */
+  readonly adapter?: string | undefined;
+  /** The text of one that also writes and reads, for the case that no mapping works. */
+  readonly replaying?: string | undefined;
+  readonly otherPorts?: Layout['otherPorts'];
+  /** The manifest was there already, with the user's adapter. */
+  readonly isResumed?: boolean;
   /** The `RUN` steps of its Dockerfiles. */
   readonly steps: readonly string[];
   readonly notes: readonly Phrase[];
@@ -155,7 +162,8 @@ export function draftManifest(
   });
 }
 
-function checked(manifest: Manifest): Manifest {
+/** Throws UsageError. */
+export function checked(manifest: Manifest): Manifest {
   const malformed = manifestSchemaProblems(manifest as unknown as JsonObject);
   const problems = malformed.length > 0 ? malformed : manifestProblems(manifest, models);
   if (problems.length > 0) throw new UsageError(joined(problems, '\n  '));

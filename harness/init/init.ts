@@ -1,7 +1,7 @@
 /** `ordeal init`: tries a draft of submission.json, and writes what the trial confirmed. */
 import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { JsonObject } from '../base/json.ts';
 import { orElse } from '../base/orElse.ts';
 import { Interrupted, ProgramError, UsageError } from '../contract/exit.ts';
@@ -20,12 +20,15 @@ import {
   type Phrase,
 } from '../contract/messages/index.ts';
 import { builtInsFor, updateRouteOf, withBuiltIn } from './builtInApis.ts';
-import { adapterTemplate } from './adapterTemplate.ts';
+import { adapterTemplate, tcpTemplate } from './adapterTemplate.ts';
+import { nextAttempt, progressOf } from './attempts.ts';
 import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
 import { claimOf, conclude, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
+import { isUneditedDraft, markedAsDraft } from './earlierAttempt.ts';
 import { grpcServicesIn } from './grpc.ts';
+import { nodeErrorsIn } from './nodeErrors.ts';
 import { copyProgram, Project } from './project.ts';
 import { simulationNotes } from './simulation.ts';
 import type { BuiltInApi, Counted, Findings, Recognised, Searched } from '../contract/initTrial.ts';
@@ -34,6 +37,11 @@ import { askWorker, runInWorker } from '../engine/worker.ts';
 export interface InitResult extends Conclusion {
   /** The name of the adapter to fill in. */
   readonly adapter?: string;
+}
+
+interface Tried extends Conclusion {
+  /** The text of the adapter that `init` made for this trial. */
+  readonly recorded?: string | undefined;
 }
 
 /** Each run reveals the first mistake of each operation: its route, then its body or its result. */
@@ -45,7 +53,7 @@ export function manifestToCreate(folder: string, isForced: boolean): string {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new UsageError(message('init.not-a-folder', { folder: resolve(folder) }));
   const file = resolve(folder, manifestName);
-  if (lstatSync(file, { throwIfNoEntry: false }) !== undefined && !isForced)
+  if (lstatSync(file, { throwIfNoEntry: false }) !== undefined && !isForced && !isUneditedDraft(file))
     throw new UsageError(message('init.exists', { file }));
   return file;
 }
@@ -57,19 +65,41 @@ export async function tryAndWrite(
   language: Language,
   signal: AbortSignal,
 ): Promise<InitResult> {
-  const conclusion = await tryDraft(folder, draft, signal);
+  const { recorded, ...conclusion } = await tryDraft(folder, draft, signal);
   if (signal.aborted) throw new Interrupted(message('init.interrupted'));
-  const { manifest, gap } = conclusion;
-  const adapter = gap && writeAdapter(folder, adapterTemplate(gap, manifest.model === 'crdt', language));
-  writeManifest(join(folder, manifestName), { ...manifest, ...(adapter && { client: adapter }) });
+  const { gap } = conclusion;
+  const template =
+    recorded === undefined && draft.isResumed !== true ? templateFor(conclusion, language) : undefined;
+  const text = recorded ?? template;
+  const client = text && writeAdapter(folder, text);
+  const adapter = template && client;
+  const manifest = { ...conclusion.manifest, ...(client && { client }) };
+  const file = join(folder, manifestName);
+  if (conclusion.failure === undefined) writeManifest(file, manifest);
+  // A resumed manifest may hold the user's edits, so it must not become a draft.
+  else if (draft.isResumed !== true)
+    writeManifest(file, markedAsDraft(manifest, draft.settings.model === undefined));
+  const { startPauseSeconds: seconds } = manifest;
   const notes = [
+    ...(recorded === undefined ? [] : [message('init.recorded', { file: client! })]),
+    ...(seconds === undefined ? [] : [message('init.paced', { seconds })]),
     ...conclusion.notes,
     ...(conclusion.failure === undefined || gap === 'setup'
       ? claimNotes(manifest, draft.settings.model === undefined, language)
       : []),
     ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
   ];
-  return { ...conclusion, notes, ...(adapter && { adapter }) };
+  return { ...conclusion, manifest, notes, ...(adapter && { adapter }) };
+}
+
+function templateFor(
+  { gap, manifest, isPlainTcp, hasThrown }: Conclusion,
+  language: Language,
+): string | undefined {
+  if (gap === undefined || hasThrown === true) return undefined;
+  return isPlainTcp === true
+    ? tcpTemplate(language)
+    : adapterTemplate(gap, manifest.model === 'crdt', language);
 }
 
 function writeManifest(file: string, manifest: Manifest): void {
@@ -101,9 +131,10 @@ type TrialSettings = RunSettings & {
   readonly out: string;
 };
 
-async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Promise<Tried> {
   const { manifest, unmappable } = draft;
-  if (unmappable !== undefined) return { manifest, notes: [], failure: unmappable, gap: 'operations' };
+  if (unmappable !== undefined)
+    return { manifest, notes: [], failure: unmappable, gap: 'operations', isPlainTcp: true };
   const why = whyNoNamespaces();
   if (why !== null && manifest.hosts !== undefined)
     return {
@@ -122,7 +153,7 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
       out,
       ...(why === null && { network: 'netns' }),
     };
-    const { notes, ...conclusion } = await tryIn(settings, draft, signal);
+    const { notes, ...conclusion } = await tryAttempts(settings, draft, signal);
     keepsLogs = conclusion.failure !== undefined && !signal.aborted;
     const unconfined = why === null ? [] : [message('init.unconfined', { why })];
     return {
@@ -134,13 +165,42 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
   }
 }
 
+/** Returns the first of the attempts that got furthest. */
+async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Tried> {
+  const client = draft.adapter && writeAdapter(dirname(settings.manifest), draft.adapter);
+  const manifest = { ...draft.manifest, ...(client && { client }) };
+  const tried = { ...(await tryIn(settings, { ...draft, manifest }, signal)), recorded: draft.adapter };
+  const next = signal.aborted ? undefined : nextAttempt(draft, tried);
+  if (next === undefined) return tried;
+  const again = await tryAttempts({ ...settings, out: join(settings.out, 'again') }, next, signal);
+  return progressOf(again) > progressOf(tried) ? again : tried;
+}
+
+/** Adds to a failure what the nodes printed, and what else the user can show. */
+function explained(conclusion: Conclusion, draft: Draft, findings: Searched, out: string): Conclusion {
+  if (conclusion.failure === undefined) return conclusion;
+  const errors = nodeErrorsIn(out);
+  const isUnmapped = findings.kind === 'unmapped';
+  const isDemonstrated = draft.candidates?.areDemonstrated === true;
+  const ports = (draft.otherPorts ?? []).flat().filter((port) => !draft.manifest.ports?.includes(port));
+  const lacksClient = draft.settings.start !== undefined && (draft.settings.client ?? []).length === 0;
+  const notes = [
+    ...errors.map(({ node, line }) => message('init.printed', { node, line })),
+    ...(isUnmapped && ports.length > 0 ? [message('init.other-ports', { ports: ports.join(', ') })] : []),
+    ...(isUnmapped && lacksClient ? [message('init.show-client')] : []),
+  ];
+  const hasFailed = isUnmapped && isDemonstrated && findings.hasServerError === true;
+  const hasThrown = hasFailed && errors.some(({ isException }) => isException);
+  return { ...conclusion, notes: [...notes, ...conclusion.notes], hasThrown };
+}
+
 async function findingsOf(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Findings> {
   writeManifest(settings.manifest, draft.manifest);
   const trial = {
     folder: settings.out,
     candidates: draft.candidates ?? candidatesIn(draft.sources),
     builtIns: builtInsFor(draft),
-    mayDownload: draft.settings.build !== undefined,
+    mayDownload: draft.settings.build !== undefined || draft.isResumed === true,
     kills: draft.settings.inMemory === undefined,
   };
   return (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
@@ -154,7 +214,7 @@ async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal)
     if (findings.kind === 'recognised') return await tryBuiltIn(settings, draft, findings.api, signal);
     const isGrpc = findings.kind === 'unmapped' && findings.speaksGrpc;
     if (isGrpc) return await tryGrpc(settings, draft, signal);
-    const conclusion = conclude(draft, findings);
+    const conclusion = explained(conclude(draft, findings), draft, findings, settings.out);
     if (findings.kind === 'mapped' || manifest.proxy === undefined || manifest.clients !== undefined)
       return conclusion;
     // The proxy may be a controller that clients do not talk to.

@@ -13,6 +13,8 @@ export interface Launch {
 
 export interface Layout extends Pick<Launch, 'compile' | 'arrange'> {
   readonly fields: Omit<Manifest, 'name' | 'model'>;
+  /** Other values of `ports`, if no client showed which port of each process is for clients. */
+  readonly otherPorts?: readonly (readonly number[])[];
   /** The first node is declared to be the leader. */
   readonly hasLeader: boolean;
   readonly notes: readonly Phrase[];

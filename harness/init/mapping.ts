@@ -79,7 +79,7 @@ export class MappingSearch {
     return {
       kind: 'unmapped',
       step: accepted === undefined ? 'write' : 'read',
-      exchanges: telling.slice(0, exchangesMax).map(this.base.isTranslated === true ? describeCall : describe),
+      exchanges: telling.slice(0, exchangesMax).map((probe) => this.describe(probe)),
       speaksHttp: [...this.seen.values()].some(({ response }) => response.kind === 'answer'),
       hasServerError: failed.some((probe) => [500, 'broken'].includes(statusOf(probe))),
     };
@@ -181,7 +181,7 @@ export class MappingSearch {
       this.prober.read(this.profileOf(pair), node, this.prober.newKey());
     const missing = await readMissing();
     if (missing.outcome.kind === 'ok') return mapped(pair);
-    const unlearnt = { ...mapped(pair), unclearMissing: describe(missing) };
+    const unlearnt = { ...mapped(pair), unclearMissing: this.describe(missing) };
     // With its own .proto, any rule would replace the usual reading of flags.
     const body = this.base.isOwnProto === true ? undefined : missingKeyBody([missing, await readMissing()]);
     return body === undefined ? unlearnt : { ...mapped(withMissingRule(pair, { '': body })), unlearnt };
@@ -201,7 +201,8 @@ export class MappingSearch {
     if (missing.outcome.kind === 'ok') {
       const { result } = missing.outcome;
       if (result === null) return accepted;
-      return standsForNoValue(result, key)
+      // An adapter has no rules for responses, and must return null itself.
+      return this.base.isTranslated !== true && standsForNoValue(result, key)
         ? withMissingRule(accepted, { [read.result ?? '']: result })
         : undefined;
     }
@@ -237,6 +238,10 @@ export class MappingSearch {
           return undefined;
     }
     return slowestMs;
+  }
+
+  private describe(probe: Probe): string {
+    return this.base.isTranslated === true ? describeCall(probe) : describe(probe);
   }
 
   private profileOf({ write, read, hasStringValues }: Pair): ApiProfile {

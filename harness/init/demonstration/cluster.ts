@@ -46,6 +46,7 @@ export function layoutOf(members: readonly Member[], entrance: Listener | undefi
     },
     compile: [...new Set(all.flatMap(({ compile }) => compile))],
     arrange: [...new Set(all.flatMap(({ arrange }) => arrange))],
+    otherPorts: entered === undefined ? otherPortsOf(all, listenerOf) : [],
     hasLeader,
     notes: [
       ...nodes.map((node, at) => describe(`n${at + 1}`, node)),
@@ -56,6 +57,19 @@ export function layoutOf(members: readonly Member[], entrance: Listener | undefi
       ...absentPorts(members).map((port) => message('demo.absent-port', { port })),
     ],
   };
+}
+
+/** Each list has the next port of every process that speaks HTTP or gRPC on another. */
+function otherPortsOf(
+  members: readonly Member[],
+  chosen: (member: Member) => Listener,
+): readonly (readonly number[])[] {
+  const others = members.map((member) =>
+    member.listeners.filter((listener) => listener !== chosen(member) && listener.protocol !== undefined),
+  );
+  return Array.from({ length: Math.max(...others.map(({ length }) => length)) }, (_, rank) =>
+    members.map((member, at) => (others[at]![rank] ?? chosen(member)).port),
+  );
 }
 
 /** A node that asks for its settings needs the command that answers it. */

@@ -2,8 +2,9 @@
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
-import type { Demonstration } from '../../contract/demonstration.ts';
+import { personPauseSeconds, type Demonstration } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
+import type { Manifest } from '../../contract/submission.ts';
 import { askWorker } from '../../engine/worker.ts';
 import { isolatedCommand } from '../../runtime/netns/isolation.ts';
 import { whyNoNamespaces } from '../../runtime/netns/machine.ts';
@@ -17,11 +18,15 @@ import { copyProgram } from '../project.ts';
 import { http2Preface } from '../protocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { adapterText, isUsable, type SetupRequest } from '../replay/adapterText.ts';
+import { isHttp } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
+import { isRequest, withContext } from './pasted.ts';
 import { usageIn } from './requests.ts';
 
 const conversationsShown = 4;
+const joins = /(?<![a-z])join/i;
 
 /** Throws UsageError, ProgramError or Interrupted. */
 export async function demonstratedDraft(
@@ -29,18 +34,46 @@ export async function demonstratedDraft(
   settings: InitSettings,
   signal: AbortSignal,
 ): Promise<Draft> {
-  const { start = [], client = [], nodes = 1, model } = settings;
+  const { start = [], model } = settings;
   const why = whyNoNamespaces();
   if (why !== null) throw new UsageError(message('demo.no-namespaces', { why }));
   // A misspelt model is reported before anything runs.
   if (model !== undefined) draftManifest(folder, { model, run: 'true' });
+  const later = withContext(start).slice(1);
+  const isPaced = later.some((command) => isRequest(command) || joins.test(command));
+  try {
+    return await demonstrate(folder, settings, isPaced, signal);
+  } catch (error) {
+    // A node may exit if the one before it is not ready for it.
+    const hasNotStarted = error instanceof ProgramError && error.problem.kind === 'start';
+    if (!hasNotStarted || isPaced || later.length === 0) throw error;
+    return demonstrate(folder, settings, true, signal);
+  }
+}
+
+function demonstrate(
+  folder: string,
+  settings: InitSettings,
+  isPaced: boolean,
+  signal: AbortSignal,
+): Promise<Draft> {
+  const { nodes = 1 } = settings;
+  const [start, client] = [withContext(settings.start ?? []), withContext(settings.client ?? [])];
   return withTemporaryFolder('ordeal-init-', async (scratch) => {
     const stage = await stageIn(scratch, realpathSync(folder), settings, signal);
     const isolation = { wrap: isolatedCommand, serve: () => undefined };
-    const request = { ...stage, scratch, start, client, serversMin: nodes };
+    const request = { ...stage, scratch, start, client, serversMin: nodes, isPaced };
     const seen = await askWorker({}, { signal, isolation, env: { PATH: systemPath() } }, request);
-    return draftFrom(seen as Demonstration, stage, settings);
+    const draft = draftFrom(seen as Demonstration, stage, settings);
+    return { ...draft, manifest: paced(draft.manifest, isPaced) };
   });
+}
+
+/** A trial cannot rule the pause out for nodes that join: on a busy machine, they are late enough by chance. */
+function paced(manifest: Manifest, wasPaced: boolean): Manifest {
+  const { processes = [] } = manifest;
+  const needsPause = processes.length > 1 && (wasPaced || joins.test(JSON.stringify(processes)));
+  return needsPause ? { ...manifest, startPauseSeconds: personPauseSeconds } : manifest;
 }
 
 async function stageIn(
@@ -80,7 +113,16 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): D
     // A run starts it in a copy of the folder.
     feeder: server.feeder?.replaceAll(stage.folder, '.'),
   }));
-  const layout = layoutOf(members, usage?.entrance ?? takes.flat()[0]);
+  const replay = seen.replay !== undefined && isUsable(seen.replay) ? seen.replay : undefined;
+  const layout = layoutOf(members, usage?.entrance ?? replay?.entrance ?? takes.flat()[0]);
+  const setup = setupOf(seen, layout.fields);
+  const repeated = setup.filter(isRepeatable);
+  const replaying = replay && adapterText(replay, repeated);
+  // A mapping is easier to read and to change, so it is tried first.
+  const adapters =
+    usage === undefined && replaying !== undefined
+      ? { adapter: replaying }
+      : { adapter: repeated.length > 0 ? adapterText(undefined, repeated) : undefined, replaying };
   const sources = sourcesIn(stage.folder);
   const fixedFiles = new Set(servers.flatMap((server) => fixedFilesOf(server, stage)));
   return {
@@ -88,16 +130,45 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): D
     settings,
     sources,
     candidates: usage?.candidates,
-    unmappable: usage === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
+    ...adapters,
+    otherPorts: layout.otherPorts ?? [],
+    unmappable:
+      (usage ?? replay) === undefined && takes.length > 0 ? whyUnmappable(seen, settings) : undefined,
     steps: [],
     notes: [
       ...layout.notes,
+      ...setup.map((each) =>
+        message(isRepeatable(each) ? 'demo.setup' : 'demo.setup-left-out', {
+          request: excerpt(each.sent.split(' HTTP/1')[0]!),
+        }),
+      ),
       ...portless.map((command) => message('demo.portless', { command })),
       ...portless.slice(0, 1).map((command) => message('demo.pipe-answers', { command })),
       ...[...fixedFiles].map((file) => message('demo.fixed-file', { file })),
       ...(usage?.notes ?? []),
     ],
   };
+}
+
+function setupOf(
+  { setup }: Demonstration,
+  { hosts = [], ports = [] }: Pick<Manifest, 'hosts' | 'ports'>,
+): readonly SetupRequest[] {
+  return setup.flatMap(({ host, port, sent, turns = [], halfCloses = false }) => {
+    const process = ports.findIndex((each, at) => each === port && hosts[at] === host);
+    const requests = turns.filter((turn) => turn.sent !== '');
+    const distinct = sent.startsWith(http2Preface) ? requests.slice(0, 1) : requests;
+    return distinct.map((turn) => ({ ...turn, process, halfCloses }));
+  });
+}
+
+/** An adapter reaches only the port that clients use. An HTTP request that was rejected would be rejected again. */
+function isRepeatable({ process, sent, received }: SetupRequest): boolean {
+  return process >= 0 && !sent.startsWith(http2Preface) && (!isHttp(sent) || /^\S+ [25]/.test(received));
+}
+
+function excerpt(bytes: string): string {
+  return JSON.stringify(bytes.slice(0, 100));
 }
 
 /** Undefined if the trial has another way to a mapping. Throws ProgramError if other client commands would help. */
@@ -107,9 +178,8 @@ function whyUnmappable({ takes, clientOutput }: Demonstration, { model }: InitSe
   const isBuiltIn = (sent: string): boolean =>
     builtInApis.some((api) => sent.startsWith(`${updateRouteOf(api)} `));
   if (conversations.some(({ sent }) => isBuiltIn(sent))) return undefined;
-  const foreign = conversations.filter(({ sent }) => !/^[A-Z]+ \S+ HTTP\/1/.test(sent));
+  const foreign = conversations.filter(({ sent }) => !isHttp(sent));
   if (foreign.length > 0) {
-    const excerpt = (bytes: string): string => JSON.stringify(bytes.slice(0, 100));
     const lines = foreign
       .slice(0, conversationsShown)
       .map(({ sent, received }) => `${excerpt(sent)} → ${excerpt(received)}`);

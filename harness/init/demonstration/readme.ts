@@ -1,4 +1,5 @@
 /** Finds the commands in a project's README that seem to build, start and use it. They are only ever suggested. */
+import { posix } from 'node:path';
 import { orElse } from '../../base/orElse.ts';
 import type { Project } from '../project.ts';
 
@@ -16,7 +17,7 @@ const otherPurpose =
   /test|bench|client|\bcli(\.|$)|ctl\b|install|venv|pip|protoc|stop|kill|clean|build|docker|demo/i;
 const launcher = /cluster|launch|start|run[-_.]/i;
 const buildCommand =
-  /^(go build|cargo build|javac|mvn .*(package|compile)|npm run build|make( build| all)?$)/;
+  /^(?:cd \S+ && )?(go build|cargo build|javac|mvn .*(package|compile)|npm run build|make( build| all)?$)/;
 const localCurl = /^curl .*\b(localhost|127\.0\.0\.1):\d/;
 const otherRequest = /DELETE|\/(internal|admin|join|health|status)/;
 const curlWrite = /-X ?(PUT|POST)|\s(-d|--data\S*|--json)\s|\/(set|put)\b/;
@@ -26,14 +27,28 @@ const unfit = /<\w[\w -]*>| \[[a-z_]+\]|\.\.\.|\p{C}/u;
 export function suggestionIn(project: Project): Suggestion | undefined {
   const file = project.namesIn('.').find((name) => /^readme(\.(md|markdown|txt))?$/i.test(name));
   if (file === undefined) return undefined;
-  const commands = commandsIn(orElse(() => project.read(file), ''));
+  const commands = inFolders(commandsIn(orElse(() => project.read(file), '')), project);
   const client = clientAmong(commands);
   const start = startAmong(commands, /:(\d+)/.exec(client[0] ?? '')?.[1] ?? '');
   if (start.length === 0) return undefined;
   const builds = new Set(
     commands.slice(0, commands.indexOf(start[0]!)).filter((command) => buildCommand.test(command)),
   );
-  return { file, build: builds.size === 0 ? undefined : [...builds].join(' && '), start, client };
+  const steps = [...builds].map((step) => (step.startsWith('cd ') ? `(${step})` : step));
+  return { file, build: steps.length === 0 ? undefined : steps.join(' && '), start, client };
+}
+
+/** Puts a `cd` line before the commands that follow it. One into a fresh clone names no folder of the project. */
+function inFolders(lines: readonly string[], project: Project): readonly string[] {
+  let folder = '.';
+  return lines.flatMap((line) => {
+    const target = /^cd ([\w./-]+)$/.exec(line)?.[1];
+    if (target === undefined)
+      return [folder === '.' || /^(cd|curl) /.test(line) ? line : `cd ${folder} && ${line}`];
+    const places = [posix.join(folder, target), target, target.replace(/^[^/]*\/?/, '')];
+    folder = places.find((place) => /^(\.\/)?\w/.test(place) && project.namesIn(place).length > 0) ?? '.';
+    return [];
+  });
 }
 
 /** The first write with curl, and the read after it. */

@@ -16,7 +16,10 @@ const conversationsMax = 200;
 export class Recorder {
   /** The session of the client's processes. What the nodes say to each other is only relayed. */
   session: number | undefined;
+  /** When the client last received something, by `performance.now()`. */
+  repliedMs = 0;
   private readonly conversations: Conversation[] = [];
+  private readonly sockets: Socket[] = [];
 
   async intercept(listeners: readonly Listener[]): Promise<void> {
     const rules: string[] = [];
@@ -36,6 +39,16 @@ export class Recorder {
     execFileSync('nft', [table]);
   }
 
+  /** Closes the client's connections. */
+  hangUp(): void {
+    for (const socket of this.sockets.splice(0)) socket.destroy();
+  }
+
+  /** Lets new connections go straight to the servers again. */
+  release(): void {
+    execFileSync('nft', ['delete table inet recorder']);
+  }
+
   /** The conversations since the last call. */
   take(): readonly Conversation[] {
     return this.conversations.splice(0);
@@ -43,12 +56,19 @@ export class Recorder {
 
   private relay(caller: Socket, { host, port }: Listener): void {
     const server = connect({ host, port, localAddress: relayAddress, allowHalfOpen: true });
-    const conversation = { host, port, sent: '', received: '' };
-    if (this.conversations.length < conversationsMax && this.isClient(caller))
-      this.conversations.push(conversation);
+    const turns = [{ sent: '', received: '' }];
+    const conversation = { host, port, sent: '', received: '', turns, halfCloses: false };
+    const isRecorded = this.conversations.length < conversationsMax && this.isClient(caller);
+    if (isRecorded) this.conversations.push(conversation);
+    if (isRecorded) this.sockets.push(caller, server);
+    caller.on('end', () => (conversation.halfCloses = turns.at(-1)!.received === ''));
     const pass = (from: Socket, to: Socket, side: 'sent' | 'received'): void => {
       from.on('data', (chunk: Buffer) => {
-        if (conversation[side].length < bytesMax) conversation[side] += chunk.toString('latin1');
+        if (!isRecorded || conversation[side].length >= bytesMax) return;
+        if (side === 'received') this.repliedMs = performance.now();
+        else if (turns.at(-1)!.received !== '') turns.push({ sent: '', received: '' });
+        conversation[side] += chunk.toString('latin1');
+        turns.at(-1)![side] += chunk.toString('latin1');
       });
       from.on('error', () => to.destroy()).pipe(to);
     };

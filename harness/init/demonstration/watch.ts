@@ -4,16 +4,19 @@ import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type {
-  Conversation,
-  Demonstration,
-  DemonstrationRequest,
-  Server,
+import {
+  personPauseSeconds,
+  type Conversation,
+  type Demonstration,
+  type DemonstrationRequest,
+  type Server,
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
 import { protocolAt } from '../protocol.ts';
+import { learnReplay } from '../replay/learn.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
+import { isRequest, staysConnected } from './pasted.ts';
 import { Recorder } from './recorder.ts';
 import { Shell } from './shell.ts';
 
@@ -31,15 +34,17 @@ const betweenTakesMs = 1000;
 export async function watch(request: DemonstrationRequest, signal: AbortSignal): Promise<Demonstration> {
   prepareNamespaces(request);
   const census = new Census();
-  const shells = await startCluster(request, census, signal);
+  const { shells, requests } = await startCluster(request, census, signal);
   const servers = census.servers(shells);
   const portless = shells
+    .filter((shell) => !requests.has(shell))
     .filter((shell) => shell.isRunning || servers.every(({ listenedMs }) => listenedMs <= shell.startedMs))
     .filter((shell) => !census.listening.some(({ session }) => session === shell.session))
     .map(({ command }) => command);
   const recorded = await recordClient(request, servers, signal);
+  const setup = [...requests.values()].flat();
   // Last, since a request in the wrong protocol may crash a server.
-  return { ...recorded, portless, servers: await Promise.all(servers.map(withProtocols)) };
+  return { ...recorded, portless, setup, servers: await Promise.all(servers.map(withProtocols)) };
 }
 
 function prepareNamespaces({ folder, copy, scratch }: DemonstrationRequest): void {
@@ -59,14 +64,21 @@ async function pause(ms: number, signal: AbortSignal): Promise<void> {
   if (signal.aborted) throw new Interrupted(message('init.interrupted'));
 }
 
+interface Started {
+  readonly shells: readonly Shell[];
+  /** The commands that only sent requests to the nodes. */
+  readonly requests: ReadonlyMap<Shell, readonly Conversation[]>;
+}
+
 /** Each command starts once the one before it listens, has ended, or does nothing more. */
 async function startCluster(
   request: DemonstrationRequest,
   census: Census,
   signal: AbortSignal,
-): Promise<readonly Shell[]> {
+): Promise<Started> {
   const { start, serversMin } = request;
   const shells: Shell[] = [];
+  const requests = new Map<Shell, readonly Conversation[]>();
   const hasFailed = (): boolean => shells.some((shell) => shell.hasFailed);
   const waitUntil = async (isDone: (idleMs: number) => boolean): Promise<void> => {
     const startMs = performance.now();
@@ -90,52 +102,92 @@ async function startCluster(
     idleMs > (census.pending.length === 0 ? quietMs.alone : quietMs.withLauncher);
   for (const command of start) {
     const before = census.listening.length;
+    if (request.isPaced && before > 0) await pause(1000 * personPauseSeconds, signal);
+    const recorder = before > 0 && isRequest(command) ? new Recorder() : undefined;
+    await recorder?.intercept(census.listening.flatMap(({ listeners }) => listeners));
     // In the background, its failure would go unseen.
-    shells.push(new Shell(command.replace(/(?<![&\\])&\s*$/, '').trimEnd(), 'pipe', request));
+    const shell = new Shell(command.replace(/(?<![&\\])&\s*$/, '').trimEnd(), 'pipe', request);
+    shells.push(shell);
+    if (recorder !== undefined) recorder.session = shell.session;
     await waitUntil((idleMs) => census.listening.length > before || isQuiet(idleMs));
+    recorder?.release();
+    const sent = recorder?.take() ?? [];
+    if (sent.length > 0 && census.listening.length === before) requests.set(shell, sent);
     if (hasFailed()) break;
   }
   const isComplete = (): boolean => census.listening.length >= serversMin;
   await waitUntil((idleMs) => isQuiet(idleMs) && (isComplete() || census.pending.length === 0));
-  if (isComplete() && !hasFailed()) return shells;
-  const count = census.listening.length;
-  const lack =
-    count === 0 ? message('demo.no-listener') : message('demo.few-listeners', { count, nodes: serversMin });
-  const shown = hasFailed() ? shells.filter((shell) => shell.hasFailed) : shells;
-  const lines = [
-    message('demo.failed', { why: hasFailed() ? message('demo.command-failed') : lack }),
-    ...shown.flatMap((shell) => shell.describe()).map((line) => phrase`  ${line}`),
-    ...(hasFailed() ? [] : [message('demo.pipe-answers', { command: start.at(-1)! })]),
-    message('demo.confined'),
-  ];
-  throw new ProgramError(withCoded({ kind: 'start', explanation: joined(lines, '\n') }));
+  if (isComplete() && !hasFailed()) return { shells, requests };
+  throw startFailure(request, shells, census.listening.length);
 }
 
-/** Runs the client twice, which shows the fields that it generates. */
+/** `count` processes listen. */
+function startFailure(
+  { start, serversMin }: DemonstrationRequest,
+  shells: readonly Shell[],
+  count: number,
+): ProgramError {
+  const hasFailed = shells.some((shell) => shell.hasFailed);
+  const lack =
+    count === 0 ? message('demo.no-listener') : message('demo.few-listeners', { count, nodes: serversMin });
+  const shown = hasFailed ? shells.filter((shell) => shell.hasFailed) : shells;
+  const lines = [
+    message('demo.failed', { why: hasFailed ? message('demo.command-failed') : lack }),
+    ...shown.flatMap((shell) => shell.describe()).map((line) => phrase`  ${line}`),
+    ...(hasFailed ? [] : [message('demo.pipe-answers', { command: start.at(-1)! })]),
+    message('demo.confined'),
+  ];
+  return new ProgramError(withCoded({ kind: 'start', explanation: joined(lines, '\n') }));
+}
+
+/** Runs the client twice, which shows the fields that it generates, and then tries its requests with other keys. */
 async function recordClient(
   request: DemonstrationRequest,
   servers: readonly Server[],
   signal: AbortSignal,
-): Promise<Pick<Demonstration, 'takes' | 'clientOutput'>> {
-  if (request.client.length === 0) return { takes: [], clientOutput: [] };
+): Promise<Pick<Demonstration, 'takes' | 'clientOutput' | 'replay'>> {
+  if (request.client.length === 0) return { takes: [], clientOutput: [], replay: undefined };
   const recorder = new Recorder();
   await recorder.intercept(servers.flatMap(({ listeners }) => listeners));
-  const takes: (readonly Conversation[])[] = [];
-  const electedMs = performance.now() + electionMs;
-  for (;;) {
-    const shells: Shell[] = [];
-    for (const command of request.client) {
+  let shells: Shell[] = [];
+  const record = async (commands: readonly string[]): Promise<readonly Conversation[]> => {
+    shells = [];
+    for (const command of commands) {
       const shell = new Shell(command, 'ignore', request);
       shells.push(shell);
-      recorder.session = shell.session;
-      const endMs = performance.now() + clientMsMax;
-      while (shell.isRunning && performance.now() < endMs) await pause(pollMs, signal);
+      await followClient(shell, recorder, signal);
     }
-    const take = recorder.take();
-    const mayBeEarly = takes.length === 0 && performance.now() < electedMs;
-    if (!mayBeEarly || !shells.some((shell) => shell.hasFailed)) takes.push(take);
-    if (takes.length === 2) return { takes, clientOutput: shells.flatMap((shell) => shell.describe()) };
+    return recorder.take();
+  };
+  const electedMs = performance.now() + electionMs;
+  let first: readonly Conversation[];
+  do {
+    first = await record(request.client);
     await pause(betweenTakesMs, signal);
+  } while (performance.now() < electedMs && shells.some((shell) => shell.hasFailed));
+  const takes = [first, await record(request.client)];
+  const clientOutput = shells.flatMap((shell) => shell.describe());
+  const recording = {
+    commands: request.client,
+    takes,
+    servers: servers.map(({ listeners }) => listeners),
+    record,
+  };
+  const mayBeEarly = performance.now() < electedMs;
+  let replay = await learnReplay(recording, signal);
+  if (mayBeEarly) replay ??= await learnReplay(recording, signal);
+  return { takes, clientOutput, replay };
+}
+
+/** Records a command until it has ended, or has nothing more to say. */
+async function followClient(shell: Shell, recorder: Recorder, signal: AbortSignal): Promise<void> {
+  recorder.session = shell.session;
+  const startMs = performance.now();
+  while (shell.isRunning && performance.now() < startMs + clientMsMax) {
+    await pause(pollMs, signal);
+    const isIdle = recorder.repliedMs > startMs && performance.now() > recorder.repliedMs + quietMs.alone;
+    // A server with one thread would serve nobody else meanwhile.
+    if (isIdle && staysConnected(shell.command)) return recorder.hangUp();
   }
 }
 

@@ -137,10 +137,15 @@ function setupLine({ process, sent, received, halfCloses }: SetupRequest): strin
 function protocolOf({ write, read, written, found, missing, refused }: Replay): readonly string[] {
   const samples = { written, found, missing: missing.filter((sample) => !isGeneralError(sample)), refused };
   const replies = Object.entries(samples).map(
-    ([name, each]) => `  ${name}: [${shapesOf(each).map((shape) => `/${shape}/`).join(', ')}],\n`,
+    ([name, each]) =>
+      `  ${name}: [${shapesOf(each)
+        .map((shape) => `/${shape}/`)
+        .join(', ')}],\n`,
   );
   const length = lengthByteOf(found);
-  const isWhole = length ? `(reply) => reply.length === reply.charCodeAt(${length.at}) + ${length.rest}` : '() => true';
+  const isWhole = length
+    ? `(reply) => reply.length === reply.charCodeAt(${length.at}) + ${length.rest}`
+    : '() => true';
   const parts = [...write.request, ...read.request];
   return [
     `const requests = {\n  write: (key, value) => ${callText(write)},\n  read: (key) => ${callText(read)},\n};`,

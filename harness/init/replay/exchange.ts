@@ -19,7 +19,8 @@ const replyBytesMax = 4000;
 
 export async function exchange({ host, port }: Listener, call: Call, entry: Entry): Promise<Exchange> {
   const request = bytesOf(call.request, entry);
-  if (isHttp(request)) return { greeting: '', reply: await overHttp({ host, port }, request).catch(() => '') };
+  if (isHttp(request))
+    return { greeting: '', reply: await overHttp({ host, port }, request).catch(() => '') };
   const socket = connect({ host, port }).on('error', () => undefined);
   let [received, endMs] = ['', 0];
   socket.on('data', (chunk: Buffer) => {

@@ -97,13 +97,23 @@ class Sampler {
         missing.push(await this.ask(node, calls.read, unwritten));
     };
     await Promise.all(nodes.map(sampleReads));
-    return { write: this.greeted(calls.write), read: this.greeted(calls.read), written, found, missing, refused };
+    return {
+      write: this.greeted(calls.write),
+      read: this.greeted(calls.read),
+      written,
+      found,
+      missing,
+      refused,
+    };
   }
 
   /** Successive ones differ in length, so that no length in a reply looks constant. */
   private newEntry(): Entry {
     const count = ++this.count;
-    return { key: `sample${count}${'z'.repeat(1 + (count % 5))}`, value: `${841_300 + count}${'7'.repeat(count % 3)}` };
+    return {
+      key: `sample${count}${'z'.repeat(1 + (count % 5))}`,
+      value: `${841_300 + count}${'7'.repeat(count % 3)}`,
+    };
   }
 
   private async ask(node: Listener, call: Call, entry: Entry): Promise<Sample> {
@@ -121,6 +131,8 @@ class Sampler {
   }
 
   private greeted(call: Call): Call {
-    return this.greeting === '' ? call : { ...call, opening: [{ sent: '', received: this.greeting }, ...call.opening] };
+    return this.greeting === ''
+      ? call
+      : { ...call, opening: [{ sent: '', received: this.greeting }, ...call.opening] };
   }
 }

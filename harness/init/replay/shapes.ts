@@ -25,7 +25,9 @@ function prefixSizeOf(reply: string): number {
   const bytes = Buffer.from(reply, 'latin1');
   const counts = (size: number): boolean =>
     bytes.length > size &&
-    [bytes.readUIntBE(0, size), bytes.readUIntLE(0, size)].some((count) => [count, count + size].includes(bytes.length));
+    [bytes.readUIntBE(0, size), bytes.readUIntLE(0, size)].some((count) =>
+      [count, count + size].includes(bytes.length),
+    );
   return [4, 2].find(counts) ?? 0;
 }
 
@@ -84,7 +86,9 @@ export function shapesOf(samples: readonly Sample[]): readonly string[] {
 
 export function hasShape(shapes: readonly string[], { key, value, reply }: Sample): boolean {
   return shapes.some((shape) =>
-    new RegExp(shape.replaceAll('<key>', () => literal(key)).replaceAll('<value>', () => literal(value))).test(reply),
+    new RegExp(
+      shape.replaceAll('<key>', () => literal(key)).replaceAll('<value>', () => literal(value)),
+    ).test(reply),
   );
 }
 
@@ -97,7 +101,9 @@ export function endOf(reply: string): string {
 }
 
 /** The byte that tells the size of every sample, and how many bytes it does not count. */
-export function lengthByteOf(samples: readonly Sample[]): { readonly at: number; readonly rest: number } | undefined {
+export function lengthByteOf(
+  samples: readonly Sample[],
+): { readonly at: number; readonly rest: number } | undefined {
   const replies = samples.map(({ reply }) => reply);
   if (replies.every(isText) || new Set(replies.map(({ length }) => length)).size < 2) return undefined;
   for (let at = 0; at < replies[0]!.length; at++) {
@@ -110,6 +116,7 @@ export function lengthByteOf(samples: readonly Sample[]): { readonly at: number;
 /** A node that is cut off could give such a reply too, and its read would then look like a lost write. */
 export function isGeneralError({ reply }: Sample): boolean {
   const saysMissing = /found|exist|no.?such|miss|absent|unknown.key|no.?key|encontr|^404 /i.test(reply);
-  const saysFailed = /(err(or)?|fail\w*)\b(?!"?\s*[:=]\s*(""|null|false|<nil>))|(ok|success)\W+false|^5\d\d /i;
+  const saysFailed =
+    /(err(or)?|fail\w*)\b(?!"?\s*[:=]\s*(""|null|false|<nil>))|(ok|success)\W+false|^5\d\d /i;
   return !saysMissing && saysFailed.test(reply);
 }

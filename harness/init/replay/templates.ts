@@ -33,13 +33,16 @@ export function isHttp(bytes: string): boolean {
 
 /** Without the headers that belong to one connection, which `fetch` sets by itself. */
 export function withoutFraming(sent: string): string {
-  const framing = /\r\n(host|content-length|connection|accept-encoding|user-agent|upgrade|http2-settings):.*/gi;
+  const framing =
+    /\r\n(host|content-length|connection|accept-encoding|user-agent|upgrade|http2-settings):.*/gi;
   return isHttp(sent) ? sent.replaceAll(framing, '') : sent;
 }
 
 function requestsIn(conversations: readonly Conversation[]): readonly Request[] {
   const all = conversations.flatMap((conversation) => {
-    const turns = (conversation.turns ?? []).filter(({ sent }) => sent !== '' && sent.length < requestBytesMax);
+    const turns = (conversation.turns ?? []).filter(
+      ({ sent }) => sent !== '' && sent.length < requestBytesMax,
+    );
     return turns.map(({ sent, received }, at) => ({
       sent: withoutFraming(sent),
       received,
@@ -68,14 +71,19 @@ function has(bytes: string, word: string): boolean {
 }
 
 /** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
-export function entriesIn(conversations: readonly Conversation[], commands: readonly string[]): readonly Entry[] {
+export function entriesIn(
+  conversations: readonly Conversation[],
+  commands: readonly string[],
+): readonly Entry[] {
   const typed = wordsIn(commands.join(' ').replaceAll(/\\[rn]/g, ' '));
   const scoreOf = (word: string): number => 2 * Number(typed.includes(word)) - Number(fieldName.test(word));
   const requests = requestsIn(conversations);
   const scored = requests.flatMap((write, at) =>
     requests.slice(at + 1).flatMap((read) => {
       const content = isHttp(write.sent) ? write.sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' ') : write.sent;
-      const words = (isText(content) ? wordsIn(content) : typed.filter((word) => has(content, word))).toReversed();
+      const words = (
+        isText(content) ? wordsIn(content) : typed.filter((word) => has(content, word))
+      ).toReversed();
       const keys = words.filter((word) => has(read.sent, word));
       const values = words.filter((word) => !keys.includes(word));
       return keys.flatMap((key) =>
@@ -143,7 +151,8 @@ function constantPart(token: string, following: string, entry: Entry): Part {
     if (token === marks[kind]) return { kind };
     // RESP, memcached and netstrings put a length right before its field.
     const precedes = new RegExp(`^(\r?\n|:)${marks[kind]}`).test(following);
-    if (precedes && token === String(entry[kind].length)) return { kind: 'length', base: 0, of: [kind], digits: 1 };
+    if (precedes && token === String(entry[kind].length))
+      return { kind: 'length', base: 0, of: [kind], digits: 1 };
   }
   return { kind: 'bytes', bytes: token };
 }
@@ -156,7 +165,12 @@ function lengthOf([token, entry]: Sent, [twin, other]: Sent, previous = ''): Len
   for (const of of [['key'], ['value'], ['key', 'value']] as const) {
     const base = numberOf(token) - sizeOf(of, entry);
     if (base === numberOf(twin) - sizeOf(of, other))
-      return { kind: 'length', base, of, ...(isDecimal && { digits: token.startsWith('0') ? token.length : 1 }) };
+      return {
+        kind: 'length',
+        base,
+        of,
+        ...(isDecimal && { digits: token.startsWith('0') ? token.length : 1 }),
+      };
   }
   return undefined;
 }
@@ -178,7 +192,9 @@ export function bytesOf(parts: readonly Part[], entry: Entry): string {
     if (part.kind === 'id') return part.example.replaceAll(/(?<=\w)\w/g, () => String(randomInt(10)));
     if (part.kind !== 'length') return entry[part.kind];
     const length = part.base + sizeOf(part.of, entry);
-    return part.digits === undefined ? String.fromCharCode(length) : String(length).padStart(part.digits, '0');
+    return part.digits === undefined
+      ? String.fromCharCode(length)
+      : String(length).padStart(part.digits, '0');
   };
   return parts.map(fill).join('');
 }

@@ -54,6 +54,7 @@ async function overHttp(node, { request }) {
 
 /** A string literal of printable ASCII. Recorded bytes enter an adapter only through this, or as a shape. */
 export function quoted(bytes: string): string {
-  const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const escaped = (character: string): string =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(String(bytes)).replaceAll(/[^ -~]/g, escaped);
 }

@@ -28,9 +28,9 @@ export const initMessages = {
   }),
   'init.untested': entry<Texts<'file' | 'command'>>({
     en: ({ file, command }) =>
-      `${file} is untested. Run init again with --force, or edit it and run: ${command}`,
+      `${file} is untested. Remove the cause and run init again, or edit it and run: ${command}`,
     es: ({ file, command }) =>
-      `${file} queda sin probar. Repite init con --force, o edítalo y ejecuta: ${command}`,
+      `${file} queda sin probar. Corrige la causa y repite init, o edítalo y ejecuta: ${command}`,
   }),
   'init.fill-in': entry<Texts<'file' | 'command'>>({
     en: ({ file, command }) => `Wrote a commented adapter. Fill in ${file}, then run: ${command}`,
@@ -127,10 +127,49 @@ export const initMessages = {
     es: () =>
       'el programa habla gRPC, pero no se vio que ninguno de sus métodos escribiera una clave y un valor:',
   }),
-  'init.unmapped': entry({
-    en: () => 'no written value could be read back, so the manifest has no mapping. Among the writes tried:',
+  'init.write-failed': entry({
+    en: () =>
+      'the write failed at every node, so no written value could be read back. Among the writes tried:',
     es: () =>
-      'no se pudo leer ninguno de los valores escritos, así que submission.json no describe la API. Algunas de las escrituras probadas:',
+      'la escritura falló en todos los nodos, así que no se pudo leer ningún valor. Algunas de las escrituras probadas:',
+  }),
+  'init.read-failed': entry({
+    en: () =>
+      'the read failed: a write was accepted, but no written value could be read back. The write, and the reads tried:',
+    es: () =>
+      'la lectura falló: se aceptó una escritura, pero no se pudo leer el valor. La escritura y las lecturas probadas:',
+  }),
+  'init.printed': entry<Texts<'node' | 'line'>>({
+    en: ({ node, line }) => `${node} printed: ${line}`,
+    es: ({ node, line }) => `${node} imprimió: ${line}`,
+  }),
+  'init.other-ports': entry<Texts<'ports'>>({
+    en: ({ ports }) => `the other ports did not work either: ${ports}`,
+    es: ({ ports }) => `los demás puertos tampoco funcionaron: ${ports}`,
+  }),
+  'init.show-client': entry({
+    en: () => 'if a write and a read work by hand, run init again and pass each with --client',
+    es: () => 'si una escritura y una lectura funcionan a mano, repite init e indica cada una con --client',
+  }),
+  'init.recorded': entry<Texts<'file'>>({
+    en: ({ file }) => `wrote ${file}, which repeats the requests of your commands`,
+    es: ({ file }) => `se creó ${file}, que repite las solicitudes de tus comandos`,
+  }),
+  'init.paced': entry<Texts<'seconds'>>({
+    en: ({ seconds }) =>
+      `"startPauseSeconds" is ${seconds}: the nodes start one at a time, as they do by hand`,
+    es: ({ seconds }) =>
+      `"startPauseSeconds" es ${seconds}: los nodos arrancan de uno en uno, como cuando se hace a mano`,
+  }),
+  'init.check-adapter': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) => `Correct the program or ${file}, then run: ${command}`,
+    es: ({ file, command }) => `Corrige el programa o ${file} y ejecuta: ${command}`,
+  }),
+  'init.adapter-missing': entry<Texts<'exchange'>>({
+    en: ({ exchange }) =>
+      `a read of a missing key counts as failed, so a lost write may go unnoticed: ${exchange}. If this reply can only mean that the key is missing, return null for it in the adapter`,
+    es: ({ exchange }) =>
+      `leer una clave inexistente cuenta como un fallo, así que una escritura perdida puede pasar inadvertida: ${exchange}. Si esta respuesta solo puede significar que la clave no existe, haz que el adaptador devuelva null`,
   }),
   'init.write': entry<Texts<'request'>>({
     en: ({ request }) => `write: ${request}`,

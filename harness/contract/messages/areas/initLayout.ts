@@ -185,6 +185,16 @@ export const initLayoutMessages = {
     es: () =>
       'además de los nodos y del servidor que usa el cliente, hay un tercer tipo de servidor. Omítelo, o usa defineTest (harness/docs/own-tests.md)',
   }),
+  'demo.setup': entry<Texts<'request'>>({
+    en: ({ request }) => `repeated once all nodes listen: ${request}`,
+    es: ({ request }) => `se repite cuando todos los nodos escuchan: ${request}`,
+  }),
+  'demo.setup-left-out': entry<Texts<'request'>>({
+    en: ({ request }) =>
+      `left out, since it was rejected, uses gRPC or did not go to the port for clients: ${request}`,
+    es: ({ request }) =>
+      `se omite, porque fue rechazada, usa gRPC o no iba al puerto de los clientes: ${request}`,
+  }),
   'demo.portless': entry<Texts<'command'>>({
     en: ({ command }) => `left out, since it listens on no TCP port: ${command}`,
     es: ({ command }) => `se omite, porque no escucha en ningún puerto TCP: ${command}`,
@@ -202,8 +212,10 @@ export const initLayoutMessages = {
       `un nodo escribe en ${file}. Si son datos, una ejecución verá los de otra: muévelo a la carpeta del programa`,
   }),
   'demo.other-protocol': entry({
-    en: () => 'the client speaks neither HTTP nor gRPC, so it takes an adapter. It sent:',
-    es: () => 'el cliente no habla HTTP ni gRPC, así que hace falta un adaptador. Envió:',
+    en: () =>
+      'the client speaks neither HTTP nor gRPC, and its requests did not work with other keys and values. It sent:',
+    es: () =>
+      'el cliente no habla HTTP ni gRPC, y sus solicitudes no funcionaron con otras claves y valores. Envió:',
   }),
   'demo.failed': entry<Texts<'why'>>({
     en: ({ why }) => `${why}, so nothing was written:`,
@@ -251,12 +263,13 @@ export const initLayoutMessages = {
       `los comandos de arranque crearon ${file}, que un nodo necesita. Indica con --build un comando que lo cree en la carpeta del programa`,
   }),
   'demo.headers': entry<Texts<'names'>>({
-    en: ({ names }) => `left out, since only an adapter can send headers: ${names}`,
-    es: ({ names }) => `se omite, porque solo un adaptador puede enviar cabeceras: ${names}`,
+    en: ({ names }) => `first tried without these headers, which only an adapter can send: ${names}`,
+    es: ({ names }) => `primero se prueba sin estas cabeceras, que solo un adaptador puede enviar: ${names}`,
   }),
   'demo.form': entry({
-    en: () => "the form's fields go into the query, since only an adapter can send a form",
-    es: () => 'los campos del formulario van en la URL, porque solo un adaptador puede enviar un formulario',
+    en: () => "the form's fields are first tried in the query, since only an adapter can send a form",
+    es: () =>
+      'los campos del formulario se prueban primero en la URL, porque solo un adaptador puede enviar un formulario',
   }),
   'demo.generated': entry<Texts<'names'>>({
     en: ({ names }) => `left out, since they cannot be the same in every request: ${names}`,

@@ -1,0 +1,35 @@
+/** Finds the errors that the nodes of a failed trial printed. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeId } from '../base/ids.ts';
+import { orElse } from '../base/orElse.ts';
+import { printedBy } from '../targets/submission/sources.ts';
+
+export interface NodeError {
+  readonly node: string;
+  readonly line: string;
+  /** As opposed to a line of the log that only mentions a failure. */
+  readonly isException: boolean;
+}
+
+const exception = /\b\w+(Error|Exception)\b|\bpanic(ked)?\b/;
+const complaint = /\b(error|fatal|failed)\b/i;
+/** Frames of a stack trace, and what nodes say while their peers start or stop. */
+const noise = /^\s+(at|File|raise|except) |refused|ECONNRESET|ConnectionReset|BrokenPipe/i;
+const errorsMax = 3;
+const lineLengthMax = 300;
+
+/** The last error of each node. `folder` is that of the trial. */
+export function nodeErrorsIn(folder: string): readonly NodeError[] {
+  const nodes = join(folder, 'nodes');
+  const errors = orElse(() => readdirSync(nodes).sort(), []).flatMap((node) => {
+    const lines = printedBy(nodes, node as NodeId)
+      .split('\n')
+      .filter((line) => !noise.test(line));
+    const line =
+      lines.findLast((each) => exception.test(each)) ?? lines.findLast((each) => complaint.test(each));
+    if (line === undefined) return [];
+    return [{ node, line: line.trim().slice(0, lineLengthMax), isException: exception.test(line) }];
+  });
+  return errors.slice(0, errorsMax);
+}
