@@ -65,9 +65,10 @@ export function replaceWord(text: string, word: string, replacement: string): st
   return text.replaceAll(/\w+(?:[.-]\w+)*/g, (each) => (each === word ? replacement : each));
 }
 
-/** In binary data, the byte beside a word may happen to be a letter. */
+/** In binary data, the byte beside a word may happen to be a letter. A short word may occur anywhere by chance. */
 function has(bytes: string, word: string): boolean {
-  return isText(bytes) ? wordsIn(bytes).includes(word) : bytes.includes(word);
+  const isLong = word.length > 2;
+  return wordsIn(bytes).includes(word) || (isLong && !isText(bytes) && bytes.includes(word));
 }
 
 /** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
