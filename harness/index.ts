@@ -30,6 +30,7 @@ export type {
   ClusterNode,
   EventuallyOptions,
   NodeResponse,
+  OperationResult,
   PartitionOptions,
   RequestOptions,
   StartOptions,

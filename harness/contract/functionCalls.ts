@@ -3,8 +3,9 @@
  * user's code, so the runtime hosts it, and the run stays a state machine without I/O.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { Action } from './action.ts';
 import type { RecordedRequest, RecordedResponse, TestEnding } from './functionEvents.ts';
-import type { PartitionOptions } from './testFunction.ts';
+import type { OperationResult, PartitionOptions } from './testFunction.ts';
 import type { Variables } from './variables.ts';
 
 export const functionLimits = {
@@ -27,8 +28,28 @@ export type LinkCall =
   | { readonly kind: 'partition'; readonly nodes: readonly NodeId[]; readonly mode: PartitionOptions['mode'] }
   | { readonly kind: 'heal' };
 
+export type KeyAction = Extract<Action, { readonly kind: 'read' | 'write' }>;
+
+export interface OperationCall {
+  readonly kind: 'operation';
+  readonly action: KeyAction;
+  /** If undefined, the run chooses. */
+  readonly node: NodeId | undefined;
+  readonly timeoutMs: number;
+}
+
+/** A call has taken effect, at this time of the run. Only an operation has a result. */
+export interface CallEnd {
+  readonly nowMs: number;
+  readonly result?: OperationResult;
+}
+
 /** What the run does for the function. A `quiet` sleep is no step of the test. */
-export type RunCall = NodeCall | LinkCall | { readonly kind: 'sleep' | 'quiet'; readonly ms: number };
+export type RunCall =
+  | NodeCall
+  | LinkCall
+  | OperationCall
+  | { readonly kind: 'sleep' | 'quiet'; readonly ms: number };
 
 /** Why a request got no response, as in `WireOutcome`. */
 export type NoResponse =
@@ -53,8 +74,7 @@ export interface Participant {
 
 export type ToFunction =
   | { readonly kind: 'begin'; readonly nodes: readonly Participant[]; readonly requestTimeoutMs: number }
-  /** A call has taken effect, at this time of the run. */
-  | { readonly kind: 'done'; readonly id: number; readonly nowMs: number }
+  | ({ readonly kind: 'done'; readonly id: number } & CallEnd)
   /** The run is over, so whatever the function still does must have no effect. */
   | { readonly kind: 'stop' };
 

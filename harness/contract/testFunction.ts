@@ -9,6 +9,10 @@ export interface TestContext {
   /** In order, without the proxies. */
   readonly nodes: readonly ClusterNode[];
   readonly proxies: readonly ClusterNode[];
+  /** Writes through the program's `api` or adapter: at its proxy, or else at one node after another until one does not refuse. */
+  readonly write: ClusterNode['write'];
+  /** Reads in the same way. */
+  readonly read: ClusterNode['read'];
   /** Cuts these nodes off from all others, in addition to earlier cuts. The test still reaches every node. */
   readonly partition: (nodes: readonly ClusterNode[], options?: PartitionOptions) => Promise<void>;
   /** Ends all partitions. Killed and paused nodes stay as they are. */
@@ -42,6 +46,13 @@ export interface ClusterNode {
     body?: unknown,
     options?: RequestOptions,
   ) => Promise<NodeResponse<Body>>;
+  /** Sends one write through the program's `api` or adapter. `key` has letters and digits, and `value` is a positive integer. */
+  readonly write: (
+    key: string,
+    value: number,
+    options?: Pick<RequestOptions, 'timeoutMs'>,
+  ) => Promise<OperationResult>;
+  readonly read: (key: string, options?: Pick<RequestOptions, 'timeoutMs'>) => Promise<OperationResult>;
   /** Sends SIGKILL. Does nothing if the node is down. */
   readonly kill: () => Promise<void>;
   /** Resolves once the node listens. Does nothing if it is up. */
@@ -65,6 +76,15 @@ export interface NodeResponse<Body = Readonly<Record<string, Json>>> {
   readonly text: string;
   /** By their names in lower case. */
   readonly headers: Readonly<Record<string, string>>;
+}
+
+export interface OperationResult {
+  /** `fail`: it had no effect. `info`: a write may have taken effect, or may do so later. */
+  readonly outcome: 'ok' | 'fail' | 'info';
+  /** What an `ok` read found: `null` if the key does not exist. */
+  readonly value?: Json;
+  /** Why it is not `ok`. */
+  readonly error?: string;
 }
 
 export interface StartOptions {

@@ -1,5 +1,5 @@
 /** Explains a failed assertion of a test function by the steps that led to it. Only the test knows what they mean. */
-import { fieldsOf } from '../../harness/base/json.ts';
+import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { foldRepeats } from '../../harness/base/repeats.ts';
 import { operationsOf, type Op, type Operation, type OpList } from '../../harness/contract/event.ts';
 import { functionEvents, type RecordedRequest } from '../../harness/contract/functionEvents.ts';
@@ -94,7 +94,8 @@ export function printedRows(
 
 function stepsIn(history: readonly Op[]): readonly Step[] {
   const requests = operationsOf(history).map((operation) => ({
-    text: requestText(operation),
+    text:
+      operation.invocation.f === functionEvents.request ? requestText(operation) : operationText(operation),
     index: operation.invocation.index,
     endIndex: operation.completion?.index ?? Infinity,
   }));
@@ -116,6 +117,18 @@ function requestText(operation: Operation): Phrase {
   if (headers !== undefined)
     parts.push(message('function.headers', { headers: visibleJson(headers, bodyLengthMax) }));
   return joined(parts, ' ');
+}
+
+/** A call of `write` or `read`, as the test spells it. */
+function operationText({ invocation, completion }: Operation): Phrase {
+  const { node, f } = invocation;
+  const [key, value] = ((completion ?? invocation).value as readonly Json[]).map((part) =>
+    visibleJson(part, bodyLengthMax),
+  );
+  const call = `${node} ← ${f}(${f === 'write' ? `${key}, ${value}` : key})`;
+  if (!completion) return phrase`${call} ${message('function.no-response')}`;
+  if (completion.type === 'ok') return `${call} → ${f === 'write' ? 'ok' : value}`;
+  return phrase`${call} → ${completion.type} (${storedPhrase(visible(completion.error ?? '', bodyLengthMax))})`;
 }
 
 function faultText({ f, value }: Op): Phrase | undefined {

@@ -6,6 +6,7 @@ import type { RunObservations } from '../../contract/evidence.ts';
 import {
   functionLimits,
   type FromFunction,
+  type OperationCall,
   type Participant,
   type RunCall,
 } from '../../contract/functionCalls.ts';
@@ -14,11 +15,13 @@ import { applies } from '../../contract/revisions.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
 import type { Command, Report } from '../../contract/runtime.ts';
 import type { RunView } from '../../contract/runView.ts';
+import { noModelName } from '../../contract/submission.ts';
 import type { PlannedRun } from '../../run/plannedRun.ts';
 import { timingsDefault, type RunnerOptions } from '../../run/runnerOptions.ts';
 import { RuntimePort } from '../../run/runtimePort.ts';
 import { waitUntil, type Waits } from '../../run/waits.ts';
 import { FaultCalls, type FaultCallsOptions } from './faultCalls.ts';
+import { OperationCalls } from './operationCalls.ts';
 import { Recorder } from './recorder.ts';
 
 const requestTimeoutMinMs = 5000;
@@ -28,6 +31,8 @@ export class FunctionRun implements PlannedRun {
   private readonly port = new RuntimePort<'next'>();
   private readonly recorder = new Recorder(this.port);
   private readonly faults: FaultCalls;
+  /** Undefined if nothing says how to write and read. */
+  private readonly operations: OperationCalls | undefined;
   private readonly nodes: readonly Participant[];
   private readonly requestTimeoutMs: number;
   private readonly keepsCaller: boolean;
@@ -39,7 +44,7 @@ export class FunctionRun implements PlannedRun {
   private isOver = false;
 
   constructor(
-    { config, model, timings, revision }: RunnerOptions,
+    { config, model, timings, revision, profile, entrances }: RunnerOptions,
     whyNotInjectable: FaultCallsOptions['whyNotInjectable'],
   ) {
     const roster = rosterOf(model, config.options, config.nodes);
@@ -48,6 +53,15 @@ export class FunctionRun implements PlannedRun {
     this.requestTimeoutMs = Math.max(requestTimeoutMinMs, attemptTimeoutMs);
     this.place = config.test!;
     this.keepsCaller = applies('assertion-callers', revision);
+    this.operations =
+      profile === undefined || lacksApi(config)
+        ? undefined
+        : new OperationCalls({
+            port: this.port,
+            recorder: this.recorder,
+            profile,
+            entrances: entrances ?? roster.entrances,
+          });
     this.faults = new FaultCalls({
       port: this.port,
       nodes: roster.all,
@@ -98,6 +112,8 @@ export class FunctionRun implements PlannedRun {
         return this.finish();
       case 'from-function':
         return this.onMessage(report.message);
+      case 'outcome':
+        return this.operations?.onOutcome(report.id, report.outcome);
       default:
         return this.faults.on(report);
     }
@@ -147,6 +163,7 @@ export class FunctionRun implements PlannedRun {
 
   private *answer(id: number, call: RunCall, place: string): Waits {
     const { port } = this;
+    if (call.kind === 'operation') return yield* this.operate(id, call, place);
     if ('ms' in call) {
       yield* waitUntil(port, () => false, Math.ceil(port.inMs(call.ms)));
       if (call.kind === 'sleep') this.recorder.nemesis({ f: functionEvents.sleep, value: { ms: call.ms } });
@@ -156,6 +173,17 @@ export class FunctionRun implements PlannedRun {
         return this.end(obstacle.outcome === 'error' ? { ...obstacle, place } : obstacle);
     }
     port.tellFunction({ kind: 'done', id, nowMs: port.elapsedMs() });
+  }
+
+  private *operate(id: number, call: OperationCall, place: string): Waits {
+    const { port, operations } = this;
+    const refuse = (detail: string): void => this.end({ outcome: 'error', cause: 'threw', place, detail });
+    if (operations === undefined)
+      return refuse(`${call.action.kind}() needs a "model", an "api" or an adapter in the manifest`);
+    const why = operations.whyImpossible(call);
+    if (why !== undefined) return refuse(why);
+    const result = yield* operations.play(id, call);
+    port.tellFunction({ kind: 'done', id, nowMs: port.elapsedMs(), result });
   }
 
   private end(ending: TestEnding): void {
@@ -169,6 +197,11 @@ export class FunctionRun implements PlannedRun {
     this.port.tellFunction({ kind: 'stop' });
     this.port.finish();
   }
+}
+
+function lacksApi({ submission }: RunnerOptions['config']): boolean {
+  const { model, api, client } = submission?.manifest ?? {};
+  return model === noModelName && api === undefined && client === undefined;
 }
 
 function participantsOf({ all, fronts, roles }: Roster): readonly Participant[] {

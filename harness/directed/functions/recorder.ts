@@ -1,7 +1,7 @@
 /** Writes the history of a test function. */
 import type { NodeId } from '../../base/ids.ts';
 import type { NemesisEvent, Op } from '../../contract/event.ts';
-import type { NoResponse } from '../../contract/functionCalls.ts';
+import type { KeyAction, NoResponse } from '../../contract/functionCalls.ts';
 import {
   functionEvents,
   type RecordedRequest,
@@ -9,6 +9,7 @@ import {
 } from '../../contract/functionEvents.ts';
 import { encodeError } from '../../contract/operationError.ts';
 import type { RunView } from '../../contract/runView.ts';
+import type { OperationResult } from '../../contract/testFunction.ts';
 import type { RuntimePort } from '../../run/runtimePort.ts';
 
 interface OpenRequest {
@@ -34,18 +35,35 @@ export class Recorder {
   }
 
   sent(id: number, node: NodeId, request: RecordedRequest): void {
-    const process = this.idle.pop() ?? this.processes++;
-    this.open.set(id, { process, node });
-    this.record({ process, type: 'invoke', f: functionEvents.request, value: request, node });
+    this.begin(id, node, functionEvents.request, request);
   }
 
   received(id: number, response: RecordedResponse | NoResponse): void {
+    this.complete(id, functionEvents.request, completionOf(response));
+  }
+
+  /** A write or a read has the value `[key, value]`, as in a workload of registers. */
+  invoked(id: number, node: NodeId, action: KeyAction): void {
+    this.begin(id, node, action.kind, [action.key, action.kind === 'write' ? action.value : null]);
+  }
+
+  returned(id: number, action: KeyAction, { outcome, value: found = null, error }: OperationResult): void {
+    const value = [action.key, action.kind === 'write' ? action.value : found];
+    this.complete(id, action.kind, { type: outcome, value, ...(error !== undefined && { error }) });
+  }
+
+  private begin(id: number, node: NodeId, f: string, value: Op['value']): void {
+    const process = this.idle.pop() ?? this.processes++;
+    this.open.set(id, { process, node });
+    this.record({ process, type: 'invoke', f, value, node });
+  }
+
+  private complete(id: number, f: string, completion: Completion): void {
     const { process, node } = this.open.get(id)!;
     this.open.delete(id);
-    const completion = completionOf(response);
     this.completed[completion.type]++;
     if (completion.type !== 'info') this.idle.push(process);
-    this.record({ process, f: functionEvents.request, ...completion, node });
+    this.record({ process, f, ...completion, node });
   }
 
   nemesis({ f, value }: NemesisEvent): void {

@@ -67,6 +67,19 @@ function bodyOf(body: unknown): Request['body'] {
   return { type: 'application/json', bytes: Buffer.from(JSON.stringify(body)) };
 }
 
+/** A line protocol would take other characters for its own syntax. */
+export function keyOf(key: unknown): string {
+  if (typeof key === 'string' && /^[a-z\d]+$/i.test(key)) return key;
+  throw wrongArgument('the key', "letters and digits, such as 'k1'", key);
+}
+
+/** Only these values mean the same to every program: some store 32-bit integers, and return 0 for a missing key. */
+export function writtenValueOf(value: unknown): number {
+  const max = 2 ** 31 - 1;
+  if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= max) return value;
+  throw wrongArgument('the value', `an integer from 1 to ${max}`, value);
+}
+
 export function startOptionsOf(options: unknown): Start {
   const { env: given, emptyDisk = false } = optionsOf(options, ['env', 'emptyDisk']);
   if (typeof emptyDisk !== 'boolean') throw wrongArgument('emptyDisk', 'true or false', emptyDisk);

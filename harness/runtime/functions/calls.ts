@@ -2,7 +2,12 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { types } from 'node:util';
-import { functionLimits, type FromFunction, type RunCall } from '../../contract/functionCalls.ts';
+import {
+  functionLimits,
+  type CallEnd,
+  type FromFunction,
+  type RunCall,
+} from '../../contract/functionCalls.ts';
 import type { ErrorCause, TestEnding, TestError } from '../../contract/functionEvents.ts';
 import type { LocatedFunction } from '../../contract/functionName.ts';
 import type { UserFrame } from '../watch/userPlace.ts';
@@ -20,6 +25,8 @@ interface Call {
   readonly endedBefore: number;
 }
 
+/** The calls that the program responds to. */
+const requestCalls: readonly string[] = ['request', 'write', 'read'];
 const drainPollMs = 10;
 /** How long a client of the function's own gets to fail an assertion in the background. */
 const ownClientMs = 1000;
@@ -34,7 +41,7 @@ export class Calls {
   private readonly report: (message: FromFunction) => void;
   /** Those that may still turn out to lack an `await`. */
   private readonly unfinished = new Set<Call>();
-  private readonly waiting = new Map<number, (nowMs: number) => void>();
+  private readonly waiting = new Map<number, (end: CallEnd) => void>();
   /** The stack traces of all calls so far. */
   private readonly stacks = new Set<string>();
   /** The latest error that a call passed on, as `eventually` does. Its own stack trace ends before the callers of that call. */
@@ -78,7 +85,7 @@ export class Calls {
     const promise: PendingCall<Result> = new PendingCall((resolve) => resolve(acting));
     const call: Call = { name, place, promise, endedBefore: this.ended };
     this.unfinished.add(call);
-    if (name === 'request') guardResponse(promise, () => this.end(notAwaited(call)));
+    if (requestCalls.includes(name)) guardResponse(promise, () => this.end(notAwaited(call)));
     return promise;
   }
 
@@ -105,15 +112,14 @@ export class Calls {
     if (!this.isOver) this.report(message);
   }
 
-  /** Resolves to the time on the run's clock. */
-  askRun(call: RunCall): Promise<number> {
+  askRun(call: RunCall): Promise<CallEnd> {
     const id = this.nextId();
     this.tell({ kind: 'call', id, call });
     return new Promise((resolve) => this.waiting.set(id, resolve));
   }
 
-  onDone(id: number, nowMs: number): void {
-    this.waiting.get(id)?.(nowMs);
+  onDone(id: number, end: CallEnd): void {
+    this.waiting.get(id)?.(end);
     this.waiting.delete(id);
   }
 
@@ -153,7 +159,9 @@ export class Calls {
     const missing = missingAwaitIn([...this.stacks].map((stack) => this.world.framesIn(stack)));
     if (missing !== undefined) return { name: missing.name, place: this.placeAt(missing.frame) };
     // A test may well keep a request open, and await it after the assertion.
-    return [...this.unfinished].find(({ name, promise }) => name !== 'request' && !promise.isAwaited);
+    return [...this.unfinished].find(
+      ({ name, promise }) => !requestCalls.includes(name) && !promise.isAwaited,
+    );
   }
 
   /** `FILE:LINE` of the outermost frame that led to an error. */

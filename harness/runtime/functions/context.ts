@@ -1,10 +1,19 @@
 /** Builds the argument of a test function. */
 import type { NodeId } from '../../base/ids.ts';
 import { orElse } from '../../base/orElse.ts';
-import type { Participant, RunCall } from '../../contract/functionCalls.ts';
+import type { KeyAction, Participant, RunCall } from '../../contract/functionCalls.ts';
 import type { RecordedRequest } from '../../contract/functionEvents.ts';
-import type { ClusterNode, NodeResponse, TestContext } from '../../contract/testFunction.ts';
-import { durationOf, modeOf, optionsOf, requestOf, startOptionsOf, wrongArgument } from './arguments.ts';
+import type { ClusterNode, NodeResponse, OperationResult, TestContext } from '../../contract/testFunction.ts';
+import {
+  durationOf,
+  keyOf,
+  modeOf,
+  optionsOf,
+  requestOf,
+  startOptionsOf,
+  writtenValueOf,
+  wrongArgument,
+} from './arguments.ts';
 import type { Calls } from './calls.ts';
 import { shortened } from './thrown.ts';
 import type { Request, World } from './world.ts';
@@ -27,6 +36,7 @@ export function contextOf(all: readonly Participant[], parts: Parts): TestContex
   return {
     nodes,
     proxies,
+    ...operationsAt(undefined, parts),
     partition: (group, options) =>
       order(calls, 'partition', () => ({
         kind: 'partition',
@@ -63,10 +73,30 @@ function nodeOf({ name: node, role }: Participant, parts: Parts): ClusterNode {
     peerAddress,
     request: (...args) =>
       calls.make('request', () => exchange(node, requestOf(args, requestTimeoutMs), parts)),
+    ...operationsAt(node, parts),
     kill: () => order(calls, 'kill', () => ({ kind: 'kill', node })),
     start: (options) => order(calls, 'start', () => ({ kind: 'start', node, ...startOptionsOf(options) })),
     pause: () => order(calls, 'pause', () => ({ kind: 'pause', node })),
     resume: () => order(calls, 'resume', () => ({ kind: 'resume', node })),
+  };
+}
+
+function operationsAt(
+  node: NodeId | undefined,
+  { calls, world, requestTimeoutMs }: Parts,
+): Pick<ClusterNode, 'write' | 'read'> {
+  const perform = (action: KeyAction, options: unknown): Promise<OperationResult> => {
+    const { timeoutMs = requestTimeoutMs } = optionsOf(options, ['timeoutMs']);
+    return calls
+      .askRun({ kind: 'operation', action, node, timeoutMs: durationOf('timeoutMs', timeoutMs, 1) })
+      .then(({ result }) => inRealm(world, result!));
+  };
+  return {
+    write: (key, value, options) =>
+      calls.make('write', () =>
+        perform({ kind: 'write', key: keyOf(key), value: writtenValueOf(value) }, options),
+      ),
+    read: (key, options) => calls.make('read', () => perform({ kind: 'read', key: keyOf(key) }, options)),
   };
 }
 
@@ -118,7 +148,7 @@ async function eventually<Result>(
   calls: Calls,
 ): Promise<Result> {
   const noAssertion = new TypeError('the check of eventually() returned false: let it assert instead');
-  let nowMs = await calls.askRun({ kind: 'quiet', ms: 0 });
+  let { nowMs } = await calls.askRun({ kind: 'quiet', ms: 0 });
   const deadlineMs = nowMs + withinMs;
   for (;;) {
     try {
@@ -128,7 +158,7 @@ async function eventually<Result>(
     } catch (error) {
       if (nowMs >= deadlineMs) throw error;
     }
-    nowMs = await calls.askRun({ kind: 'quiet', ms: Math.min(retryMs, Math.ceil(deadlineMs - nowMs)) });
+    ({ nowMs } = await calls.askRun({ kind: 'quiet', ms: Math.min(retryMs, Math.ceil(deadlineMs - nowMs)) }));
   }
 }
 

@@ -31,7 +31,7 @@ export class FunctionHost {
         return void this.play(contextOf(nodes, { calls, world: this.options.world, requestTimeoutMs }));
       }
       case 'done':
-        return calls.onDone(message.id, message.nowMs);
+        return calls.onDone(message.id, message);
       case 'stop':
         return calls.stop();
     }

@@ -2,7 +2,7 @@
  * The promise of a test function's call. A missing `await` would make a correct program fail the next assertion, so this promise
  * notes whether anything has waited for it. `await` calls the `then` of a subclass, but not that of a plain promise.
  */
-import type { NodeResponse } from '../../contract/testFunction.ts';
+import type { NodeResponse, OperationResult } from '../../contract/testFunction.ts';
 
 export class PendingCall<Result> extends Promise<Result> {
   isAwaited = false;
@@ -20,7 +20,15 @@ export class PendingCall<Result> extends Promise<Result> {
   }
 }
 
-const responseFields: readonly (keyof NodeResponse)[] = ['status', 'body', 'text', 'headers'];
+const responseFields: readonly (keyof NodeResponse | keyof OperationResult)[] = [
+  'status',
+  'body',
+  'text',
+  'headers',
+  'outcome',
+  'value',
+  'error',
+];
 
 /** Calls `onRead` if the promise is taken for its response, as in `await node.request(…).status`. */
 export function guardResponse(promise: Promise<unknown>, onRead: () => void): void {

@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { operationsOf, type Op } from '../../../../harness/contract/event.ts';
 import { endingIn, isAssertion } from '../../../../harness/contract/functionEvents.ts';
 import { localized } from '../../../../harness/contract/messages/index.ts';
-import type { ClusterAction, Report } from '../../../../harness/contract/runtime.ts';
+import type { ClusterAction, Report, WireOutcome } from '../../../../harness/contract/runtime.ts';
+import type { Manifest } from '../../../../harness/contract/submission.ts';
 import type { TestFunction } from '../../../../harness/contract/testFunction.ts';
 import { planDirected } from '../../../../harness/engine/directedPlan.ts';
 import { runnerOf } from '../../../../harness/engine/planned.ts';
@@ -20,9 +21,16 @@ import { proofIn } from '../../../../reports/grade/evidence.tsx';
 import { fittingEnd } from '../../../../reports/plots/swimLanes.tsx';
 import { stepRows } from '../../../../reports/story/assertion.ts';
 
-async function play(test: TestFunction, command = ['x', '{peers}']) {
+/** How each node ends a write or a read. */
+const outcomes: Record<string, WireOutcome> = {
+  n1: { kind: 'refused' },
+  n2: { kind: 'timeout' },
+  n3: { kind: 'answer', status: 200, body: { value: '7' } },
+};
+
+async function play(test: TestFunction, command = ['x', '{peers}'], fields: Partial<Manifest> = {}) {
   const plan = planDirected(
-    submissionTarget({ folder: '.', manifest: { name: 'x', model: 'none', run: command } }),
+    submissionTarget({ folder: '.', manifest: { name: 'x', model: 'none', run: command, ...fields } }),
     't.ts:play',
   );
   const run = runnerOf(plan);
@@ -54,6 +62,8 @@ async function play(test: TestFunction, command = ['x', '{peers}']) {
       if (one.kind === 'record') history.push(one.op);
       if (one.kind === 'to-function') host.on(one.message);
       if (one.kind === 'wake') scheduler.at(Math.ceil(one.atNs / 1000), report, { kind: 'wake' });
+      if (one.kind === 'send')
+        scheduler.after(10_000, report, { kind: 'outcome', id: one.id, outcome: outcomes[one.node] });
       if (one.kind !== 'perform') continue;
       actions.push(...one.actions);
       scheduler.after(1000, report, { kind: 'performed', id: one.id, problems: [] });
@@ -257,4 +267,48 @@ describe('the calls of a test function', () => {
       'n2 ← PUT / [1] → 200 hi (the last 2 steps, 3 times)',
     ]);
   });
+});
+
+describe('the writes and reads of a test function', () => {
+  const store = { model: 'raft' };
+
+  it('go on to the next node, unless a write may have taken effect', async () => {
+    const { ending, steps } = await play(
+      async (t) => {
+        assert.equal((await t.write('k', 6)).outcome, 'info');
+        assert.deepEqual(await t.write('k', 7), { outcome: 'ok' });
+        assert.deepEqual(await t.read('k'), { outcome: 'ok', value: 7 });
+        assert.equal((await t.nodes[0].read('k')).value, undefined);
+      },
+      undefined,
+      store,
+    );
+    assert.deepEqual(ending, { outcome: 'passed' });
+    assert.deepEqual(
+      steps.map((step) => step.replace(/ \(.*/, '')),
+      [
+        'n1 ← write("k", 6) → fail',
+        'n2 ← write("k", 6) → info',
+        'n3 ← write("k", 7) → ok',
+        'n1 ← read("k") → fail',
+        'n2 ← read("k") → fail',
+        'n3 ← read("k") → 7',
+        'n1 ← read("k") → fail',
+      ],
+    );
+  });
+
+  const mistakes: [TestFunction, Partial<Manifest>, RegExp][] = [
+    [(t) => t.read('k'), {}, /needs a "model", an "api" or an adapter/],
+    [(t) => t.write('k', 0), store, /the value must be/],
+    [(t) => t.read('a b'), store, /the key must be/],
+    [(t) => t.nodes[0].read('k'), { ...store, proxy: { run: ['x'] } }, /not to n1/],
+    [(t) => assert.equal(Reflect.get(t.read('k'), 'value'), 7), store, /await/],
+  ];
+  for (const [test, fields, reason] of mistakes)
+    it(`give no verdict for ${reason.source}`, async () => {
+      const { results } = await play(test, undefined, fields);
+      assert.equal(results.valid, 'unknown');
+      assert.match(results.reasons.join(), reason);
+    });
 });
