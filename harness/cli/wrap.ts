@@ -8,7 +8,7 @@ import { orElse } from '../base/orElse.ts';
 import { typedWords } from '../text/shellQuote.ts';
 
 /** A command starts its line or follows a label or a colon, and takes the rest of the line. */
-const commandStart =
+export const commandStart: RegExp =
   /(?<=^| {2}|: )(?:npm (?:run|install)|npx|ordeal|curl|grpcurl|sudo|apt(?:-get)?|brew|pip3?) /;
 const proseWord = / *[^ ]+/g;
 const continuation = ' \\';

@@ -51,6 +51,8 @@ export interface Rubric extends ProgramRules {
   readonly starter?: string;
   /** A folder, relative to the rubric, with a program that must pass every function. Hand-outs and exports drop the field. */
   readonly solution?: string;
+  /** A folder, relative to the rubric, with the teacher's manifest and adapter for each submission. Hand-outs drop the field. */
+  readonly descriptions?: string;
   /** What the search of the items' `promises` may do to a program. */
   readonly conditions?: Conditions;
   readonly items: readonly RubricItem[];
@@ -221,6 +223,7 @@ export interface Cause {
     | 'machine'
     | 'build'
     | 'adapter'
+    | 'description'
     | 'link'
     | 'path'
     | 'overlay'
@@ -301,6 +304,8 @@ export interface SubmissionGrade {
   /** SHA-256 of its files. */
   readonly hash: string;
   readonly rubric: RubricName;
+  /** SHA-256 of the teacher's description of it, if it has one. */
+  readonly descriptionHash?: string;
   /** What its programs were built and run with. Absent in older gradebooks. */
   readonly toolchain?: readonly ToolVersion[];
   readonly score: number;

@@ -1,10 +1,10 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
 import { mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
-import type { Gradebook, Rubric, SubmissionGrade } from '../contract/grading.ts';
+import { textIn, type Gradebook, type Rubric, type SubmissionGrade } from '../contract/grading.ts';
 import { message } from '../contract/messages/index.ts';
 import { sandboxName, whyNoSandbox } from '../runtime/netns/machine.ts';
 import { requirePosix } from '../runtime/platform.ts';
@@ -37,6 +37,7 @@ import {
   type GradableSubmission,
 } from './submissions/assignRubrics.ts';
 import { findSubmissions, type FoundClass } from './submissions/classDownload.ts';
+import { DescriptionFolder } from './submissions/descriptionFolder.ts';
 import { requirePaths, type SubmissionSource } from './submissions/discover.ts';
 import { isFolder, namesIn } from './submissions/folders.ts';
 import { prepareSubmission, type PreparedSubmission } from './submissions/prepare.ts';
@@ -116,6 +117,7 @@ export interface Survey {
   readonly roster: MatchedRoster | undefined;
   readonly decisions: Decisions | undefined;
   readonly teacher: TeacherFiles | undefined;
+  readonly descriptions: DescriptionFolder | undefined;
   readonly toolchain: Toolchain;
   /** What sandboxes are made from. Undefined without a sandbox. */
   readonly machine: Machine | undefined;
@@ -135,6 +137,7 @@ export async function surveyClass(
   const all = await findSubmissions(options.submissions, { layout, out, scratch, single: forGradescope });
   const found = rubric && teacher ? withoutTeachersFolders(all, rubric, teacher) : all;
   const { submissions } = found;
+  const descriptions = descriptionsFor(submissions, rubric, teacher, options);
   // A lone empty folder is more likely a class that was not downloaded than a student's work.
   const isEmptyClass =
     !forGradescope &&
@@ -161,7 +164,17 @@ export async function surveyClass(
   const machine = options.unsafeNoSandbox === true ? undefined : machineHiding([...new Set(privateFolders)]);
   if (rubric && teacher) requireReachableCode(rubric, { source: teacher.source, machine });
   for (const file of teacher?.adapters.keys() ?? []) onProgress?.({ kind: 'adapter', file });
-  return { found, selected, stored, roster, decisions, teacher, toolchain, machine };
+  return { found, selected, stored, roster, decisions, teacher, descriptions, toolchain, machine };
+}
+
+function descriptionsFor(
+  submissions: readonly SubmissionSource[],
+  rubric: Rubric | undefined,
+  teacher: TeacherFiles | undefined,
+  { rubric: rubricFile = '', submissions: paths }: GradeOptions,
+): DescriptionFolder | undefined {
+  if (rubric === undefined || teacher?.descriptions === undefined) return undefined;
+  return new DescriptionFolder({ folder: teacher.descriptions, rubric, rubricFile, paths, submissions });
 }
 
 function nothingToGrade({ leftOver }: FoundClass): UsageError {
@@ -175,7 +188,7 @@ function nothingToGrade({ leftOver }: FoundClass): UsageError {
 
 /** The last step before the trials: unpacks submissions into `scratch`. `pending` are the selected ones among `all`. */
 export async function prepareClass(
-  { found: { submissions }, selected, teacher, toolchain, machine }: Survey,
+  { found: { submissions }, selected, teacher, descriptions, toolchain, machine }: Survey,
   scratch: string,
   rubric: Rubric | undefined,
   isolation: TrialOptions,
@@ -186,10 +199,17 @@ export async function prepareClass(
   const prepared: PreparedSubmission[] = [];
   await keepingSecret(secretsDuringGrading(teacher, scratch), async () => {
     // One at a time: a large class would otherwise run out of file descriptors.
-    for (const source of sources)
-      prepared.push(
-        await prepareSubmission(source, rubric, scratch, networkOf(isolation), submissions, teacher),
+    for (const source of sources) {
+      const one = await prepareSubmission(
+        source,
+        rubric,
+        scratch,
+        networkOf(isolation),
+        submissions,
+        teacher,
       );
+      prepared.push((await descriptions?.describe(one, scratch)) ?? one);
+    }
   });
   const isWholeClass = sources.length === submissions.length;
   if (rubric && isWholeClass && !isDistributed(rubric, options.forGradescope))
@@ -217,11 +237,14 @@ async function checkSolution(
   const out = solutionOutput(context.out);
   mkdirSync(out, { recursive: true });
   const source = {
-    name: 'solution',
+    // Its description has the same name as when it is graded alone.
+    name: teacher.descriptions === undefined ? 'solution' : basename(teacher.solution),
     path: solutionProgram(teacher.solution, teacher.source, out),
     isArchive: false,
   };
-  const prepared = await prepareSubmission(source, rubric, out, networkOf(isolation), [], teacher);
+  const located = await prepareSubmission(source, rubric, out, networkOf(isolation), [], teacher);
+  const descriptions = descriptionsFor([source], rubric, teacher, { ...options, submissions: [source.path] });
+  const prepared = (await descriptions?.describe(located, out)) ?? located;
   const solution = toolchain.equip({ ...prepared, rubric: rubricOfFunctions(rubric), teacher }, machine);
   // A stored failure on real processes may have been bad luck, which must not stop every later grading.
   const settings = { ...options, rerunFailed: true, untilLoss: false };
@@ -251,6 +274,8 @@ async function gradeInto(
   if (stored !== undefined) writeGradebook(out, { ...stored, unfinished });
 
   const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
+  for (const { withheld = '', cause } of pending)
+    if (cause?.kind === 'description') onProgress?.({ kind: 'rubric', note: textIn(withheld, language) });
   if (pending.some(executesOwnFile)) requireWorkingMachine(out, { executes: true });
   const grades = await keepingSecret(secretsDuringGrading(teacher, out), () =>
     gradeAll(pending, { out, deadline }, sandbox.options, options),

@@ -80,6 +80,7 @@ export async function gradeSubmission(
       identity: [
         hash,
         submission.teacher?.hash ?? '',
+        ...(submission.description ? [submission.description.hash] : []),
         ...keyWordsOf(equipped?.tools ?? []),
         ...(equipped?.unreachable ?? []).map(({ path }) => path),
         ...flagsOf(portable),
@@ -100,6 +101,7 @@ export async function gradeSubmission(
     name,
     hash,
     rubric: rubricName(rubric, submission.teacher?.hash),
+    ...(submission.description && { descriptionHash: submission.description.hash }),
     toolchain: versionsOf(submission),
     score: sumOf(items, 'points'),
     max: sumOf(items, 'max'),

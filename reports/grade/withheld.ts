@@ -131,6 +131,16 @@ const causes: Readonly<Record<Cause['kind'], { readonly because?: Because; reado
       es: 'Si lo proporciona el curso, ponlo en el "overlay" de la rúbrica y vuelve a calificar. Si no, añade una decisión',
     },
   },
+  description: {
+    because: () => ({
+      en: 'the description of the program is missing or incomplete',
+      es: 'la descripción del programa falta o está incompleta',
+    }),
+    remedy: {
+      en: 'The report and --dry-run give the command that drafts it, or say what to correct. Then grade again',
+      es: 'El informe y --dry-run dan el comando que la prepara, o indican qué corregir. Después vuelve a calificar',
+    },
+  },
   overlay: {
     because: () => ({
       en: "the overlay replaces all the program's source",

@@ -6,7 +6,7 @@ import { scaleText } from '../../../reports/grade/rosterWords.ts';
 import { toolLabel } from '../../contract/grading.ts';
 import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
 import { formatSeconds } from '../workProgress.ts';
-import { widthOf } from '../wrap.ts';
+import { commandStart, widthOf } from '../wrap.ts';
 
 const columns = 80;
 /** A longer file name has its owner on the next line. */
@@ -96,8 +96,12 @@ function problemLines({ name, problems, programs }: SubmissionPreview, language:
   const words = wordsIn(language);
   return problems.flatMap(({ isWithheld, why, items }) => {
     const subject = programs.length === 0 && problems.length === 1 ? name : `${name} (${items.join(', ')})`;
-    const reason = truncated(headline(why), reasonLengthMax);
-    return wrapped(`${subject} ${isWithheld ? words.withheld : words.zero}: ${reason}`);
+    const text = headline(why);
+    // A command stays whole, so that it can be pasted.
+    const end = commandStart.exec(text)?.index ?? text.length;
+    const reason = truncated(text.slice(0, end), reasonLengthMax);
+    const lines = wrapped(`${subject} ${isWithheld ? words.withheld : words.zero}: ${reason}`);
+    return end === text.length ? lines : [...lines, `  ${truncated(text.slice(end), Infinity)}`];
   });
 }
 

@@ -35,6 +35,7 @@ import { playgroundMessages } from './areas/playground.ts';
 import { preflightMessages } from './areas/preflight.ts';
 import { progressMessages } from './areas/progress.ts';
 import { refusalMessages } from './areas/refusal.ts';
+import { descriptionMessages } from './areas/description.ts';
 import { rubricMessages } from './areas/rubric.ts';
 import { scheduleMessages } from './areas/schedule.ts';
 import { simulatorMessages } from './areas/simulator.ts';
@@ -87,6 +88,7 @@ const entries = {
   ...progressMessages,
   ...refusalMessages,
   ...rubricMessages,
+  ...descriptionMessages,
   ...scheduleMessages,
   ...simulatorMessages,
   ...startupMessages,

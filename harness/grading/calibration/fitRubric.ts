@@ -76,7 +76,14 @@ export function fitRubric(rubric: Rubric, family: Family): FittedRubric {
 }
 
 function withItems(rubric: Rubric, items: readonly RubricItem[]): Rubric {
-  const { programs = {}, overlay: _, solution: __, starter: ___, ...common } = withOwnInterface(rubric);
+  const {
+    programs = {},
+    overlay: _,
+    solution: __,
+    starter: ___,
+    descriptions: ____,
+    ...common
+  } = withOwnInterface(rubric);
   const tested = Object.entries(programs)
     .filter(([name]) => items.some(({ program }) => program === name))
     .map(([name, rules]) => [name, withOwnInterface(rules)] as const);

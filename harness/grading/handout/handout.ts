@@ -72,8 +72,15 @@ export function rubricYaml(rubric: Rubric): string {
   return stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
 }
 
-/** Drops hidden seeds and items, the solution, and the starter, whose files become the student's own. */
-export function publicPart({ seeds, items, solution: _, starter: __, ...rubric }: Rubric): Rubric {
+/** Drops hidden seeds and items, the solution, the descriptions, and the starter, whose files become the student's own. */
+export function publicPart({
+  seeds,
+  items,
+  solution: _,
+  starter: __,
+  descriptions: ___,
+  ...rubric
+}: Rubric): Rubric {
   const visible = items.filter(({ visibility = 'visible' }) => visibility === 'visible');
   const isVisible = (id: string): boolean => visible.some((item) => item.id === id);
   return {

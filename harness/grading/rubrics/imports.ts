@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { orElse } from '../../base/orElse.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
@@ -43,6 +44,14 @@ export function followImports(entries: readonly string[], folder: string): Impor
     }
   }
   return { files, packages: [...packages].sort() };
+}
+
+/** The absolute paths of the existing files that a module imports by a literal path. `file` is absolute. */
+export function filesImportedBy(file: string, text: string): readonly string[] {
+  return namesIn(text, imported)
+    .map((name) => orElse(() => fileURLToPath(name), name))
+    .filter((name) => isLocal(name) || isAbsolute(name))
+    .flatMap((name) => orElse(() => fileNamed(resolve(dirname(file), name), '/'), undefined) ?? []);
 }
 
 /** A hand-out or an export has only what is in the rubric's `folder`. Throws UsageError. */

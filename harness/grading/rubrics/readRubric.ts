@@ -12,6 +12,7 @@ import { programsOf } from '../trials/plan.ts';
 import { hasOnlyFunctions, isFunction } from './functions.ts';
 import { noModelName } from '../../contract/submission.ts';
 import { promiseProblems } from './promiseProblems.ts';
+import { descriptionProblems } from '../submissions/descriptionFields.ts';
 
 /** The names that a rubric may use. */
 export interface KnownNames {
@@ -94,6 +95,7 @@ function contentProblems(rubric: Rubric, known: KnownNames): readonly Problem[] 
   const seedCount = new Set([...(seeds.public ?? []), ...(seeds.hidden ?? [])]).size;
   return [
     ...unknownNames('model', message('rubric.a-model'), [rubric.model], known.models),
+    ...descriptionProblems(rubric),
     ...Object.entries(programs).flatMap(([name, { model }]) =>
       unknownNames(`programs.${name}.model`, message('rubric.a-model'), [model], known.models),
     ),

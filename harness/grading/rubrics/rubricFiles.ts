@@ -1,8 +1,8 @@
 /**
  * Reads the files that a rubric refers to, and keeps those that students get apart from those that they must not see:
- * the hidden functions, what only they import, and the solution.
+ * the hidden functions, what only they import, the solution and the descriptions.
  */
-import { readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join, normalize, resolve } from 'node:path';
 import { UsageError } from '../../contract/exit.ts';
 import { functionNamed } from '../../contract/functionName.ts';
@@ -30,6 +30,8 @@ export interface RubricFiles {
   readonly starter: FileCopies;
   /** The real path of the solution's folder. */
   readonly solution: string | undefined;
+  /** The real path of the folder of descriptions, which need not exist yet. */
+  readonly descriptions: string | undefined;
   /** The real paths that students must not see. */
   readonly secrets: readonly string[];
 }
@@ -54,10 +56,11 @@ export function readRubricFiles(rubric: Rubric, folder: string): RubricFiles {
     throw new UsageError(message('rubric.mixed-file', { test: exposed, file: fileOf(exposed) }));
 
   const solution = solutionOf(rubric, folder, [...publishedPaths, ...hiddenPaths]);
-  const secrets = solution === undefined ? hiddenPaths : [...hiddenPaths, solution];
+  const descriptions = descriptionsOf(rubric, folder);
+  const secrets = [...hiddenPaths, solution, descriptions].filter((path) => path !== undefined);
   const overlay = overlayOf(rubric, folder);
   const starter = starterOf(rubric, folder);
-  const files = { published, hidden, overlay, starter, solution, secrets };
+  const files = { published, hidden, overlay, starter, solution, descriptions, secrets };
   const given = [
     { subfolder: rubric.overlay ?? '', copies: overlay },
     { subfolder: rubric.starter ?? '', copies: starter },
@@ -121,6 +124,14 @@ function solutionOf({ solution }: Rubric, folder: string, exported: readonly str
   const found = realFolder('solution', resolve(folder, solution));
   const file = exported.find((path) => contains(found, path));
   if (file !== undefined) throw new UsageError(message('rubric.file-in-solution', { file }));
+  return found;
+}
+
+function descriptionsOf({ descriptions }: Rubric, folder: string): string | undefined {
+  if (descriptions === undefined) return undefined;
+  const path = resolve(realpathSync(folder), descriptions);
+  const found = existsSync(path) ? realFolder('descriptions', path) : path;
+  if (contains(found, realpathSync(folder))) throw new UsageError(message('description.has-rubric'));
   return found;
 }
 

@@ -7,6 +7,8 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Adapter } from '../../contract/adapter.ts';
+import { UsageError } from '../../contract/exit.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { ProgramRules, Rubric } from '../../contract/grading.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { loadAdapter } from '../../targets/submission/adapter.ts';
@@ -21,6 +23,7 @@ export type Files = Readonly<Record<string, string>>;
 
 /** What another machine needs to grade by the rubric, relative to its `folder`. Hidden functions are among it. Throws UsageError. */
 export function filesOfRubric(rubric: Rubric, folder: string): FileCopies {
+  if (rubric.descriptions !== undefined) throw new UsageError(message('description.no-export'));
   const { published, hidden, overlay } = readRubricFiles(rubric, folder);
   return new Map([...published.files, ...hidden.files, ...under(rubric.overlay ?? '', overlay)]);
 }

@@ -22,6 +22,8 @@ export function mergeGradebooks(books: readonly Gradebook[]): Gradebook {
     const known = submissions.get(grade.name);
     if (known !== undefined && (known.hash !== grade.hash || known.rubric.hash !== grade.rubric.hash))
       throw new UsageError(message('graded-twice', { name: grade.name }));
+    if (known !== undefined && known.descriptionHash !== grade.descriptionHash)
+      throw new UsageError(message('description.shards-differ', { name: grade.name }));
     submissions.set(grade.name, known ?? grade);
   }
   requireSameFiles(books.flatMap((book) => book.submissions));
@@ -47,6 +49,7 @@ interface Pending {
   readonly name: string;
   readonly hash: string;
   readonly rubric: Rubric;
+  readonly description?: { readonly hash: string };
   readonly teacher?: { readonly hash: string } | undefined;
 }
 
@@ -63,6 +66,7 @@ export function retainedGrades(
   return stored.filter((grade) => {
     const current = pending.find(({ name }) => name === grade.name);
     if (current === undefined) return keepOthers;
+    if (current.description?.hash !== grade.descriptionHash) return false;
     const { hash, filesHash } = rubricName(current.rubric, current.teacher?.hash);
     return current.hash === grade.hash && hash === grade.rubric.hash && filesHash === grade.rubric.filesHash;
   });

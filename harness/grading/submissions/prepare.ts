@@ -25,12 +25,15 @@ import { BadArchive, Limits, unpack } from './unpack.ts';
 import { packedCode } from './uploads.ts';
 import { overlaid, type LocatedSubmission } from './overlaid.ts';
 import type { TeacherFiles } from '../rubrics/teacherFiles.ts';
+import type { Description } from './description.ts';
 
 export interface PreparedSubmission {
   readonly name: string;
   readonly folder: string;
   readonly programFolders?: LocatedSubmission['programFolders'];
   readonly replacements?: readonly Replacement[];
+  /** Replaces its own submission.json. */
+  readonly description?: Description;
   /** SHA-256 of its own files; empty if they cannot be read. */
   readonly hash: string;
   /** Undefined if no rubric was given and its submission.json is unusable. */

@@ -26,6 +26,7 @@ import { overlayFor, type LocatedSubmission } from './overlaid.ts';
 import { buildFiles, isSource, projectMarkers } from './sourceFiles.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
 import { hasOnlyFunctions } from '../rubrics/functions.ts';
+import type { Description } from './description.ts';
 
 const listedMax = 5;
 const noFiles: FileCopies = new Map();
@@ -51,17 +52,20 @@ export interface GradedProgram {
   readonly rubric: Rubric;
   /** Absent for a default rubric, which is already adapted to the program's claims and requires nothing more. */
   readonly teacher?: TeacherFiles | undefined;
+  readonly description?: Description | undefined;
   /** As they were found before the overlay was laid, which would change what a search finds. */
   readonly programFolders?: LocatedSubmission['programFolders'];
 }
 
 /** Throws UsageError if the program is missing or invalid. */
 export function programOf(
-  { folder: root, rubric, teacher, programFolders }: GradedProgram,
+  { folder: root, rubric, teacher, programFolders, description }: GradedProgram,
   item: RubricItem,
 ): Submission {
   const folder =
     programFolders?.get(item.program) ?? programFolder(root, rubric, item.program, teacher?.overlay);
+  if (description !== undefined)
+    return { folder, manifest: description.manifest, manifestFile: description.manifestFile };
   const isSupplied = rulesFor(rubric, item).run !== undefined;
   const manifestFile = isSupplied ? join(teacher?.folder ?? '', manifestFileName(item.program)) : undefined;
   return readSubmission(folder, models, manifestFile, hasOnlyFunctions(item) ? { model: noModelName } : {});
@@ -72,6 +76,8 @@ export function programOf(
  * which it was expected. Throws SeveralPrograms, or UsageError if there is no such folder.
  */
 export function programFolder(root: string, rubric?: Rubric, program?: string, overlay = noFiles): string {
+  // A description's commands start where those of the team's README do.
+  if (rubric?.descriptions !== undefined) return withoutWrappers(root);
   const rules = rubric === undefined ? {} : rulesFor(rubric, program === undefined ? {} : { program });
   const supplied = rubric === undefined ? noFiles : overlayFor(overlay, rubric, program);
   if (program === undefined)
@@ -175,6 +181,7 @@ export function programFiles(rubric: Rubric): readonly string[] {
 
 export function layoutFor(rubric: Rubric | undefined, overlay = noFiles): Layout {
   if (rubric === undefined) return layoutOf();
+  if (rubric.descriptions !== undefined) return layoutOf([], projectMarkers);
   const files = [...programsOf(rubric)].flatMap(([program, rules]) => {
     const supplied = overlayFor(overlay, rubric, program);
     return startsFromOverlay(rules, supplied) ? projectFiles(rules, supplied) : filesOf(rules);

@@ -58,6 +58,7 @@ const scoringFields: readonly string[] = [
   'overlay',
   'starter',
   'solution',
+  'descriptions',
   'conditions',
   'items',
 ] satisfies (keyof Rubric)[];

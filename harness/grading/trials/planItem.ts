@@ -1,5 +1,5 @@
 /** Plans one rubric item for one submission: the program, its manifest overrides and the trials. */
-import { basename, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NetworkKind } from '../../contract/config.ts';
 import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
@@ -16,6 +16,8 @@ import { programOf, type GradedProgram } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
 import type { TrialOptions } from './trialOptions.ts';
 import { isFunction } from '../rubrics/functions.ts';
+import { inEveryLanguage, message } from '../../contract/messages/index.ts';
+import { descriptionCopyName } from '../submissions/description.ts';
 
 export interface ItemPlan {
   /** The item, reduced to the trials that apply. */
@@ -42,7 +44,7 @@ export function planItem(
   network: NetworkKind,
   crashes = true,
 ): ItemPlan {
-  const { folder, rubric, teacher } = graded;
+  const { folder, rubric, teacher, description } = graded;
   const item = crashes ? given : withoutCrashes(given);
   const durability = crashes ? {} : { durable: false };
   const submission = programOf(graded, item);
@@ -54,11 +56,12 @@ export function planItem(
   const required = { ...itemRules, ...adapterPath, ...durability, options };
   const fields = requiredFields(submission.manifest, required, item);
   const testFolder = item.tests?.some(isFunction) === true ? teacher.source : undefined;
-  const plan = basePlan(item, submission, fields, network, { path, client, testFolder });
+  const manifestFolder = description && descriptionCopyName;
+  const plan = basePlan(item, submission, fields, network, { path, client, testFolder, manifestFolder });
 
   const manifest = { ...submission.manifest, ...itemRules, ...fields };
   const chosen = { ...fields.options, ...options };
-  const adapter = teacher.adapters.get(client ?? '');
+  const adapter = description?.adapter ?? teacher.adapters.get(client ?? '');
   const program = orElse(
     () => declaredProgram({ ...manifest, options: chosen }, network, adapter),
     undefined,
@@ -69,6 +72,11 @@ export function planItem(
   };
   if (program === undefined) return unlessInConflict(plan);
   const { omission, isEmpty, lacks, item: applicable } = requiredTrials(item, program);
+  // What the teacher has not described neither spares a test nor shows that the program lacks it.
+  if (description !== undefined && lacks.length > 0) {
+    const why = message('description.lacks-operation', { operations: lacks.join(', ') });
+    return { ...plan, withheld: inEveryLanguage(why), cause: { kind: 'description' } };
+  }
   if (isEmpty && lacks.length > 0) return { ...plan, unimplemented: notOffered(lacks) };
   if (isEmpty) return { withheld: noTestApplies(omission), ...plan };
   return unlessInConflict({ ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) });
@@ -83,6 +91,8 @@ function studentPath(root: string, folder: string, program: string | undefined):
 interface Places {
   /** Where the student has the program. */
   readonly path: string;
+  /** Where the student has the teacher's manifest. Default: the current folder. */
+  readonly manifestFolder?: string | undefined;
   /** The teacher's adapter, as written in the rubric. */
   readonly client?: string | undefined;
   /** The rubric's folder, if the item has functions. */
@@ -94,7 +104,7 @@ function basePlan(
   submission: Submission,
   fields: Partial<Manifest>,
   network: NetworkKind,
-  { path, client, testFolder }: Places,
+  { path, client, testFolder, manifestFolder = '.' }: Places,
 ): ItemPlan {
   requireGradable({ ...submission, rules: fields });
   const { folder, manifestFile } = submission;
@@ -117,7 +127,7 @@ function basePlan(
     },
     studentOptions: {
       submission: path,
-      ...(manifestFile !== undefined && { manifest: basename(manifestFile) }),
+      ...(manifestFile !== undefined && { manifest: join(manifestFolder, basename(manifestFile)) }),
       ...asFlag({
         ...rules,
         ...(rules.client !== undefined && { client }),
