@@ -18,7 +18,12 @@ import { spelled } from './spelling.ts';
 import { stopOnSignals } from './stopOnSignals.ts';
 import { print, printNote } from './terminal.ts';
 
-type Flags = InitSettings & { readonly force?: boolean; readonly language: Language };
+type Flags = InitSettings & {
+  readonly force?: boolean;
+  readonly rubric?: string;
+  readonly only?: string;
+  readonly language: Language;
+};
 
 const examples = `
 Without --start or --run, it goes on through the manifest's adapter, reads the
@@ -57,11 +62,23 @@ export function initCommand(): Command {
     .option('--hosts <list>', 'hosts that your program hard-codes', list)
     .option('--in-memory', 'the program loses its data in a crash')
     .option('--force', 'overwrite an existing submission.json')
+    .addOption(
+      flag('rubric', { help: "draft a submission's description for this rubric, in the sandbox" }).conflicts([
+        'model',
+        'inMemory',
+      ]),
+    )
+    .option('--only <name>', 'with --rubric: the submission, student or team in the class')
     .addHelpText('after', examples)
     .action(init);
 }
 
-async function init(folder: string, { language, ...flags }: Flags): Promise<void> {
+async function init(folder: string, { language, rubric, ...flags }: Flags): Promise<void> {
+  if (rubric !== undefined) {
+    const { initDescription } = await import('./initDescription.ts');
+    return initDescription({ ...flags, path: folder, rubric, language }, draftFor);
+  }
+  if (flags.only !== undefined) throw new UsageError(message('description.only-needs-rubric'));
   const note = (line: Phrase): void => printNote(legible(phraseIn(line, language)));
   const file = manifestToCreate(folder, flags.force === true);
   const compose =

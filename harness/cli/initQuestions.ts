@@ -14,15 +14,16 @@ export type Ask = (question: Phrase) => Promise<string>;
 
 const runExample = 'python3 node.py {port} {peerPorts}';
 
-/** Throws UsageError or Interrupted. */
+/** `subject` names the program in an `init` command. Throws UsageError or Interrupted. */
 export async function completed(
   folder: string,
   given: InitSettings,
   language: Language,
+  subject: string = shellQuote(folder),
 ): Promise<InitSettings> {
   if (canStart(given) && (given.model !== undefined || !process.stdin.isTTY)) return given;
   if (!process.stdin.isTTY)
-    throw new UsageError(message('init.needs-commands', { advice: startAdvice(folder) }));
+    throw new UsageError(message('init.needs-commands', { advice: startAdvice(folder, subject) }));
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   // Unlike `question`, this keeps the lines of a pasted block.
   const lines = terminal[Symbol.asyncIterator]();
@@ -43,9 +44,9 @@ function canStart({ run, start, compose }: InitSettings): boolean {
   return (run ?? start ?? compose) !== undefined;
 }
 
-function startAdvice(folder: string): Phrase {
+function startAdvice(folder: string, subject: string): Phrase {
   const suggestion = suggestionIn(new Project(folder));
-  const command = `  ${spelled('npm run init --')} ${shellQuote(folder)}`;
+  const command = `  ${spelled('npm run init --')} ${subject}`;
   if (suggestion === undefined)
     return message('init.give-commands', {
       command: `${command} --start 'node kv.js 5001' --start 'node kv.js 5002'`,

@@ -15,6 +15,9 @@ export interface DemonstrationRequest {
   readonly client: readonly string[];
   /** Their whole environment. */
   readonly env: Readonly<Record<string, string>>;
+  readonly isSandboxed?: boolean;
+  /** What each command starts with, to enter the sandbox once that is open. */
+  readonly prefix?: readonly string[];
   /** How many processes must listen. */
   readonly serversMin: number;
   /** Wait between the start commands, as a person would. */

@@ -26,6 +26,11 @@ export interface InitSettings extends Partial<Pick<Manifest, 'model' | 'nodes' |
   readonly compose?: string;
   /** If undefined, the trial finds out. */
   readonly inMemory?: boolean;
+  /**
+   * Set for a student's program, which runs only in the sandbox. The manifest is written to `file`. Adapters are tried in
+   * `trialFolder`, where no import can resolve to a file of the program.
+   */
+  readonly description?: { readonly file: string; readonly trialFolder: string };
 }
 
 export interface Draft {
@@ -87,7 +92,7 @@ function composeDraft(folder: string, file: string, settings: InitSettings): Dra
   const fromShell = new Set<string>();
   const shell = (name: string): string | undefined => {
     if (name === 'PWD') return '.';
-    if (!Object.hasOwn(process.env, name)) return undefined;
+    if (settings.description !== undefined || !Object.hasOwn(process.env, name)) return undefined;
     fromShell.add(name);
     return process.env[name];
   };

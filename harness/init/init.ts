@@ -71,10 +71,11 @@ export async function tryAndWrite(
   const template =
     recorded === undefined && draft.isResumed !== true ? templateFor(conclusion, language) : undefined;
   const text = recorded ?? template;
-  const client = text && writeAdapter(folder, text);
+  const { description } = draft.settings;
+  const file = description?.file ?? join(folder, manifestName);
+  const client = text && writeAdapter(dirname(file), text);
   const adapter = template && client;
   const manifest = { ...conclusion.manifest, ...(client && { client }) };
-  const file = join(folder, manifestName);
   if (conclusion.failure === undefined) writeManifest(file, manifest);
   // A resumed manifest may hold the user's edits, so it must not become a draft.
   else if (draft.isResumed !== true)
@@ -84,7 +85,7 @@ export async function tryAndWrite(
     ...(recorded === undefined ? [] : [message('init.recorded', { file: client! })]),
     ...(seconds === undefined ? [] : [message('init.paced', { seconds })]),
     ...conclusion.notes,
-    ...(conclusion.failure === undefined || gap === 'setup'
+    ...(description === undefined && (conclusion.failure === undefined || gap === 'setup')
       ? claimNotes(manifest, draft.settings.model === undefined, language)
       : []),
     ...(conclusion.failure === undefined ? simulationNotes(folder, manifest) : []),
@@ -102,7 +103,7 @@ function templateFor(
     : adapterTemplate(gap, manifest.model === 'crdt', language);
 }
 
-function writeManifest(file: string, manifest: Manifest): void {
+export function writeManifest(file: string, manifest: Manifest): void {
   // It may be a link to another of the user's files.
   rmSync(file, { force: true });
   writeFileSync(file, `${formatJson(manifest as unknown as JsonObject)}\n`);
@@ -147,11 +148,13 @@ async function tryDraft(folder: string, draft: Draft, signal: AbortSignal): Prom
   let keepsLogs = false;
   try {
     mkdirSync(out);
+    const { description } = draft.settings;
     const settings = {
       submission: copyProgram(folder, scratch),
       manifest: join(scratch, 'program', manifestName),
       out,
       ...(why === null && { network: 'netns' }),
+      ...(description && { sandbox: true, manifest: join(description.trialFolder, manifestName) }),
     };
     const { notes, ...conclusion } = await tryAttempts(settings, draft, signal);
     keepsLogs = conclusion.failure !== undefined && !signal.aborted;

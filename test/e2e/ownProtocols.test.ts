@@ -1,7 +1,8 @@
 /** A class with an HTTP store and a line protocol, from a Moodle download to marks. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Gradebook } from '../../harness/contract/grading.ts';
 import { writeFiles } from '../../harness/grading/rubrics/teacherFiles.ts';
@@ -9,7 +10,6 @@ import { mergeGradebooks } from '../../harness/grading/scoring/gradebook.ts';
 import { commandLine, runCommand } from '../command.ts';
 import { needsSandbox } from '../harness/runtime/sandbox/needsSandbox.ts';
 import { missingProgram, needs } from '../programs.ts';
-import { temporaryFolder } from './folder.ts';
 
 const rubric = `title: A store
 model: eventual
@@ -42,8 +42,8 @@ await fetch(url);`;
 
 describe('a class in which each team has its own protocol', function () {
   this.timeout(300_000);
-  const folder = temporaryFolder();
-  const at = (path: string) => join(folder(), path);
+  let folder: string;
+  const at = (path: string) => join(folder, path);
   const lines = 'descriptions/Lines_1';
 
   async function ordeal(command: string, exitCode: number, ...flags: string[]) {
@@ -63,10 +63,12 @@ describe('a class in which each team has its own protocol', function () {
     return JSON.parse(readFileSync(at('grades/gradebook.json'), 'utf8')) as Gradebook;
   }
 
+  after(() => rmSync(folder, { recursive: true, force: true }));
   before(function () {
+    folder = mkdtempSync(join(tmpdir(), 'ordeal-test-'));
     needsSandbox(this);
     needs(this, missingProgram('python3'));
-    writeFiles(folder(), {
+    writeFiles(folder, {
       'rubric.yaml': rubric,
       'tests.mjs': tests,
       'Lines_1/node.py': readFileSync('test/submissions/shape-tcp/node.py'),

@@ -102,6 +102,10 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
   'ports that your program hard-codes': 'puertos que tu programa fija en su código',
   'hosts that your program hard-codes': 'hosts que tu programa fija en su código',
   'the program loses its data in a crash': 'el programa pierde sus datos al caerse',
+  "draft a submission's description for this rubric, in the sandbox":
+    'prepara en el sandbox la descripción de una entrega para esta rúbrica',
+  'with --rubric: the submission, student or team in the class':
+    'con --rubric: la entrega, el estudiante o el equipo de la clase',
   'overwrite an existing submission.json': 'sobrescribe el submission.json que ya exista',
 
   // jepsen

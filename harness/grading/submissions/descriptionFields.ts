@@ -19,6 +19,8 @@ const owners: Readonly<Record<keyof Manifest, Owner>> = {
   hosts: 'description',
   peerPort: 'description',
   startOrder: 'description',
+  startPauseSeconds: 'description',
+  draft: 'description',
   sharedFolder: 'description',
   clients: 'description',
   transport: 'description',

@@ -1,5 +1,6 @@
 /** What `init --rubric` needs of grading: one submission as a grading would unpack it, and a trial of its description. */
-import { realpathSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { visible } from '../../../reports/data/text.ts';
 import { UsageError } from '../../contract/exit.ts';
@@ -83,16 +84,18 @@ export async function withDrafting(
   });
 }
 
-/** Why a write and a read do not work in the sandbox, under the rubric's rules. The run is kept in `runs`. Throws UsageError. */
+/** Why a write and a read do not work in the sandbox, under the rubric's rules. A failed run is kept. Throws UsageError. */
 export async function whyNotWorking(
   manifestFile: string,
-  { rubric, program, folder }: Drafting,
+  { rubric, program }: Drafting,
   signal: AbortSignal,
 ): Promise<Phrase | undefined> {
   const { manifest } = await readDescription(manifestFile, program, rubric);
   const test = rubric.model === 'crdt' ? 'count-and-read' : 'write-and-read';
   const rules = rulesFor(rubric, {});
   const fields = { ...requiredFields(manifest, rules, { id: test, title: test, points: 1 }), ...rules };
+  // Not beside the adapter, since a run holds copies of the program.
+  const out = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
   const results = await runInWorker(
     {
       submission: program,
@@ -101,11 +104,18 @@ export async function whyNotWorking(
       test,
       network: 'netns',
       sandbox: true,
-      out: join(folder, 'runs'),
+      out,
     },
     { signal },
   );
   const { problem, valid, reasons, warnings } = results;
-  if (problem !== undefined) return phraseOf(problem, problem.explanation);
-  return valid === true ? undefined : joined(phrasesOf(results, [...reasons, ...warnings]), '\n  ');
+  if (problem === undefined && valid === true) {
+    rmSync(out, { recursive: true, force: true });
+    return undefined;
+  }
+  const lines =
+    problem === undefined
+      ? phrasesOf(results, [...reasons, ...warnings])
+      : [phraseOf(problem, problem.explanation)];
+  return joined([...lines, message('init.logs', { folder: out })], '\n  ');
 }

@@ -4,7 +4,7 @@ import { invocationOf, isFed, processes, tcpSockets, writableBy, type Process } 
 import type { Shell } from './shell.ts';
 
 /** These only wait for other processes. */
-const waiter = /^((ba|da|z)?sh|tee|tail|cat|make|npm\b.*)$/;
+const waiter = /^((ba|da|z)?sh|tee|tail|cat|make|nsenter|npm\b.*)$/;
 
 export class Census {
   listening: readonly (Process & Pick<Server, 'listeners'>)[] = [];

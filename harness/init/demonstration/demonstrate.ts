@@ -62,7 +62,15 @@ function demonstrate(
   return withTemporaryFolder('ordeal-init-', async (scratch) => {
     const stage = await stageIn(scratch, realpathSync(folder), settings, signal);
     const isolation = { wrap: isolatedCommand, serve: () => undefined };
-    const request = { ...stage, scratch, start, client, serversMin: nodes, isPaced };
+    const request = {
+      ...stage,
+      scratch,
+      start,
+      client,
+      serversMin: nodes,
+      isSandboxed: settings.description !== undefined,
+      isPaced,
+    };
     const seen = await askWorker({}, { signal, isolation, env: { PATH: systemPath() } }, request);
     const draft = draftFrom(seen as Demonstration, stage, settings);
     return { ...draft, manifest: paced(draft.manifest, isPaced) };
@@ -82,19 +90,20 @@ async function stageIn(
   settings: InitSettings,
   signal: AbortSignal,
 ): Promise<Stage> {
+  const isSandboxed = settings.description !== undefined;
   let built = folder;
   if (settings.build !== undefined) {
     const manifest = { name: basename(folder), build: buildCommand(settings.build) };
     const submission = { folder: copyProgram(folder, scratch), manifest };
-    built = await build({ submission, folder: join(scratch, 'run'), signal });
+    built = await build({ submission, folder: join(scratch, 'run'), isSandboxed, signal });
   }
   const copy = join(scratch, 'copy');
-  copyFolder(built, copy, [scratch, join(built, 'runs')]);
+  copyFolder(built, copy, [scratch, join(built, 'runs')], undefined, { keepsLinks: isSandboxed });
   // As in a run, so that whatever else a process has is known to come from the commands.
   const env = {
-    ...packagesFor('node'),
+    ...packagesFor(isSandboxed ? 'sandboxed node' : 'node'),
     PATH: process.env['PATH'] ?? '',
-    HOME: homedir(),
+    HOME: isSandboxed ? '/var/tmp' : homedir(),
     PYTHONUNBUFFERED: '1',
     // The user's own daemons would start processes outside the namespaces, and keep them running.
     DOCKER_HOST: `unix://${scratch}/no-docker`,

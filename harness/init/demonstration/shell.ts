@@ -17,12 +17,17 @@ export class Shell {
   private readonly log: string;
 
   /** With `pipe`, its input stays open, for a launcher that waits for Enter. */
-  constructor(command: string, input: 'pipe' | 'ignore', { folder, scratch, env }: DemonstrationRequest) {
+  constructor(
+    command: string,
+    input: 'pipe' | 'ignore',
+    { folder, scratch, env, prefix = [] }: DemonstrationRequest,
+  ) {
     this.command = command;
     this.log = join(mkdtempSync(join(scratch, 'shell-')), 'output.log');
     const output = openSync(this.log, 'a');
     // Without `exit`, the shell would become its last program, which would seem older than the steps before it.
-    this.child = spawn(findProgram('bash') ?? 'sh', ['-c', `${command}\nexit`], {
+    const [program, ...args] = [...prefix, findProgram('bash') ?? 'sh', '-c', `${command}\nexit`];
+    this.child = spawn(program, args, {
       cwd: folder,
       // Without a level, bash takes a socket on its input for a remote login, and runs ~/.bashrc.
       env: { ...env, SHLVL: '1' },

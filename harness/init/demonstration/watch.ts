@@ -18,6 +18,7 @@ import { joined, message, phrase, withCoded } from '../../contract/messages/inde
 import { Census } from './census.ts';
 import { isRequest, staysConnected } from './pasted.ts';
 import { Recorder } from './recorder.ts';
+import { openSandbox } from './sandbox.ts';
 import { Shell } from './shell.ts';
 
 const pollMs = 100;
@@ -31,8 +32,9 @@ const electionMs = 10_000;
 const betweenTakesMs = 1000;
 
 /** Throws ProgramError if the cluster does not start, or Interrupted. */
-export async function watch(request: DemonstrationRequest, signal: AbortSignal): Promise<Demonstration> {
-  prepareNamespaces(request);
+export async function watch(given: DemonstrationRequest, signal: AbortSignal): Promise<Demonstration> {
+  prepareNamespaces(given);
+  const request = given.isSandboxed === true ? { ...given, prefix: await openSandbox(given) } : given;
   const census = new Census();
   const { shells, requests } = await startCluster(request, census, signal);
   const servers = census.servers(shells);
