@@ -34,7 +34,8 @@ export function absentNodes(run: Run, endNs: number): readonly string[] {
     if (joinedNs < firstFaultNs) return false;
     if (config.model === 'raft' && wasIgnored(node, run, joinedNs)) return true;
     const misses = missesAt(node, run).filter(({ readNs }) => readNs < joinedNs);
-    return misses.some(({ readNs }) => readNs < firstFaultNs) && misses.some(({ isLasting }) => isLasting);
+    if (!misses.some(({ readNs }) => readNs < firstFaultNs)) return false;
+    return misses.some(({ isLasting }) => isLasting) || hasMissedInSilence(misses, run);
   });
 }
 
@@ -96,6 +97,12 @@ interface Miss {
   readonly readNs: number;
   /** Neither slow replication nor a crash of the reader explains it. */
   readonly isLasting: boolean;
+}
+
+/** Keys soon go out of use, so a node may never be asked for an old one. But one that only lags would be getting messages. */
+function hasMissedInSilence(misses: readonly Miss[], run: Run): boolean {
+  const [fromNs, toNs] = [misses[0]!.readNs, misses.at(-1)!.readNs];
+  return toNs - fromNs >= syncDueNs && finderOf(run)?.isComplete?.(fromNs, toNs) === true;
 }
 
 function missesAt(node: string, { operations, bands }: Run): readonly Miss[] {

@@ -68,6 +68,15 @@ describe('a node that took no part', () => {
     );
   });
 
+  it('is recognised despite a crash, if the log shows that nothing reached it', () => {
+    const scenario = {
+      config: { ...config, model: 'quorum' },
+      bands: [band('kill', 'n2', 6, 7)],
+      messages: refusedJoin,
+    };
+    assert.match(withLastRead('null', scenario).headline, neverFormed);
+  });
+
   it('explains a stall', () => {
     const run = syntheticRun({ seed: 1, operations: 0, seconds: 1, faults: false, staleRead: false });
     const { history } = parseDrawing('p0@n1  |- x: write 23 -|');
