@@ -42,6 +42,12 @@ const since = {
   'steady-pace': 2,
   /** A program's follower that names no leader has recovered once another node serves (run/recovery.ts). */
   'prompt-recovery': 2,
+  /** A message that repeats itself, such as a heartbeat, causes no sample of its own (guests/stateSampler.ts). */
+  'sparing-samples': 2,
+  /** Samples share a connection where that does not hold up the server (guests/sockets/observerClient.ts). */
+  'held-connections': 2,
+  /** Go's monitor thread sleeps longer while it has nothing to do (guests/native/calls/time.ts). */
+  'idle-monitor': 2,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

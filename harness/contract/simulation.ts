@@ -28,7 +28,7 @@ interface CampaignFields {
   /** How many seeds to run. Default: 100. */
   readonly seeds?: number;
   readonly concurrency?: number;
-  /** The mix of faults. Default: each in turn. */
+  /** The mix of faults, perhaps with a revision of the simulator, as in `rounds@2`. Default: each in turn. */
   readonly profile?: string;
   /** Worker processes. Default: one per core. */
   readonly jobs?: number;

@@ -1,9 +1,9 @@
 /** Steps through the run of a user's program, and abandons it at a limit on its messages, events, threads or calls. */
-import type { NodeId } from '../base/ids.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { message } from '../contract/messages/index.ts';
 import type { RunSetup, Simulated, Simulation } from '../simulator/simulation.ts';
 import { MessageLoop } from './messageLoop.ts';
+import type { StateSampler } from './stateSampler.ts';
 import { StormWatch } from './storm.ts';
 
 /**
@@ -30,15 +30,16 @@ export class LimitedRun {
     this.plannedSeconds = setup.run.watcher?.isWatching === true ? 0 : config.timeLimitSeconds;
   }
 
-  /** A network has one listener, so each arrival is passed on to `onArrival`. */
-  watchNetwork(onArrival: (to: NodeId) => void): void {
+  /** A network has one listener, so its traffic is passed on to the sampler. */
+  watchNetwork(sampler: StateSampler | undefined): void {
     const { network } = this.simulation.cluster;
     network.onFailedConnection = (from, to) => this.storms.onFailedConnection(from, to);
     network.onArrival = (from, to, content, sentUs) => {
       this.loop.onArrival(from, to, content);
       this.storms.onArrival(from, to, content, sentUs);
-      onArrival(to);
+      sampler?.onArrival(from, to, content);
     };
+    network.onOutput = (from, to, bytes) => sampler?.onOutput(from, to, bytes);
   }
 
   /** Takes one step. Returns false instead once the run is over, or has to be abandoned. */

@@ -141,13 +141,13 @@ export class ProgramSimulator {
           processes,
         );
       tester = test && new FunctionProcess(test, program.reach!(config), { ...shared, prng });
-      sampler = run.states && samplerOf(run.states, sim, processes, transport, client);
+      sampler = run.states && samplerOf(run.states, sim, processes, transport, client, personality);
       const hooks = usesHooks ? client : undefined;
       const plan = { program, config, waves, wait, client, hooks, sampler };
       return clusterOf(processes, transport, sim, { ...setup, ...plan });
     });
     const limited: LimitedRun = new LimitedRun(simulation, config, setup, nodes.length);
-    limited.watchNetwork((to) => sampler?.soon(to));
+    limited.watchNetwork(sampler);
     const ended = await turns
       .run(() => (debugged ? debugged.step(simulation, () => limited.step()) : limited.step()))
       .then(() => resultOf(simulation, transport, wait))
@@ -218,12 +218,14 @@ function samplerOf(
   all: readonly VirtualProcess[],
   transport: GuestTransport,
   client: ClientProcess | undefined,
+  { revision }: Personality,
 ): StateSampler | undefined {
   const { request } = states.source;
   const isAtomic = request !== stateCall;
   const ask = isAtomic ? transport.inspect : client?.ask;
   const processes = all.filter(({ node }) => states.nodes().includes(node));
-  return ask && new StateSampler({ simulation, processes, request, ask, isAtomic });
+  const isSparing = isAtomic && applies('sparing-samples', revision);
+  return ask && new StateSampler({ simulation, processes, request, ask, isAtomic, isSparing });
 }
 
 function resultOf(

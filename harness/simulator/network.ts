@@ -68,6 +68,7 @@ export class Opaque {
   /** Null for a control packet, such as the end of a stream. Faults affect it, but it does not count as a message. */
   readonly payload: {
     readonly bytes: number;
+    readonly raw?: Uint8Array;
     readonly name: () => string;
     readonly text: () => string;
   } | null;
@@ -132,6 +133,8 @@ export class SimNetwork {
   flights: Flights | undefined;
   /** Called for each message that arrives. */
   onArrival: ((from: NodeId, to: NodeId, message: unknown, sentUs: number) => void) | undefined;
+  /** Called by the sockets on this network for all bytes that are sent, to clients too. */
+  onOutput: ((from: NodeId, to: NodeId, bytes: Uint8Array) => void) | undefined;
   /** Called by the sockets on this network, for each connection between nodes that cannot be made. */
   onFailedConnection: ((from: NodeId, to: NodeId) => void) | undefined;
   watcher: NetworkWatcher | undefined;

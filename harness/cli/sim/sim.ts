@@ -80,7 +80,10 @@ function addSimFlags(command: Command): Command {
       }),
     ],
     'Faults and network:': [
-      new Option('--profile <name>', `mix of faults: ${namesOf(simProfiles)} (default: each in turn)`),
+      new Option(
+        '--profile <name>',
+        `mix of faults, as NAME or NAME@REVISION: ${namesOf(simProfiles)} (default: each in turn)`,
+      ),
       flag('faults', { byDefault: 'random' }),
       flag('fault-interval', { byDefault: 'random' }),
       flag('torn-writes'),

@@ -32,7 +32,12 @@ export class VirtualHttpClient implements VirtualClient {
   }
 }
 
-class Connection implements StreamEvents {
+/** Between requests it is in the list `idle`, unless it has closed. */
+export class Connection implements StreamEvents {
+  /** Whether it stays open after a response that says neither `keep-alive` nor `close`. */
+  staysIfUnsaid = false;
+  /** Whether the last response was such a one. */
+  wasUnsaid = false;
   private readonly scheduler: Pick<Scheduler, 'after'>;
   private readonly idle: Connection[];
   private readonly stream: Stream;
@@ -58,6 +63,12 @@ class Connection implements StreamEvents {
     this.expireAfter(timeoutMs);
   }
 
+  /** Takes back `staysIfUnsaid`. A request that is under way still gets its response. */
+  release(): void {
+    this.staysIfUnsaid = false;
+    if (this.wasUnsaid && this.idle.includes(this)) this.finish({ kind: 'timeout' });
+  }
+
   data(bytes: Buffer): void {
     this.onParsed(this.done === null ? { malformed: 'unexpected bytes' } : this.parser.push(bytes));
   }
@@ -72,8 +83,10 @@ class Connection implements StreamEvents {
 
   private onParsed(parsed: Parsed): void {
     if (parsed === null) return;
-    if ('malformed' in parsed) this.finish({ kind: 'broken', why: parsed.malformed });
-    else this.finish(outcomeOf(parsed, this.parser.head), parsed.next === 'keep');
+    if ('malformed' in parsed) return this.finish({ kind: 'broken', why: parsed.malformed });
+    this.wasUnsaid = parsed.next === 'unsaid';
+    const isReusable = this.wasUnsaid ? this.staysIfUnsaid : parsed.next === 'keep';
+    this.finish(outcomeOf(parsed, this.parser.head), isReusable);
   }
 
   private expireAfter(ms: number): void {

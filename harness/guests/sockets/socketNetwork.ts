@@ -30,6 +30,7 @@ import {
 } from '../../wire/decoding.ts';
 import { Reassembly } from '../../wire/reassembly.ts';
 import { BinaryRecorder } from './binaryRecorder.ts';
+import { patienceUs, type ObserverClient } from './observerClient.ts';
 import { PortRules } from './portRules.ts';
 import { RetryDelays } from './retryDelays.ts';
 import type { DatagramSocket, SocketAddress, Sockets, Stream, StreamEvents } from './sockets.ts';
@@ -68,6 +69,8 @@ interface Connection {
   /** The process that accepted it. */
   acceptor: Host | undefined;
   handshakeUs: number;
+  /** How far its first request has come. */
+  stage: 'new' | 'asked' | 'answered';
   readonly decode: Decoder | undefined;
   readonly reassembly: Reassembly | undefined;
 }
@@ -77,7 +80,10 @@ class Packet extends Opaque {
   readonly onLost: (() => void) | undefined;
 
   constructor(bytes: Buffer | null, decoded: JsonObject | null, onLost?: () => void) {
-    super(bytes && { bytes: bytes.length, name: () => nameOf(bytes), text: () => lineOf(bytes) }, decoded);
+    super(
+      bytes && { bytes: bytes.length, raw: bytes, name: () => nameOf(bytes), text: () => lineOf(bytes) },
+      decoded,
+    );
     this.onLost = onLost;
   }
 }
@@ -93,6 +99,8 @@ export class SocketNetwork {
   readonly network: SimNetwork;
   /** Absent in revisions without strict sockets. */
   readonly rules: PortRules | undefined;
+  /** By the node that each samples. */
+  readonly observers = new Map<NodeId, ObserverClient>();
   private readonly parts: TransportParts;
   private readonly addresses: Addresses;
   private readonly protocols: readonly Protocol[];
@@ -161,6 +169,7 @@ export class SocketNetwork {
         },
         close: (): void => {
           if (table.get(port) === binding) table.delete(port);
+          if (transport === 'tcp') this.observers.get(node)?.release();
         },
       };
     };
@@ -260,6 +269,7 @@ export class SocketNetwork {
       server,
       acceptor: undefined,
       handshakeUs: localUs,
+      stage: 'new',
       decode,
       reassembly,
     };
@@ -336,9 +346,21 @@ export class SocketNetwork {
       return sent;
     };
     const { site } = connection[sender];
+    if (sender === 'server') connection.stage = 'answered';
     this.transmit(source, target, bytes, site, packet, () => {
       if (site !== undefined && this.isClient(target)) this.parts.trace?.source.responded(source, site);
+      if (bytes !== null && connection.stage === 'new') this.onFirstRequest(connection);
       receiver.receive(segment, number);
+    });
+  }
+
+  /** It may be waiting for the thread that serves the observer. */
+  private onFirstRequest(connection: Connection): void {
+    connection.stage = 'asked';
+    const holder = this.observers.get(connection.to);
+    if (holder === undefined || connection.from.node === observer) return;
+    this.parts.simulation.scheduler.after(patienceUs, () => {
+      if (connection.stage === 'asked') holder.release();
     });
   }
 
@@ -374,6 +396,7 @@ export class SocketNetwork {
   ): void {
     const { simulation, personality, trace } = this.parts;
     simulation.hash.number(bytes?.length ?? 0);
+    if (bytes !== null && to !== observer) this.network.onOutput?.(from, to, bytes);
     if (this.hasLink(from, to)) {
       const sent = packet();
       trace?.source.sent(from, to, sent.shown, site);

@@ -1,6 +1,7 @@
 /** The transport of programs that use sockets. A node is ready once it listens on its port. */
 import type { NodeId } from '../../base/ids.ts';
 import { message, type Phrase } from '../../contract/messages/index.ts';
+import { applies } from '../../contract/revisions.ts';
 import type { SimNetwork } from '../../simulator/network.ts';
 import type { Scheduler } from '../../simulator/scheduler.ts';
 import type { GuestProcess, GuestTransport, TransportParts } from '../transport.ts';
@@ -9,6 +10,7 @@ import { http, type Protocol } from '../../wire/decoding.ts';
 import { VirtualHttpClient, type VirtualClient } from './httpClient.ts';
 import { observer, SocketNetwork, type OwnedSockets } from './socketNetwork.ts';
 import type { Sockets } from './sockets.ts';
+import { ObserverClient } from './observerClient.ts';
 
 /** How a program is spoken to, if not with plain HTTP. */
 export interface Dialect {
@@ -37,12 +39,13 @@ export class SocketTransport implements GuestTransport {
     this.nodes = nodes;
     this.socketNetwork = new SocketNetwork(parts, new Addresses(nodes), [...(dialect.protocols ?? []), http]);
     this.network = this.socketNetwork.network;
-    const clientOf = (node: NodeId): VirtualClient => {
-      const sockets = this.socketNetwork.open({ node, step: (run) => scheduler.after(0, run) });
-      return dialect.client?.(sockets, scheduler) ?? new VirtualHttpClient(sockets, scheduler);
-    };
+    const socketsOf = (node: NodeId): Sockets =>
+      this.socketNetwork.open({ node, step: (run) => scheduler.after(0, run) });
+    const clientOf = (node: NodeId): VirtualClient =>
+      dialect.client?.(socketsOf(node), scheduler) ?? new VirtualHttpClient(socketsOf(node), scheduler);
     this.ask = this.askWith(clientOf(clients));
-    this.inspect = this.askWith(clientOf(observer));
+    const holds = dialect.client === undefined && applies('held-connections', parts.personality.revision);
+    this.inspect = holds ? this.observeWith(socketsOf(observer)) : this.askWith(clientOf(observer));
   }
 
   sockets(node: NodeId, step: (run: () => void) => void): Sockets {
@@ -74,6 +77,16 @@ export class SocketTransport implements GuestTransport {
       const address = this.nodes.get(node);
       if (address === undefined) throw new RangeError(`there is no node ${node}`);
       client.send(address, request, timeoutMs, done);
+    };
+  }
+
+  private observeWith(sockets: Sockets): GuestTransport['ask'] {
+    const { observers } = this.socketNetwork;
+    return (node, request, timeoutMs, done) => {
+      const client =
+        observers.get(node) ?? new ObserverClient(sockets, this.scheduler, this.nodes.get(node)!);
+      observers.set(node, client);
+      client.send(request, timeoutMs, done);
     };
   }
 

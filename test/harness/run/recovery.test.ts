@@ -16,12 +16,15 @@ function response(status: number, body: Json): WireOutcome {
 
 function recovery(
   nodes: readonly NodeId[],
-  { profile = keyValueProfile, down = () => [] as readonly NodeId[] } = {},
+  { profile = keyValueProfile, down = () => [] as readonly NodeId[], trustsRefusals = false } = {},
 ): { recovery: Recovery; cluster: FakeNodes } {
   const cluster = new FakeNodes();
   const probe = probeOf({ needs: [] }, serviceOf(profile));
   const { requests } = cluster;
-  return { recovery: new Recovery({ nodes: () => nodes, down, profile, probe, requests }), cluster };
+  return {
+    recovery: new Recovery({ nodes: () => nodes, down, profile, probe, requests, trustsRefusals }),
+    cluster,
+  };
 }
 
 describe('recovery', () => {
@@ -60,6 +63,21 @@ describe('recovery', () => {
     plain.poll(0);
     cluster.requests.onOutcome(0, { kind: 'answer', status: 404, body: undefined });
     assert(plain.recovered);
+  });
+
+  it('completes when one node serves, and the others say that they do not lead', () => {
+    const recovers = (statuses: readonly number[], trustsRefusals = true): boolean => {
+      const { recovery: both, cluster } = recovery([n1, n2], { trustsRefusals });
+      both.poll(0);
+      for (const [id, status] of statuses.entries())
+        cluster.requests.onOutcome(id, response(status, status === 200 ? { value: 1 } : {}));
+      both.poll(50e6);
+      return both.recovered;
+    };
+    assert(recovers([421, 200]));
+    assert(!recovers([421, 421]));
+    assert(!recovers([503, 200]));
+    assert(!recovers([421, 200], false));
   });
 
   it('does not complete while a node keeps refusing connections', () => {

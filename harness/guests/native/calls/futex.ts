@@ -35,6 +35,7 @@ function wait(
   };
   return {
     untilNs: Math.max(clock.nowNs, untilNs) + slackNs,
+    isIdle: true,
     isReady: () => !futexes.isWaiting(thread),
     finish: (isWoken) => (isWoken ? 0 : leave(-errno.ETIMEDOUT)),
     interrupt: (restarts) => leave(restartable(restarts && untilNs === Infinity)),

@@ -86,6 +86,7 @@ function awaitEvents(
   };
   return {
     untilNs: endNs + slackNs,
+    isIdle: true,
     isReady,
     finish: () => end(report()),
     interrupt: () => end(-errno.EINTR),

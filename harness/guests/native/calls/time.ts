@@ -1,7 +1,8 @@
 /** Clocks and sleeps. A deadline on the wall clock is converted once, so a later jump of that clock does not move it. */
+import { applies } from '../../../contract/revisions.ts';
 import { encodeDuration, has, ints, longAt, longs, timespec, timeval } from '../bytes.ts';
 import { errno, fail, refuseCall } from '../errors.ts';
-import type { Outcome } from '../kernel/tasks.ts';
+import { interrupted, type Outcome, type Thread } from '../kernel/tasks.ts';
 import { answer, call, int, pointer, type Caller, type Calls } from './call.ts';
 
 export const CLOCK = {
@@ -18,6 +19,8 @@ export const CLOCK = {
 export const TIMER_ABSTIME = 1;
 /** Linux ends a wait this much later than asked. */
 export const slackNs = 50_000;
+/** The shortest and the longest sleep of Go's monitor thread (`sysmon` in runtime/proc.go). */
+const monitorSleepNs = { shortest: 20_000, longest: 10_000_000 } as const;
 
 export function kindOf(clockId: number): 'wall' | 'monotonic' | 'cpu' {
   if (clockId === CLOCK.REALTIME || clockId === CLOCK.REALTIME_COARSE || clockId === CLOCK.TAI) return 'wall';
@@ -42,6 +45,30 @@ function sleep({ kernel, thread, memory }: Caller, untilNs: number, remainder: n
     return -errno.EINTR;
   };
   return { untilNs: untilNs + slackNs, finish: () => 0, interrupt };
+}
+
+/** C libraries either ask for the remainder, or call `clock_nanosleep`. */
+function isMonitorSleep({ kernel, thread, process }: Caller, untilNs: number, remainder: number): boolean {
+  if (!applies('idle-monitor', kernel.machine.revision) || thread.id === process.id) return false;
+  return remainder === 0 && untilNs === kernel.clock.nowNs + monitorSleepNs.shortest;
+}
+
+/**
+ * Go's monitor polls for threads that are held up, so that other goroutines can run in their place. Linux may end any sleep late,
+ * so this one begins only once there is such a thread.
+ */
+function sleepUntilNeeded(caller: Caller): Outcome {
+  const { kernel, thread, process } = caller;
+  const { clock } = kernel;
+  const isHeldUp = (other: Thread): boolean =>
+    other !== thread && other.wait?.isIdle !== true && (other.wait?.untilNs ?? 0) > clock.nowNs;
+  thread.progressed();
+  return {
+    untilNs: clock.nowNs + monitorSleepNs.longest,
+    isReady: () => process.threads.some(isHeldUp),
+    finish: (isNeeded) => (isNeeded ? sleep(caller, clock.nowNs + monitorSleepNs.shortest, 0) : 0),
+    interrupt: interrupted,
+  };
 }
 
 export const timeCalls: Calls = {
@@ -72,9 +99,12 @@ export const timeCalls: Calls = {
   }),
 
   sched_yield: ({ kernel, thread }) => kernel.backOff(thread, 0),
-  nanosleep: call([pointer, pointer], (caller, time, remainder) =>
-    sleep(caller, deadlineNs(caller, time), remainder),
-  ),
+  nanosleep: call([pointer, pointer], (caller, time, remainder) => {
+    const untilNs = deadlineNs(caller, time);
+    return isMonitorSleep(caller, untilNs, remainder)
+      ? sleepUntilNeeded(caller)
+      : sleep(caller, untilNs, remainder);
+  }),
   clock_nanosleep: call([int, int, pointer, pointer], (caller, clockId, flags, time, remainder) => {
     if (kindOf(clockId) === 'cpu') refuseCall('clock_nanosleep', 'CLOCK_PROCESS_CPUTIME_ID');
     if (has(flags, TIMER_ABSTIME)) return sleep(caller, deadlineNs(caller, time, clockId), 0);

@@ -21,6 +21,8 @@ export interface Wait {
   readonly finish: (isReady: boolean) => Outcome;
   /** Called instead for a signal with a handler. `restarts` is SA_RESTART. If this is absent, the signal waits too. */
   readonly interrupt?: (restarts: boolean) => Outcome;
+  /** It waits for work, on a futex or for the events of descriptors. */
+  readonly isIdle?: true;
   /** The signals that are blocked during the wait, if not the thread's usual ones. */
   readonly mask?: bigint | undefined;
 }
