@@ -1,6 +1,6 @@
 /** The adapter that `init` leaves for the user to fill in. Until then it throws, so that no run can reach a verdict. Pure. */
 import type { ByLanguage, Language } from '../contract/language.ts';
-import { overTcp } from './replay/transports.ts';
+import { imports as tcpImports, overTcp } from './replay/transports.ts';
 
 /** `operations`: no request was found. `calls`: nor for its gRPC service. `setup`: the nodes did not form a cluster. */
 export type Gap = 'operations' | 'calls' | 'setup';
@@ -105,8 +105,7 @@ const overLines = (comments: Comments): string => `    // ${comments.write}
 export function tcpTemplate(language: Language): string {
   const comments = commentsIn[language];
   return `// ${comments.about}
-import { connect } from 'node:net';
-${imports}
+${tcpImports}
 
 // ${comments.notApplied}
 const unfinished = (name) => new NotApplied(\`fill in \${name} in the adapter\`);

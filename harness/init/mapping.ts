@@ -67,7 +67,8 @@ export class MappingSearch {
     const startMs = performance.now();
     const elapsedMs = (): number => performance.now() - startMs;
     for (let round = 0; round < 2 || elapsedMs() < (this.mayBeStarting ? readyMs : patienceMinMs); round++) {
-      this.mayBeStarting = false;
+      // An adapter's errors may not tell an election from a mistake.
+      this.mayBeStarting = this.base.isTranslated === true;
       const found = await this.round(round === 0 ? 100 : 500, () => elapsedMs() > 3 * readyMs);
       if (found !== undefined) return found;
       await sleep(300);

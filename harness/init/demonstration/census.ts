@@ -1,5 +1,7 @@
 /** Follows which processes of a demonstration listen, and which may still be about to. */
-import type { Listener, Server } from '../../contract/demonstration.ts';
+import { orElse } from '../../base/orElse.ts';
+import type { Invocation, Listener, Server } from '../../contract/demonstration.ts';
+import { parseCommand } from '../../text/commandText.ts';
 import { invocationOf, isFed, processes, tcpSockets, writableBy, type Process } from './processes.ts';
 import type { Shell } from './shell.ts';
 
@@ -45,7 +47,7 @@ export class Census {
       return isShared ? undefined : shells.find((shell) => shell.session === session)?.command;
     };
     return ordered.map(({ pid, parent, session, listeners, startedMs }) => ({
-      ...invocationOf(pid),
+      ...withoutTitle(invocationOf(pid), ownCommandOf(session)),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
       childPorts: this.portsOf(descendantsOf(pid, all)),
       feeder: isFed(pid) ? ownCommandOf(session) : undefined,
@@ -60,6 +62,14 @@ export class Census {
     const servers = this.listening.filter(({ pid }) => pids.includes(pid));
     return servers.flatMap(({ listeners }) => listeners.map(({ port }) => port));
   }
+}
+
+/** A title such as `redis-server *:7001` overwrites the arguments in /proc, but a simple start command still has them. */
+function withoutTitle(seen: Invocation, typed: string | undefined): Invocation {
+  const [title = '', ...rest] = seen.words;
+  if (typed === undefined || rest.join('') !== '') return seen;
+  const { command, env } = orElse(() => parseCommand(typed), { command: [], env: {} });
+  return title.startsWith(`${command[0]} `) ? { ...seen, words: command, env } : seen;
 }
 
 function descendantsOf(ancestor: number, all: readonly Process[]): readonly number[] {

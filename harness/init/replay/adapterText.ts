@@ -2,7 +2,7 @@
 import type { Call, Part, Replay, Turn } from '../../contract/replay.ts';
 import { endOf, hasShape, isGeneralError, lengthByteOf, shapesOf } from './shapes.ts';
 import { bytesOf, isHttp, withoutFraming } from './templates.ts';
-import { overHttp, overTcp, quoted } from './transports.ts';
+import { imports, overHttp, overTcp, quoted } from './transports.ts';
 
 /** A request among the start commands, such as one to join. */
 export interface SetupRequest extends Turn {
@@ -13,8 +13,7 @@ export interface SetupRequest extends Turn {
 
 const header = `// A client adapter, which init wrote from what your commands sent. You may edit it.
 // See "Client adapters" in harness/docs/your-program.md. Each character of a string is one byte.
-import { connect } from 'node:net';
-import { NotApplied } from 'ordeal';`;
+${imports}`;
 
 const byte = `// The lowest byte of a length. How the protocol encodes one beyond the limit is not known.
 function byte(length, limit) {
@@ -22,7 +21,12 @@ function byte(length, limit) {
   return String.fromCharCode(length);
 }`;
 
-const randomLike = String.raw`const randomLike = (example) => example.replace(/(?<=\w)\w/g, () => Math.floor(10 * Math.random()));`;
+const newId = String.raw`// The example with a count in its last characters. A repeated id could make a correct program drop a write.
+let count = Math.floor(1e6 * Math.random());
+function newId(example) {
+  const digits = [...String(++count).padStart(7, '0')];
+  return [...example].reverse().map((each) => (each === '-' ? each : (digits.pop() ?? each))).reverse().join('');
+}`;
 
 const matching = String.raw`// How the protocol quotes other characters is not known.
 function word(field) {
@@ -152,7 +156,7 @@ function protocolOf({ write, read, written, found, missing, refused }: Replay): 
     `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
     `// Whether a reply with a value is as long as it says, if it says so.\nconst isWhole = ${isWhole};`,
     ...(parts.some((part) => part.kind === 'length' && part.digits === undefined) ? [byte] : []),
-    ...(parts.some(({ kind }) => kind === 'id') ? [randomLike] : []),
+    ...(parts.some(({ kind }) => kind === 'id') ? [newId] : []),
   ];
 }
 
@@ -170,7 +174,7 @@ function callText({ opening, request, halfCloses }: Call): string {
 function partText(part: Part): string {
   const variable = (name: string): string => (name === 'key' ? 'key' : 'value');
   if (part.kind === 'bytes') return quoted(part.bytes);
-  if (part.kind === 'id') return `randomLike(${quoted(part.example)})`;
+  if (part.kind === 'id') return `newId(${quoted(part.example)})`;
   if (part.kind === 'time') return `(Date.now() + '000000').slice(0, ${Number(part.digits)})`;
   if (part.kind !== 'length') return variable(part.kind);
   const terms = part.of.map((name) => `${variable(name)}.length`);

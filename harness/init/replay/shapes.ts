@@ -14,7 +14,7 @@ const changingField =
 /** The source of a regular expression that matches only these bytes. It cannot end a literal or a line. */
 export function literal(bytes: string): string {
   const named: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r' };
-  return bytes.replaceAll(/[^\w "':,=!-]/g, (character) => {
+  return bytes.replaceAll(/[^\w "':,=!>-]/g, (character) => {
     if (/[$()*+./?[\]^{|}]/.test(character)) return `\\${character}`;
     return named[character] ?? `\\x${(character.charCodeAt(0) % 256).toString(16).padStart(2, '0')}`;
   });

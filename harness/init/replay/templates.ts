@@ -17,6 +17,8 @@ const requestsMax = 20;
 const requestBytesMax = 2000;
 /** Outside Latin-1, so no recorded byte equals them. */
 export const marks = { key: '\u{100}', value: '\u{101}' } as const;
+/** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
+const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
 
 export function isText(bytes: string): boolean {
@@ -108,13 +110,14 @@ export function pairIn({ conversations, key, value }: Take): Record<keyof Calls,
   return at < 0 || read === undefined ? undefined : { write: requests[at]!, read };
 }
 
-/** Undefined if the two takes differ in a way that cannot be reproduced, as in a checksum. */
+/** Undefined if the two takes differ in a way that cannot be reproduced, as in a checksum, or have a fixed time. */
 export function callsOf(one: Take, other: Take): Calls | undefined {
   const [first, second] = [pairIn(one), pairIn(other)];
   if (first === undefined || second === undefined) return undefined;
   const [write, read] = (['write', 'read'] as const).map((kind): Call | undefined => {
     const { sent, before, conversation } = second[kind];
     const request = partsOf([first[kind].sent, one], [sent, other]);
+    if (request?.some((part) => part.kind === 'bytes' && fixedTime.test(part.bytes))) return undefined;
     const opening = before.filter((turn) => !has(turn.sent, other.key));
     return request && { opening, request, halfCloses: conversation.halfCloses === true };
   });

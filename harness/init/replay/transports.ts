@@ -1,5 +1,7 @@
 /** The functions with which a written adapter sends its requests, as source text. They hold no recorded data. */
 
+export const imports = "import { connect } from 'node:net';\nimport { NotApplied } from 'ordeal';";
+
 export const overTcp = String.raw`// Sends one request on a new connection. Returns the reply once isKnown accepts it, or no more of it arrives.
 function overTcp(node, { opening = [], request, halfCloses = false }, isKnown) {
   return new Promise((resolve, reject) => {

@@ -21,7 +21,8 @@ const node = `
   const net = require('node:net');
   const [port, role] = process.argv.slice(2);
   const [table, members] = [new Map(), []];
-  let leads = false;
+  process.title = 'node kv';
+  let [leads, last] = [false, Promise.resolve()];
   const ask = (to, line) => new Promise((done) => net.connect(to, '127.0.0.1').on('data', done).on('error', done).write(line));
   async function reply([verb, key, value]) {
     if (verb === 'GET') return table.has(key) ? 'VALUE ' + table.get(key) : 'NONE';
@@ -32,7 +33,7 @@ const node = `
     return 'OK';
   }
   net.createServer((socket) => {
-    socket.on('error', () => {}).once('data', async (line) => socket.end((await reply(String(line).trim().split(' '))) + '\\n'));
+    socket.on('error', () => {}).once('data', async (line) => socket.end((await (last = last.then(() => reply(String(line).trim().split(' '))))) + '\\n'));
   }).listen(Number(port), '127.0.0.1');
   if (role === 'first') setTimeout(() => (leads = true), 2000);
   if (role === '--join') ask(7001, 'ADD ' + port);`;
@@ -58,14 +59,25 @@ describe('ordeal init with pasted commands', function () {
     const { code, stdout, stderr } = await runCommand(['init', folder(), '--in-memory', ...start, ...use]);
     assert.equal(code, 0, stderr);
     assert.match(stdout, /wrote adapter\.mjs[^]*"startPauseSeconds" is 4[^]*"model" is leader-follower/);
-    const flags = ['--faults', 'none', '--seed', '1', '--jobs', '1', '--out', join(folder(), 'runs')];
+    const flags = [
+      '--faults',
+      'none',
+      '--seeds',
+      '1',
+      '--seed',
+      '7',
+      '--jobs',
+      '1',
+      '--out',
+      join(folder(), 'runs'),
+    ];
     const simulated = await runCommand(['sim', folder(), ...flags]);
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
   });
 
   it('goes on through a filled-in adapter, and learns that data is lost', async () => {
     write('node.cjs', node);
-    write('adapter.mjs', tcpTemplate('en').replaceAll(/ {6}\/\/ |throw unfinished.*;/g, ''));
+    write('adapter.mjs', tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, ''));
     const run = ['node', 'node.cjs', '{port}', 'first'];
     const draft = markedAsDraft({ name: 'x', model: 'eventual', nodes: 1, run, client: 'adapter.mjs' }, true);
     write('submission.json', JSON.stringify(draft));

@@ -181,6 +181,11 @@ describe('an adapter from recorded bytes', function () {
     assert.equal((await learn({ ...lines, encode })).replay, undefined);
   });
 
+  it('is not written for writes that expire', async () => {
+    const encode = (key: string, value?: string): string => lines.encode(key, value && `${value} EX 10`);
+    assert.equal((await learn({ ...lines, encode })).replay, undefined);
+  });
+
   it('holds every byte only as data', () => {
     const bytes = `${String.fromCharCode(...Array(256).keys())}<key>`;
     assert.match(quoted(bytes) + literal(bytes), /^[ -~]+$/);
