@@ -1,10 +1,10 @@
 /** What `init` does with a manifest that is there already: replace its own draft, or go on through the adapter. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isObject } from '../base/json.ts';
 import { orElse } from '../base/orElse.ts';
 import type { Manifest } from '../contract/submission.ts';
+import { isUnfinished } from '../targets/submission/adapter.ts';
 import { parseHandwritten } from '../targets/submission/handwrittenJson.ts';
 import { readManifest } from '../targets/submission/manifestFile.ts';
 import { buildCommand, checked, type Draft, type InitSettings } from './draft.ts';
@@ -54,8 +54,4 @@ export function resumedDraft(file: string, flags: InitSettings, hasComposeFile: 
     ...(manifest.durable === false && { inMemory: true }),
   };
   return { manifest, settings, isResumed: true, sources: [], steps: [], notes: [] };
-}
-
-function isUnfinished(adapter: string): boolean {
-  return /^\s*throw unfinished\(/m.test(orElse(() => readFileSync(adapter, 'utf8'), ''));
 }

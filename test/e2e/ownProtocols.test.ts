@@ -98,15 +98,20 @@ describe('a class in which each team has its own protocol', function () {
   });
 
   it('drafts a description with the build, the nodes and the client in the sandbox', async () => {
-    await ordeal(
+    const output = await ordeal(
       'init',
-      0,
+      3,
       '--only=Web',
       '--build=node confined.mjs',
       '--start=node node.mjs 5001 & node node.mjs 5002 & true',
       '--client=node client.mjs',
     );
-    assert.deepEqual(readdirSync(at('descriptions/Web_2')), ['submission.json']);
+    assert.match(output, /PUT \/datos\/\{key\}[^]*never reached n2/);
+    // The program is at fault, so the teacher accepts the draft.
+    const draft = JSON.parse(readFileSync(at('descriptions/Web_2/draft.json'), 'utf8')) as object;
+    writeFiles(at('descriptions/Web_2'), {
+      'submission.json': JSON.stringify({ ...draft, client: undefined }),
+    });
     assert.match(await ordeal('init', 254, '--only=Web', '--start=true'), /--force/);
   });
 
@@ -143,6 +148,7 @@ describe('a class in which each team has its own protocol', function () {
     const command = items[0].trials[0].repeat.replace('npx ordeal', '"$0" "$1"');
     const output = execFileSync('sh', ['-c', command, process.execPath, resolve(commandLine)], {
       cwd: at('Lines_1'),
+      stdio: 'pipe',
     });
     assert.match(String(output), /✓/);
   });

@@ -13,7 +13,7 @@ import { message } from '../../contract/messages/index.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { nodesMinDefault } from '../../directed/directedTest.ts';
 import { contains } from '../../runtime/sandbox/toolFolders.ts';
-import { loadAdapter } from '../../targets/submission/adapter.ts';
+import { isUnfinished, loadAdapter } from '../../targets/submission/adapter.ts';
 import { readSubmission } from '../../targets/submission/manifest.ts';
 import { readOverlay, type FileCopies } from '../../targets/submission/overlay.ts';
 import { adapterFile } from '../../targets/submission/trust.ts';
@@ -49,6 +49,8 @@ export async function readDescription(
   requireNoDemands(manifest, rubric);
   const file = adapterFile(submission);
   if (file !== undefined) requireOwnCode(file, folder, files);
+  if (file !== undefined && isUnfinished(file))
+    throw new UsageError(message('description.template', { file: manifest.client! }));
   const adapter = file === undefined ? undefined : await loadAdapter(file);
   const hash = createHash('sha256');
   for (const [path, { content }] of files) hash.update(`${path}\0${content.length}\0`).update(content);

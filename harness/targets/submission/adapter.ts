@@ -1,5 +1,7 @@
 /** Loads and validates a client adapter, and derives the API profile that clients use with it. */
+import { readFileSync } from 'node:fs';
 import { closest } from '../../base/closest.ts';
+import { orElse } from '../../base/orElse.ts';
 import { serviceOf } from '../../client/profile.ts';
 import { operationsProfile } from '../../client/profiles/operations.ts';
 import { actionFields, type ActionKind } from '../../contract/action.ts';
@@ -76,4 +78,9 @@ export function adapterProfile({ operations, status }: Adapter<unknown>, declare
     ...(status !== undefined && ready && { ready }),
     ...(status !== undefined && declared.leader && leader && { leader }),
   };
+}
+
+/** Whether the file is a template of `init` that still has a gap. */
+export function isUnfinished(adapter: string): boolean {
+  return /^\s*throw unfinished\(/m.test(orElse(() => readFileSync(adapter, 'utf8'), ''));
 }

@@ -37,6 +37,12 @@ export const descriptionMessages = {
     en: ({ folder, error }) => `the description in ${folder} cannot be used: ${error}`,
     es: ({ folder, error }) => `no se puede usar la descripción de ${folder}: ${error}`,
   }),
+  'description.template': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `${file} is not filled in. Replace each "throw unfinished(…)", or remove "client" from the manifest`,
+    es: ({ file }) =>
+      `${file} está sin rellenar. Sustituye cada "throw unfinished(…)", o quita "client" del manifiesto`,
+  }),
   'description.demands': entry<Texts<'fields'>>({
     en: ({ fields }) => `only the rubric may set ${fields}. Remove that from the description`,
     es: ({ fields }) => `solo la rúbrica puede fijar ${fields}. Quítalo de la descripción`,

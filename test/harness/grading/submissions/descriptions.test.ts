@@ -5,6 +5,7 @@ import { dryRunSummary } from '../../../../harness/cli/grade/dryRunSummary.ts';
 import { dryRun } from '../../../../harness/grading/dryRun.ts';
 import { publicPart } from '../../../../harness/grading/handout/handout.ts';
 import { filesOfRubric, writeFiles, type Files } from '../../../../harness/grading/rubrics/teacherFiles.ts';
+import { adapterTemplate } from '../../../../harness/init/adapterTemplate.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
 const item = { id: 'works', title: 'Works', points: 1, tests: ['write-and-read'] };
@@ -62,6 +63,15 @@ describe('a folder of descriptions', () => {
 
   it('grades nobody by a draft', () =>
     assertWithheld({ [`${described}/draft.json`]: JSON.stringify(manifest) }, /still a draft/));
+
+  it('grades nobody by an adapter that is still a template', () =>
+    assertWithheld(
+      {
+        ...describing({ client: 'adapter.mjs' }),
+        [`${described}/adapter.mjs`]: adapterTemplate('setup', false, 'en'),
+      },
+      /not filled in/,
+    ));
 
   it('charges no team for a mistake in its description', () =>
     assertWithheld(describing({ run: 'node' }), /run must be a list/));
