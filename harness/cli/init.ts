@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { legible } from '../../reports/data/text.ts';
 import { exitCodes, ProgramError, UsageError } from '../contract/exit.ts';
+import { loadAdapter } from '../targets/submission/adapter.ts';
 import { shellQuote } from '../text/shellQuote.ts';
 import { manifestToCreate, tryAndWrite, type InitResult } from '../init/init.ts';
 import { demonstratedDraft } from '../init/demonstration/demonstrate.ts';
@@ -84,6 +85,8 @@ async function init(folder: string, { language, rubric, ...flags }: Flags): Prom
   const compose =
     (flags.run ?? flags.start) === undefined ? (flags.compose ?? composeFileIn(folder)) : undefined;
   const resumed = resumedDraft(file, flags, compose !== undefined);
+  // In the trial, an error would name a copy of the file.
+  if (resumed !== undefined) await loadAdapter(resolve(folder, resumed.manifest.client!));
   const settings =
     resumed?.settings ??
     (await completed(folder, { ...flags, ...(compose !== undefined && { compose }) }, language));

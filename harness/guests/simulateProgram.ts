@@ -326,21 +326,17 @@ function clusterOf(
     prng: prng.fork('starts'),
   });
 
-  function startAfter(wave: number, ready: () => void): void {
-    const pauseMs = wave + 1 < waves.length ? (program.startPauseMs?.(config) ?? 0) : 0;
-    if (pauseMs === 0) startFrom(wave + 1, ready);
-    else scheduler.after(pauseMs * 1000, () => startFrom(wave + 1, ready));
-  }
-
   function startFrom(wave: number, ready: () => void): void {
     const nodes = waves[wave];
     if (nodes === undefined) return ready();
     const starting = new Set(nodes);
+    const pauseMs = wave + 1 < waves.length ? program.startPauseMs?.(config) : 0;
+    const startNext = (): void => afterPause(simulation, pauseMs ?? 0, () => startFrom(wave + 1, ready));
     for (const node of nodes) {
       const onStarted = (problems: readonly string[]): void => {
         if (problems.length > 0 || !starting.delete(node) || starting.size > 0) return;
-        if (hooks === undefined) startAfter(wave, ready);
-        else hooks.afterWave(wave, () => startAfter(wave, ready));
+        if (hooks === undefined) startNext();
+        else hooks.afterWave(wave, startNext);
       };
       actions.perform([{ kind: 'start', node }], onStarted, () => undefined);
     }
@@ -395,4 +391,10 @@ function factsOfGuests(loaded: readonly LoadedNode[]): Pick<Simulated, 'isNative
   const languages = loaded.map(({ language }) => language);
   if (languages.includes(native)) return { isNative: true, timesOutput: true };
   return languages.includes(python) ? { timesOutput: true } : {};
+}
+
+/** Without a pause there is no event, which would change the order of the others. */
+function afterPause({ scheduler }: Simulation, pauseMs: number, run: () => void): void {
+  if (pauseMs === 0) run();
+  else scheduler.after(pauseMs * 1000, run);
 }
