@@ -23,6 +23,7 @@ function wait(
   expected: number,
   bits: number,
   untilNs: number,
+  isIdle = false,
 ): Outcome {
   const { futexes, clock } = kernel;
   if (bits === 0) return -errno.EINVAL;
@@ -35,7 +36,7 @@ function wait(
   };
   return {
     untilNs: Math.max(clock.nowNs, untilNs) + slackNs,
-    isIdle: true,
+    isIdle,
     isReady: () => !futexes.isWaiting(thread),
     finish: (isWoken) => (isWoken ? 0 : leave(-errno.ETIMEDOUT)),
     interrupt: (restarts) => leave(restartable(restarts && untilNs === Infinity)),
@@ -59,7 +60,8 @@ export const futexCalls: Calls = {
       const command = operation & ~(FUTEX.PRIVATE_FLAG | FUTEX.CLOCK_REALTIME);
       switch (command) {
         case FUTEX.WAIT:
-          return wait(caller, futex, value, anyBits, deadlineNs(caller, timeout));
+          // The locks of C libraries wait on other values, or with bits.
+          return wait(caller, futex, value, anyBits, deadlineNs(caller, timeout), value === 0);
         case FUTEX.WAIT_BITSET:
           return wait(caller, futex, value, extra, deadlineNs(caller, timeout, clockId));
         case FUTEX.WAKE:

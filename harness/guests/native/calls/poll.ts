@@ -86,7 +86,6 @@ function awaitEvents(
   };
   return {
     untilNs: endNs + slackNs,
-    isIdle: true,
     isReady,
     finish: () => end(report()),
     interrupt: () => end(-errno.EINTR),
@@ -185,7 +184,7 @@ function awaitEpoll(
 ): Outcome {
   if (countMax <= 0) return -errno.EINVAL;
   const isReady = (): boolean => epoll.events() !== 0;
-  return awaitEvents(caller, timeout, mask, isReady, () => {
+  const outcome = awaitEvents(caller, timeout, mask, isReady, () => {
     if (!isReady()) return 0;
     const taken = epoll.take(countMax);
     const bytes = Buffer.allocUnsafe(taken.length * epollEvent.bytes).fill(0);
@@ -195,6 +194,7 @@ function awaitEpoll(
     });
     return answer(caller, address, bytes, taken.length);
   });
+  return typeof outcome === 'object' && timeout.ns > 0 ? { ...outcome, isIdle: true } : outcome;
 }
 
 export const pollCalls: Calls = {

@@ -19,8 +19,16 @@ export const CLOCK = {
 export const TIMER_ABSTIME = 1;
 /** Linux ends a wait this much later than asked. */
 export const slackNs = 50_000;
-/** The shortest and the longest sleep of Go's monitor thread (`sysmon` in runtime/proc.go). */
-const monitorSleepNs = { shortest: 20_000, longest: 10_000_000 } as const;
+/** Go's monitor thread (`sysmon` in runtime/proc.go). */
+const monitor = {
+  sleepNs: 20_000,
+  /** Its other duties, such as forcing a garbage collection, can wait this long. */
+  idleNs: 1e9,
+  /** It has to pre-empt a goroutine after ten times this much CPU time. */
+  busyNs: 1e6,
+  /** SIGURG, with which it does so. */
+  signal: 23,
+} as const;
 
 export function kindOf(clockId: number): 'wall' | 'monotonic' | 'cpu' {
   if (clockId === CLOCK.REALTIME || clockId === CLOCK.REALTIME_COARSE || clockId === CLOCK.TAI) return 'wall';
@@ -50,23 +58,26 @@ function sleep({ kernel, thread, memory }: Caller, untilNs: number, remainder: n
 /** C libraries either ask for the remainder, or call `clock_nanosleep`. */
 function isMonitorSleep({ kernel, thread, process }: Caller, untilNs: number, remainder: number): boolean {
   if (!applies('idle-monitor', kernel.machine.revision) || thread.id === process.id) return false;
-  return remainder === 0 && untilNs === kernel.clock.nowNs + monitorSleepNs.shortest;
+  return (
+    process.actions.has(monitor.signal) && remainder === 0 && untilNs === kernel.clock.nowNs + monitor.sleepNs
+  );
 }
 
 /**
- * Go's monitor polls for threads that are held up, so that other goroutines can run in their place. Linux may end any sleep late,
- * so this one begins only once there is such a thread.
+ * Go's monitor polls for threads that are held up or busy, so that other goroutines can run in their place. Linux may end any
+ * sleep late, so this one begins only once there is such a thread.
  */
 function sleepUntilNeeded(caller: Caller): Outcome {
   const { kernel, thread, process } = caller;
   const { clock } = kernel;
+  const busyAtNs = process.cpuNs + monitor.busyNs;
   const isHeldUp = (other: Thread): boolean =>
     other !== thread && other.wait?.isIdle !== true && (other.wait?.untilNs ?? 0) > clock.nowNs;
   thread.progressed();
   return {
-    untilNs: clock.nowNs + monitorSleepNs.longest,
-    isReady: () => process.threads.some(isHeldUp),
-    finish: (isNeeded) => (isNeeded ? sleep(caller, clock.nowNs + monitorSleepNs.shortest, 0) : 0),
+    untilNs: clock.nowNs + monitor.idleNs,
+    isReady: () => process.cpuNs >= busyAtNs || process.threads.some(isHeldUp),
+    finish: (isNeeded) => (isNeeded ? sleep(caller, clock.nowNs + monitor.sleepNs, 0) : 0),
     interrupt: interrupted,
   };
 }

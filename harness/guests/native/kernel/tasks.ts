@@ -21,8 +21,8 @@ export interface Wait {
   readonly finish: (isReady: boolean) => Outcome;
   /** Called instead for a signal with a handler. `restarts` is SA_RESTART. If this is absent, the signal waits too. */
   readonly interrupt?: (restarts: boolean) => Outcome;
-  /** It waits for work, on a futex or for the events of descriptors. */
-  readonly isIdle?: true;
+  /** Whether it is one of the ways in which Go's runtime waits for work. */
+  readonly isIdle?: boolean;
   /** The signals that are blocked during the wait, if not the thread's usual ones. */
   readonly mask?: bigint | undefined;
 }
