@@ -1,5 +1,5 @@
 /** Explains a failed assertion of a test function by the steps that led to it. Only the test knows what they mean. */
-import { fieldsOf, type Json } from '../../harness/base/json.ts';
+import { fieldsOf } from '../../harness/base/json.ts';
 import { foldRepeats } from '../../harness/base/repeats.ts';
 import { operationsOf, type Op, type Operation, type OpList } from '../../harness/contract/event.ts';
 import { functionEvents, type RecordedRequest } from '../../harness/contract/functionEvents.ts';
@@ -122,7 +122,7 @@ function requestText(operation: Operation): Phrase {
 /** A call of `write` or `read`, as the test spells it. */
 function operationText({ invocation, completion }: Operation): Phrase {
   const { node, f } = invocation;
-  const [key, value] = ((completion ?? invocation).value as readonly Json[]).map((part) =>
+  const [key, value] = [invocation.key!, (completion ?? invocation).value].map((part) =>
     visibleJson(part, bodyLengthMax),
   );
   const call = `${node} ← ${f}(${f === 'write' ? `${key}, ${value}` : key})`;

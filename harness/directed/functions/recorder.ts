@@ -35,35 +35,43 @@ export class Recorder {
   }
 
   sent(id: number, node: NodeId, request: RecordedRequest): void {
-    this.begin(id, node, functionEvents.request, request);
+    this.begin(id, node, { f: functionEvents.request, value: request });
   }
 
   received(id: number, response: RecordedResponse | NoResponse): void {
-    this.complete(id, functionEvents.request, completionOf(response));
+    this.complete(id, { f: functionEvents.request }, completionOf(response));
   }
 
-  /** A write or a read has the value `[key, value]`, as in a workload of registers. */
+  /** A write or a read is recorded as in a workload of registers. */
   invoked(id: number, node: NodeId, action: KeyAction): void {
-    this.begin(id, node, action.kind, [action.key, action.kind === 'write' ? action.value : null]);
+    this.begin(id, node, {
+      f: action.kind,
+      key: action.key,
+      value: action.kind === 'write' ? action.value : null,
+    });
   }
 
   returned(id: number, action: KeyAction, { outcome, value: found = null, error }: OperationResult): void {
-    const value = [action.key, action.kind === 'write' ? action.value : found];
-    this.complete(id, action.kind, { type: outcome, value, ...(error !== undefined && { error }) });
+    const value = action.kind === 'write' ? action.value : found;
+    this.complete(
+      id,
+      { f: action.kind, key: action.key },
+      { type: outcome, value, ...(error !== undefined && { error }) },
+    );
   }
 
-  private begin(id: number, node: NodeId, f: string, value: Op['value']): void {
+  private begin(id: number, node: NodeId, call: Pick<Op, 'f' | 'key' | 'value'>): void {
     const process = this.idle.pop() ?? this.processes++;
     this.open.set(id, { process, node });
-    this.record({ process, type: 'invoke', f, value, node });
+    this.record({ process, type: 'invoke', ...call, node });
   }
 
-  private complete(id: number, f: string, completion: Completion): void {
+  private complete(id: number, call: Pick<Op, 'f' | 'key'>, completion: Completion): void {
     const { process, node } = this.open.get(id)!;
     this.open.delete(id);
     this.completed[completion.type]++;
     if (completion.type !== 'info') this.idle.push(process);
-    this.record({ process, f, ...completion, node });
+    this.record({ process, ...call, ...completion, node });
   }
 
   nemesis({ f, value }: NemesisEvent): void {
