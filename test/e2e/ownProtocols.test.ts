@@ -141,11 +141,11 @@ describe('a class in which each team has its own protocol', function () {
   });
 
   it("reaches a shard, whose commands repeat a trial in the team's folder", async () => {
-    const [{ name, score, items }] = (await grade(0, '--shard=1/2')).submissions;
-    assert.equal(score, 3);
-    cpSync(at(`grades/submissions/${name}/description`), at('Lines_1/description'), { recursive: true });
+    const [team] = (await grade(0, '--shard=1/2')).submissions;
+    assert.equal(team.score, 3);
+    cpSync(at(`grades/submissions/${team.name}/description`), at('Lines_1/description'), { recursive: true });
     cpSync(at('tests.mjs'), at('Lines_1/tests.mjs'));
-    const command = items[0].trials[0].repeat.replace('npx ordeal', '"$0" "$1"');
+    const command = team.items[0].trials[0].repeat.replace('npx ordeal', '"$0" "$1"');
     const output = execFileSync('sh', ['-c', command, process.execPath, resolve(commandLine)], {
       cwd: at('Lines_1'),
       stdio: 'pipe',

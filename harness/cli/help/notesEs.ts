@@ -36,8 +36,10 @@ export const notesEs: Readonly<Record<string, string>> = {
   '# Show the flags of a command': '# Muestra las opciones de un comando',
 
   // Closing notes
-  [`Without --start or --run, it reads the compose file, or asks on a terminal.
---run may use the placeholders in harness/docs/your-program.md.`]: `Sin --start ni --run, lee el archivo de Compose, o pregunta en la terminal.
+  [`Without --start or --run, it goes on through the manifest's adapter, reads the
+compose file, or asks on a terminal.
+--run may use the placeholders in harness/docs/your-program.md.`]: `Sin --start ni --run, continúa con el adaptador del manifiesto, lee el
+archivo de Compose, o pregunta en la terminal.
 --run admite los marcadores de harness/docs/your-program.md.`,
   [`Exit codes: 0 valid, 1 violation, 2 unknown, 3 the program could not be tested,
 99 --fail-if, 130 interrupted, 254 usage error, 255 harness error.
