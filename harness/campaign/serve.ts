@@ -287,13 +287,31 @@ export async function record<Model extends System>(
 ): Promise<RecordedRun> {
   const { campaign } = subject;
   const plan = planScenario(campaign, scenario);
-  const trace = new Trace(campaign.target.isSimulatable && plan.model.describe, limits);
+  const trace = traceFor(subject, plan, limits);
   const simulated = await subject.simulate(plan, trace);
-  const trial = trialOf(asPlayed(plan, simulated.history), simulated);
-  if (simulated.isNative && trial.kind !== null) {
+  const run = recordingOf(plan, scenario, simulated, trace);
+  if (simulated.isNative && run.trial.kind !== null) {
     const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
     if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
   }
+  return run;
+}
+
+export function traceFor<Model extends System>(
+  { campaign }: SimSubject<Model>,
+  plan: TrialPlan<Model>,
+  limits: StorageLimits,
+): Trace {
+  return new Trace(campaign.target.isSimulatable && plan.model.describe, limits);
+}
+
+export function recordingOf(
+  plan: TrialPlan,
+  scenario: Scenario,
+  simulated: Simulated,
+  trace: Trace,
+): RecordedRun {
+  const trial = trialOf(asPlayed(plan, simulated.history), simulated);
   const storedFailures = storedFailuresOf(trial, simulated.history, ownCheckersOf(plan));
   const run = { ...simulated, ...trace.recorded(), scenario, trial, storedFailures, config: plan.config };
   if (ownCheckersOf(plan).length === 0) return run;

@@ -34,6 +34,8 @@ export interface SimRun {
 export interface SimTask extends SimRun {
   readonly folder?: string | undefined;
   readonly storeIn?: string;
+  /** With `storeIn`: the hash that the run had the first time. */
+  readonly firstHash?: string;
   readonly reportLanguage?: Language;
 }
 

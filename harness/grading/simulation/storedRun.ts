@@ -1,0 +1,73 @@
+/** Runs a seed a second time, which confirms what it showed, and records it for its run folder. */
+import {
+  record,
+  recordingOf,
+  shrinkRun,
+  shrinkSeed,
+  traceFor,
+  type RecordedRun,
+  type SimSubject,
+} from '../../campaign/serve.ts';
+import { gradingLimits } from '../../campaign/storageLimits.ts';
+import { recordSeed } from '../../campaign/trials/scenario.ts';
+import { excessMessagesMax } from '../../campaign/trials/trialPlan.ts';
+import { stallKind } from '../../contract/results.ts';
+import { findingOf, type SimFinding, type SimTask } from './tasks.ts';
+
+/** A quarter of what `sim` allows: a class has hundreds of failures, and the command in the report shrinks them further. */
+const shrinkBudget = { attempts: 400, steps: 250_000, patience: 12 };
+/** A program is charged for at most one broken promise, and its report lists every step. */
+const searchBudget = { attempts: 250, steps: 250_000, patience: 60 };
+const noShrinking = { attempts: 0, steps: 0 };
+
+interface StoredRun {
+  /** Of the whole seed, even if `run` is shrunk. */
+  readonly finding: Omit<SimFinding, 'options'>;
+  readonly run: RecordedRun;
+}
+
+/** The subject, with runs that end at the task's limit of calls, or in a storm. */
+export function limitedBy({ callLimit }: SimTask, subject: SimSubject): SimSubject {
+  return {
+    ...subject,
+    simulate: (plan, trace) => subject.simulate({ ...plan, callLimit, excessMessagesMax }, trace),
+  };
+}
+
+export async function runToStore(subject: SimSubject, task: SimTask): Promise<StoredRun> {
+  return (await recordWhole(subject, task)) ?? shrinkAndRecord(subject, task);
+}
+
+/** A test is its own scenario, so one run both confirms and records it. Undefined if that is not enough. */
+async function recordWhole(subject: SimSubject, task: SimTask): Promise<StoredRun | undefined> {
+  if (subject.campaign.test === undefined) return undefined;
+  const { plan, scenarioOf } = recordSeed(subject.campaign, task.seed);
+  if (plan.actions !== undefined && task.skipsShrinking !== true) return undefined;
+  const trace = traceFor(subject, plan, gradingLimits);
+  const simulated = await limitedBy(task, subject).simulate(plan, trace);
+  const finding = findingOf(plan, simulated);
+  // Tracing runs inside the program, so only a run without it can show that the program does not repeat.
+  if (simulated.hash !== task.firstHash || isCutShort(finding)) return undefined;
+  return { finding, run: recordingOf(plan, scenarioOf(simulated.history), simulated, trace) };
+}
+
+async function shrinkAndRecord(subject: SimSubject, task: SimTask): Promise<StoredRun> {
+  const recorded = recordSeed(subject.campaign, task.seed);
+  const limited = limitedBy(task, subject);
+  const simulated = await limited.simulate(recorded.plan);
+  const finding = findingOf(recorded.plan, simulated);
+  const isSearch = finding.brokenPromise !== undefined;
+  const usualBudget = isSearch ? searchBudget : shrinkBudget;
+  const hasFailed = finding.outcome === 'violated' || finding.trial.kind === stallKind;
+  const budget = hasFailed && task.skipsShrinking !== true ? usualBudget : noShrinking;
+  const isStorm = finding.storm !== undefined;
+  const scenario = isCutShort(finding)
+    ? await shrinkSeed(subject, task.seed, budget)
+    : await shrinkRun(isSearch || isStorm ? limited : subject, recorded, simulated, budget);
+  return { finding, run: await record(isStorm ? limited : subject, scenario, gradingLimits) };
+}
+
+/** Whether only a run without the limit shows the whole seed. A storm must never run without it. */
+function isCutShort({ isOverCallLimit, storm }: StoredRun['finding']): boolean {
+  return isOverCallLimit && storm === undefined;
+}
