@@ -108,17 +108,14 @@ export interface SimResult extends Omit<Summary, 'failures'> {
   readonly replay?: Replay;
 }
 
+export function simFailureOf(trial: Trial, options: CampaignOptions): SimFailure {
+  const { seed, profile, revision, kind, explanation, coded } = trial;
+  const repro = simReproLine(options, { seed, profile, revision });
+  return withCoded({ seed, profile, kind, explanation, coded, repro });
+}
+
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {
-  const failures = summary.failures.map(({ seed, profile, revision, kind, explanation, coded }) =>
-    withCoded({
-      seed,
-      profile,
-      kind,
-      explanation,
-      coded,
-      repro: simReproLine(options, { seed, profile, revision }),
-    }),
-  );
+  const failures = summary.failures.map((trial) => simFailureOf(trial, options));
   const kinds = kindsOf(summary.failures, (trial) => simReproLine(options, trial));
   const unknownRepro = summary.firstUnknown
     ? simReproLine(options, { seed: summary.firstUnknown.seed, profile: options.profile })

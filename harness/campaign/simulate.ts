@@ -9,7 +9,14 @@ import { Tally } from './trials/tally.ts';
 import type { Trial } from './trials/trial.ts';
 import { profileOf } from './trials/trialPlan.ts';
 import { selectsProgram, simDefaults, simSecondsMax, type CampaignOptions } from './campaign.ts';
-import { perMinute, simResultOf, type SeedRange, type SimResult } from './result.ts';
+import {
+  perMinute,
+  simFailureOf,
+  simResultOf,
+  type SeedRange,
+  type SimFailure,
+  type SimResult,
+} from './result.ts';
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
 import { ProvenStalls } from './stallSearch.ts';
@@ -34,6 +41,8 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   /** End the campaign at its first failure. */
   readonly stopsAtFailure?: boolean;
   readonly onProgress?: (progress: SimProgress) => void;
+  /** Called with the first failure that is found, if more seeds or its shrinking are still to come. */
+  readonly onFirstFailure?: (failure: SimFailure) => void;
   /** Called about once a second for each seed that takes longer, with what it is doing. */
   readonly onSlowSeed?: (status: Phrase) => void;
   readonly onTestProgress?: (done: number, count: number) => void;
@@ -107,6 +116,9 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     if (enough.signal.aborted) return;
     const trial = stalls.settle(given);
     tally.add(trial);
+    const isFirstFailure = trial.outcome === 'failed' && tally.failureCount === 1;
+    if (isFirstFailure && (tally.seeds < range.count || options.shrink === true))
+      options.onFirstFailure?.(simFailureOf(trial, flags));
     if (shard !== undefined) addToShard(trials, trial);
     report();
     if (limit?.isReachedWith(trial) === true && tally.seeds < range.count) enough.abort();

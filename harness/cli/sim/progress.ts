@@ -1,8 +1,11 @@
 /** The progress of a campaign on stderr: one repainted line on a terminal, otherwise a line every ten seconds. */
 import { legible } from '../../../reports/data/text.ts';
 import type { Language } from '../../contract/language.ts';
-import { phraseIn } from '../../contract/messages/index.ts';
+import { phraseIn, phraseOf } from '../../contract/messages/index.ts';
 import type { SimOptions, SimProgress } from '../../campaign/simulate.ts';
+import type { SimFailure } from '../../campaign/result.ts';
+import { commandIn } from '../../text/commandIn.ts';
+import { spelled } from '../spelling.ts';
 import { canRepaint, printNote, showStatus } from '../terminal.ts';
 import { warningLine } from '../words.ts';
 import { simWords } from './words.ts';
@@ -10,15 +13,30 @@ import { simWords } from './words.ts';
 export function progressPrinter(
   options: SimOptions,
   language: Language,
-): Pick<SimOptions, 'onProgress' | 'onSlowSeed' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'> {
+): Pick<
+  SimOptions,
+  'onProgress' | 'onFirstFailure' | 'onSlowSeed' | 'onTestProgress' | 'onShrink' | 'onRetry' | 'onWarning'
+> {
   const words = simWords[language].progress;
   return {
     ...seedsPrinter(options, language),
+    onFirstFailure: (failure) => printNote(firstFailureLines(failure, language).map(legible).join('\n')),
     onTestProgress: (done, count) => showStatus(`${done}/${count} ${words.tests}`),
     onShrink: (seed) => showProgress(words.shrinking(seed)),
     onRetry: () => showProgress(words.retrying),
     onWarning: (warning) => printNote(warningLine(legible(phraseIn(warning, language)), language)),
   };
+}
+
+/** The summary has the whole explanation. */
+function firstFailureLines(failure: SimFailure, language: Language): readonly string[] {
+  const { seed, kind, explanation, repro } = failure;
+  const [headline = ''] = phraseIn(phraseOf(failure, explanation), language).split('\n');
+  return [
+    `${simWords[language].progress.firstFailure(seed)}: ${kind}`,
+    `  ${headline}`,
+    `  ${commandIn(spelled(repro), language)}`,
+  ];
 }
 
 function seedsPrinter(

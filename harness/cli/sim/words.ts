@@ -15,6 +15,7 @@ const english = {
     done: (done: number, all: number, failures: number): string =>
       `${done}/${all} seeds, ${plural(failures, 'failure')}`,
     left: (seconds: number): string => `${seconds} s left`,
+    firstFailure: (seed: number): string => `first failure, at seed ${seed}`,
     shrinking: (seed: number): string => `shrinking seed ${seed} (Ctrl-C skips this)`,
     retrying: 'the stored failure did not show; trying other timings (--exact skips this)',
   },
@@ -97,6 +98,7 @@ const spanish: typeof english = {
     tests: 'pruebas',
     done: (done, all, failures) => `${done}/${all} semillas, ${pluralEs(failures, 'fallida')}`,
     left: (seconds) => `quedan ${seconds} s`,
+    firstFailure: (seed) => `primer fallo, en la semilla ${seed}`,
     shrinking: (seed) => `reduciendo la semilla ${seed} (Ctrl-C omite este paso)`,
     retrying: 'el fallo guardado no apareció; probando otros tiempos (--exact lo omite)',
   },

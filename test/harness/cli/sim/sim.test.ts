@@ -30,6 +30,17 @@ async function simulate(...args: readonly string[]): Promise<{ code: number | nu
 }
 
 describe('npm run sim', () => {
+  it('prints its first failure once, among its progress', async () => {
+    const args = ['--bug', 'ack-before-commit', '--seeds', '8', '--seed', '1', '--jobs', '1'];
+    const { stdout, stderr } = await runCommand([...short, ...args]);
+    const [first, second] = (JSON.parse(stdout) as SimJson).failures;
+    assert(first && second);
+    assert.deepEqual(stderr.match(/^first failure.*/gm), [
+      `first failure, at seed ${first.seed}: ${first.kind}`,
+    ]);
+    assert(stderr.includes(first.repro), stderr);
+  });
+
   it('has the same hash for the same seeds with any number of jobs, and another one for other seeds', async () => {
     const args = ['--seeds', '20', '--seed', '1'];
     const [one, two, other] = await Promise.all([
