@@ -42,6 +42,11 @@ export async function gradeAll(
   try {
     await scheduler.runAll(submissions, signal, async (submission) => {
       onProgress?.({ kind: 'submission', name: submission.name, done: grades.length, total });
+      let unreportedSeconds = estimatedWallSeconds(workOf([submission], workers), 1);
+      const advance = (seconds: number, hasRun: boolean): void => {
+        unreportedSeconds -= seconds;
+        onProgress?.({ kind: 'advance', seconds: seconds / lanes, hasRun });
+      };
       const graded = await gradeSubmission(submission, isolation, {
         out,
         deadline,
@@ -51,8 +56,10 @@ export async function gradeAll(
         workers,
         untilLoss,
         reportLanguage: isLanguage(language) ? language : 'en',
-        onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
+        onTrial: advance,
       });
+      // The estimate includes trials that turn out not to apply to the program.
+      if (unreportedSeconds > 0) advance(unreportedSeconds, false);
       if (graded !== undefined) grades.push(graded);
     });
   } finally {

@@ -1,6 +1,5 @@
 /** Grades one submission, item by item. */
-import { createHash } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UsageError } from '../contract/exit.ts';
 import {
@@ -17,6 +16,7 @@ import { MissingManifest } from '../targets/submission/manifestFile.ts';
 import { OwnAdapter } from '../targets/submission/trust.ts';
 import { causeOfError } from './blame/blame.ts';
 import { waitForSpace } from '../runtime/process/diskSpace.ts';
+import { KeptBuilds } from './keptBuilds.ts';
 import { isMachineError } from './machineFailure.ts';
 import { rubricName } from './rubrics/identity.ts';
 import { withoutCrashes } from './rubrics/requirements.ts';
@@ -54,11 +54,9 @@ export async function gradeSubmission(
   const { name, folder, hash, rubric, problem } = submission;
   const startedMs = performance.now();
   const runs = join(context.out, 'submissions', name, 'runs');
-  const builds = join(context.out, 'submissions', name, 'built');
+  const builds = new KeptBuilds(submission, isolation, context.out);
   await waitForSpace(context.out, context.signal);
-  // An interrupted grading run may have left a stale build.
-  rmSync(builds, { recursive: true, force: true });
-  mkdirSync(builds, { recursive: true });
+  builds.open({ rebuilds: context.journal.rerunFailed });
   const omissions = new Map<string, Omission>();
 
   const planOf: ItemsContext['plan'] = (item, crashes) => {
@@ -79,19 +77,20 @@ export async function gradeSubmission(
       language,
       identity: [
         hash,
-        submission.teacher?.hash ?? '',
+        submission.teacher?.sharedHash ?? '',
         ...(submission.description ? [submission.description.hash] : []),
         ...keyWordsOf(equipped?.tools ?? []),
         ...(equipped?.unreachable ?? []).map(({ path }) => path),
         ...flagsOf(portable),
       ],
-      buildCache: join(builds, createHash('sha256').update(subfolder).digest('hex').slice(0, 8)),
+      functionHashes: submission.teacher?.functionHashes,
+      buildCache: builds.cacheOf(item.program, subfolder),
     };
   };
 
   const items = await runItems(rubric, { ...context, name, runs, plan: planOf });
   if (items === undefined) return undefined;
-  rmSync(builds, { recursive: true, force: true });
+  builds.close(items);
   const graded = items.filter(({ status }) => status !== 'blocked');
   const omitted = [...(submission.omitted ?? []), ...graded.flatMap(({ id }) => omissions.get(id) ?? [])];
   const cause =

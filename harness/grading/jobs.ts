@@ -27,8 +27,8 @@ export type GradingProgress =
   | { readonly kind: 'step'; readonly label: Phrase }
   /** A submission starts, after `done` others have finished. */
   | { readonly kind: 'submission'; readonly name: string; readonly done: number; readonly total: number }
-  /** Advances the progress by this many of the estimated seconds. */
-  | { readonly kind: 'advance'; readonly seconds: number };
+  /** Advances the progress by this many of the estimated seconds. Work that was skipped or reused has not run. */
+  | { readonly kind: 'advance'; readonly seconds: number; readonly hasRun?: boolean };
 
 export interface JobOptions {
   /** Number of programs to test in parallel. */

@@ -99,7 +99,7 @@ export async function calibrate(options: CalibrateOptions): Promise<Calibration>
         const identity = [hash, teacher?.hash ?? '', name, String(hidesState), ...flagsOf(program)];
         return { trials: trialsOf(known.rubric, planned), program, identity, language: known.language };
       },
-      onTrial: (seconds) => onProgress?.({ kind: 'advance', seconds: seconds / lanes }),
+      onTrial: (seconds, hasRun) => onProgress?.({ kind: 'advance', seconds: seconds / lanes, hasRun }),
     });
     if (grades === undefined) return;
     finished.add(bug);

@@ -106,7 +106,7 @@ export function requireNoSecrets(
 }
 
 /** The adapters and .proto files. Throws UsageError. */
-function clientFiles(rubric: Rubric, folder: string): readonly string[] {
+export function clientFiles(rubric: Rubric, folder: string): readonly string[] {
   const files: string[] = [];
   for (const { client, proto } of programsOf(rubric).values()) {
     if (client !== undefined && !isFile(resolve(folder, client)))

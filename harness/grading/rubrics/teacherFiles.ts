@@ -14,9 +14,10 @@ import type { Manifest } from '../../contract/submission.ts';
 import { loadAdapter } from '../../targets/submission/adapter.ts';
 import { layOver, under, type FileCopies } from '../../targets/submission/overlay.ts';
 import { programsOf } from '../trials/plan.ts';
-import { readRubricFiles, type RubricFiles } from './rubricFiles.ts';
+import { clientFiles, fileOf, readRubricFiles, type RubricFiles } from './rubricFiles.ts';
 import { requireFunction } from '../../engine/functionPlan.ts';
 import { functionsOf } from './functions.ts';
+import { followImports, type Imports } from './imports.ts';
 
 /** File contents by relative path. */
 export type Files = Readonly<Record<string, string>>;
@@ -66,6 +67,10 @@ export interface TeacherFiles extends RubricFiles {
   readonly folder: string;
   /** Content hash, independent of where the two folders are. */
   readonly hash: string;
+  /** The same for the files on which every trial depends: all but the functions. */
+  readonly sharedHash: string;
+  /** By function: the same for its file and all that it imports. */
+  readonly functionHashes: ReadonlyMap<string, string>;
   /** Keyed by the value of `client`. */
   readonly adapters: ReadonlyMap<string, Adapter<unknown>>;
 }
@@ -93,12 +98,19 @@ export async function stageTeacherFiles(
     folder,
     manifestFiles(rubric, (client) => resolve(source, client)),
   );
-  return { ...files, source, folder, hash: hashOf(files, manifestFiles(rubric)), adapters };
+  const { published, hidden, overlay } = files;
+  const manifests = manifestFiles(rubric);
+  const hash = hashOf([published, hidden], overlay, manifests);
+  const sharedHash = hashOf([followImports(clientFiles(rubric, source), source)], overlay, manifests);
+  const functionHashes = new Map(
+    functionsOf(rubric).map((test) => [test, hashOf([followImports([fileOf(test)], source)])]),
+  );
+  return { ...files, source, folder, hash, sharedHash, functionHashes, adapters };
 }
 
-function hashOf({ published, hidden, overlay }: RubricFiles, manifests: Files): string {
-  const hash = createHash('sha256').update(JSON.stringify([manifests, published.packages, hidden.packages]));
-  for (const [part, files] of [published.files, hidden.files, overlay].entries())
+function hashOf(code: readonly Imports[], overlay: FileCopies = new Map(), manifests: Files = {}): string {
+  const hash = createHash('sha256').update(JSON.stringify([manifests, ...code.map((one) => one.packages)]));
+  for (const [part, files] of [...code.map((one) => one.files), overlay].entries())
     for (const [path, { content, mode }] of files)
       hash.update(JSON.stringify([part, path, mode, content.length])).update(content);
   return hash.digest('hex');

@@ -1,4 +1,7 @@
-/** Estimates the wall time of trials. The figures were measured on the example submissions, on an idle laptop-class core. */
+/**
+ * Estimates the wall time of trials. The figures were measured on the example submissions, on an idle laptop-class core. They are
+ * constants, so that all shards fit a budget alike. Progress uses them only as weights (cli/grade/timeLeft.ts).
+ */
 import type { Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { isFunction } from '../rubrics/functions.ts';

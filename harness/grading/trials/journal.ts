@@ -30,10 +30,10 @@ export function trialKey(code: string, words: readonly string[]): string {
 }
 
 export class Journal {
+  readonly rerunFailed: boolean;
   private readonly file: string;
   /** By `placeOf`: the latest run of each trial. */
   private readonly latest = new Map<string, Line>();
-  private readonly rerunFailed: boolean;
   private readonly descriptor: number;
 
   /**

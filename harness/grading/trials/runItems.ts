@@ -14,14 +14,14 @@ import { secondsOf, type SimulationSpeed } from './estimate.ts';
 import { atPace, paceFrom, paceTrialOf } from './pacing.ts';
 import { needsPace, type PlannedTrial } from './plan.ts';
 import { RealRuns } from './realRuns.ts';
-import { awaitsSimulation, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
+import { awaitsSimulation, isStored, runPlanned, startEarly, type ItemContext } from './runPlanned.ts';
 import { isFunction } from '../rubrics/functions.ts';
 import { promisingItems, searchTrialOf, statementFor, withStatement } from './searchTrial.ts';
 
 /** What an item runs. */
 export interface ItemTrials extends Pick<
   ItemContext,
-  'program' | 'studentOptions' | 'identity' | 'buildCache' | 'language' | 'equipped'
+  'program' | 'studentOptions' | 'identity' | 'functionHashes' | 'buildCache' | 'language' | 'equipped'
 > {
   readonly trials: readonly PlannedTrial[];
 }
@@ -36,8 +36,8 @@ export interface ItemsContext
     Pick<SimulatorOptions, 'hidesState'> {
   /** Returns the grade of an item that cannot be run. `crashes`: whether its random runs may crash nodes. */
   readonly plan: (item: RubricItem, crashes: boolean) => ItemTrials | ItemGrade;
-  /** Called with the estimated duration of each planned trial, even if it is skipped. */
-  readonly onTrial?: (seconds: number) => void;
+  /** Called with the estimated duration of each planned trial, even if it is skipped or taken from the journal. */
+  readonly onTrial?: (seconds: number, hasRun: boolean) => void;
   /** See scoring/firstLoss.ts. */
   readonly untilLoss?: boolean | undefined;
 }
@@ -80,6 +80,8 @@ class ItemsRun {
   private readonly realRuns = new RealRuns();
   /** By `labelOf`: the needed trials that the simulator may run ahead. */
   private readonly expected = new Map<string, Job>();
+  /** Those that were not in the journal. */
+  private readonly ran: NeededTrial[] = [];
   /** The planned trials that `onTrial` has not been told about. */
   private unreported: readonly { readonly item: string; readonly name: string; readonly seconds: number }[];
 
@@ -146,6 +148,7 @@ class ItemsRun {
   private async run(needed: NeededTrial): Promise<TrialRecord | undefined> {
     const { item, name, isMeasurement, crashes, search } = needed;
     const { trial, context } = this.jobOf(needed);
+    if (!trial.runtimes.some((runtime) => isStored(trial, runtime, context))) this.ran.push(needed);
     const runs = await runPlanned(trial, context);
     if (runs === undefined) return undefined;
     if (isMeasurement) this.paces.set(this.itemOf(needed).program, paceFrom(runs.at(-1)!, context.program));
@@ -193,7 +196,10 @@ class ItemsRun {
       )
       .filter(({ name }) => name !== searchName || !awaitsSearches)
       .filter(({ item, name }) => !needed.some((one) => one.item === item && one.name === name));
-    for (const { seconds } of done) this.context.onTrial?.(seconds);
+    for (const { item, name, seconds } of done) {
+      const hasRun = this.ran.some((one) => one.item === item && one.name === name);
+      this.context.onTrial?.(seconds, hasRun);
+    }
     this.unreported = this.unreported.filter((planned) => !done.includes(planned));
   }
 

@@ -32,6 +32,8 @@ export interface ItemContext extends TrialContext, SimContext {
   readonly item: string;
   /** Uniquely identifies the program in the journal. */
   readonly identity: readonly string[];
+  /** By function: what identifies its code, unless `identity` covers that. */
+  readonly functionHashes?: ReadonlyMap<string, string> | undefined;
   readonly journal: Journal;
   readonly simulator: Simulator;
   readonly realRuns: RealRuns;
@@ -174,8 +176,11 @@ function* attemptsOf(
 
 /** Whether the trial is a directed test that will be simulated. */
 export function awaitsSimulation(trial: PlannedTrial, context: ItemContext): boolean {
-  const isStored = context.journal.lookup(context.name, keyOf(trial, 'sim', context)) !== undefined;
-  return trial.runtimes[0] === 'sim' && trial.seeds === undefined && !isStored;
+  return trial.runtimes[0] === 'sim' && trial.seeds === undefined && !isStored(trial, 'sim', context);
+}
+
+export function isStored(trial: PlannedTrial, runtime: Runtime, context: ItemContext): boolean {
+  return context.journal.lookup(context.name, keyOf(trial, runtime, context)) !== undefined;
 }
 
 /** A real run mostly waits. So the one that follows a list of seeds can share the time of the simulated trials. */
@@ -237,9 +242,10 @@ function doubtsAboutCrash({ crashOutput: output }: GradedTrial, context: ItemCon
 function keyOf(
   { options, simulated, seeds }: PlannedTrial,
   runtime: Runtime,
-  { identity }: ItemContext,
+  { identity, functionHashes }: ItemContext,
 ): string {
-  const steps = JSON.stringify(directedTestNamed(options.test ?? '') ?? null);
+  const { test = '' } = options;
+  const steps = functionHashes?.get(test) ?? JSON.stringify(directedTestNamed(test) ?? null);
   const flags =
     runtime === 'sim' ? ['sim', JSON.stringify(seeds ?? null), ...flagsOf(simulated)] : flagsOf(options);
   return trialKey(codeIdentity(), [...identity, ...flags, steps]);
