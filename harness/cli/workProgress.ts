@@ -10,14 +10,31 @@ const repaintMs = 250;
 const silenceMaxSeconds = 90;
 const quietColumns = 80;
 
+/** Ends that are closer than this factor are shown as one time. */
+const rangeFactorMin = 1.25;
+
 const timeLeft: ByLanguage<(time: string) => string> = {
   en: (time) => `about ${time} left`,
   es: (time) => `tiempo restante: ${time}`,
 };
 
+export interface SecondsRange {
+  readonly low: number;
+  readonly high: number;
+}
+
+/** The time left after `spent` seconds, if it is known. `done` and `total` are in estimated seconds. */
+export type Forecast = (spent: number, done: number, total: number) => SecondsRange | undefined;
+
+const fromEstimates: Forecast = (spent, done, total) => {
+  const seconds = secondsLeft(spent, done, total);
+  return { low: seconds, high: seconds };
+};
+
 export class WorkProgress {
   private readonly isTerminal = canRepaint();
   private readonly language: Language;
+  private readonly forecast: Forecast;
   private readonly startedMs = performance.now();
   private readonly timer: NodeJS.Timeout | null;
   /** In estimated seconds. */
@@ -26,7 +43,8 @@ export class WorkProgress {
   private label = '';
   private printed = { third: -1, seconds: 0 };
 
-  constructor(estimatedSeconds: number, language: Language = 'en') {
+  constructor(estimatedSeconds: number, language: Language = 'en', forecast: Forecast = fromEstimates) {
+    this.forecast = forecast;
     this.language = language;
     this.total = estimatedSeconds;
     this.timer = this.isTerminal ? setInterval(() => this.paint(), repaintMs) : null;
@@ -35,6 +53,7 @@ export class WorkProgress {
   /** Starts a step with this label. */
   start(label: string): void {
     this.label = label;
+    this.printed.seconds = this.seconds;
     if (this.isTerminal) this.paint();
     else printNote(label + this.ending());
   }
@@ -46,6 +65,11 @@ export class WorkProgress {
     if (!this.isTerminal && !isDue) return;
     this.printed = { third, seconds: this.seconds };
     this.start(this.isTerminal ? label : clipped(label, quietColumns - this.ending().length));
+  }
+
+  /** A file or pipe gets the current step again after a long silence. */
+  remind(): void {
+    if (this.seconds > this.printed.seconds + silenceMaxSeconds) this.start(this.label);
   }
 
   /** Completes a step that had this estimated duration. */
@@ -63,7 +87,8 @@ export class WorkProgress {
   }
 
   private ending(): string {
-    return ` · ${timeLeft[this.language](formatSeconds(secondsLeft(this.seconds, this.done, this.total)))}`;
+    const left = this.forecast(this.seconds, this.done, this.total);
+    return left === undefined ? '' : ` · ${timeLeft[this.language](formatRange(left))}`;
   }
 
   private get seconds(): number {
@@ -76,6 +101,12 @@ export function secondsLeft(spent: number, done: number, total: number): number 
   const priorSeconds = 60;
   const pace = (spent + priorSeconds) / (done + priorSeconds);
   return Math.max(0, (total - done) * pace);
+}
+
+/** `40 s – 7 min`, or one time if the ends are close. */
+export function formatRange({ low, high }: SecondsRange): string {
+  const isClose = high < rangeFactorMin * low || formatSeconds(low) === formatSeconds(high);
+  return isClose ? formatSeconds(high) : `${formatSeconds(low)} – ${formatSeconds(high)}`;
 }
 
 /** `40 s`, `7 min`, `2.5 h`. */

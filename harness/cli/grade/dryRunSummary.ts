@@ -5,7 +5,8 @@ import { accountOf } from '../../../reports/grade/reconciliation.ts';
 import { scaleText } from '../../../reports/grade/rosterWords.ts';
 import { toolLabel } from '../../contract/grading.ts';
 import type { DryRun, SubmissionPreview } from '../../grading/dryRun.ts';
-import { formatSeconds } from '../workProgress.ts';
+import { formatRange } from '../workProgress.ts';
+import { plannedRange } from './timeLeft.ts';
 import { commandStart, widthOf } from '../wrap.ts';
 
 const columns = 80;
@@ -65,7 +66,7 @@ export function dryRunSummary(run: DryRun, language: string): string {
     toolchainLines(run, language),
     packageLines(run, language),
     accountLines(run, language),
-    [...wrapped(words.time(formatSeconds(run.estimatedSeconds), run.jobs)), words.title],
+    [...wrapped(words.time(formatRange(plannedRange(run.estimatedSeconds)), run.jobs)), words.title],
   ];
   return `${sections
     .filter(({ length }) => length > 0)

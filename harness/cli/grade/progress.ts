@@ -7,6 +7,7 @@ import { stopOnSignals } from '../stopOnSignals.ts';
 import { printNote } from '../terminal.ts';
 import { formatSeconds, WorkProgress } from '../workProgress.ts';
 import { phraseIn } from '../../contract/messages/index.ts';
+import { TrialForecast } from './timeLeft.ts';
 import { noticeWords } from './words.ts';
 
 /** An interrupted run still prints its partial result, then exits with 130. */
@@ -17,15 +18,23 @@ export async function withProgress<Result>(
 ): Promise<void> {
   const words = noticeWords[language];
   let bar: WorkProgress | undefined;
+  let forecast = new TrialForecast();
   const onProgress = (event: GradingProgress): void => {
     const startsWork = event.kind === 'grading' || event.kind === 'calibrating' || event.kind === 'styles';
     if (startsWork) bar?.stop();
     printNotice(event, language);
-    if (startsWork) bar = new WorkProgress(event.seconds, language);
+    if (startsWork) {
+      forecast = new TrialForecast();
+      bar = new WorkProgress(event.seconds, language, forecast.timeLeft);
+    }
     if (event.kind === 'submission')
       bar?.start(`${truncated(event.name, Infinity)} (${words.done(event.done, event.total)})`);
     if (event.kind === 'step') bar?.start(truncated(phraseIn(event.label, language), Infinity));
-    if (event.kind === 'advance') bar?.end(event.seconds);
+    if (event.kind === 'advance') {
+      if (event.hasRun === true) forecast.addRun(event.seconds);
+      bar?.end(event.seconds);
+      bar?.remind();
+    }
   };
   const stop = stopOnSignals(() => printNote(words.stopping));
   const result = await run({ signal: stop.signal, onProgress }).finally(() => {
@@ -59,11 +68,11 @@ export function noticeOf(event: GradingProgress, language: Language): readonly s
     case 'budget':
       return budgetNotice(event, language);
     case 'grading':
-      return [words.grading(event.total, formatSeconds(event.seconds))];
+      return [words.grading(event.total)];
     case 'calibrating':
-      return [words.calibrating(event.runs, event.bugs, formatSeconds(event.seconds))];
+      return [words.calibrating(event.runs, event.bugs)];
     case 'styles':
-      return [words.styles(event.total, formatSeconds(event.seconds))];
+      return [words.styles(event.total)];
     case 'step':
     case 'submission':
     case 'advance':

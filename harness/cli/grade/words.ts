@@ -11,10 +11,10 @@ const english = {
     `Using the rubric's adapter, ${file}. An adapter in a submission is never loaded.`,
   maxima: (maxima: string): string =>
     `Maximum scores differ (${maxima}), so the scores are not comparable. Grade with one --rubric to give everyone the same items.`,
-  grading: (total: number, time: string): string => `Grading ${plural(total, 'submission')}, about ${time}`,
-  calibrating: (runs: number, bugs: number, time: string): string =>
-    `Calibrating with ${plural(runs, 'correct run')} and ${plural(bugs, 'bug')}, at most ${time}`,
-  styles: (total: number, time: string): string => `Grading ${plural(total, 'correct style')}, about ${time}`,
+  grading: (total: number): string => `Grading ${plural(total, 'submission')}`,
+  calibrating: (runs: number, bugs: number): string =>
+    `Calibrating with ${plural(runs, 'correct run')} and ${plural(bugs, 'bug')}`,
+  styles: (total: number): string => `Grading ${plural(total, 'correct style')}`,
   done: (done: number, total: number): string => `${done} of ${total} done`,
   shortBudget: (time: string): string =>
     `--budget is too short: the required runs alone take about ${time}, and all of them will run. ` +
@@ -40,11 +40,10 @@ export const noticeWords: ByLanguage<typeof english> = {
       `Se usa el adaptador de la rúbrica, ${file}. Nunca se carga el adaptador de una entrega.`,
     maxima: (maxima) =>
       `Las notas máximas difieren (${maxima}), así que las notas no son comparables. Califica con una sola --rubric para que todos tengan los mismos criterios.`,
-    grading: (total, time) => `Calificando ${pluralEs(total, 'entrega')}; tiempo estimado: ${time}`,
-    calibrating: (runs, bugs, time) =>
-      `Calibrando con ${pluralEs(runs, 'ejecución correcta', 'ejecuciones correctas')} y ${pluralEs(bugs, 'error', 'errores')}; tiempo máximo: ${time}`,
-    styles: (total, time) =>
-      `Calificando ${pluralEs(total, 'estilo correcto', 'estilos correctos')}; tiempo estimado: ${time}`,
+    grading: (total) => `Calificando ${pluralEs(total, 'entrega')}`,
+    calibrating: (runs, bugs) =>
+      `Calibrando con ${pluralEs(runs, 'ejecución correcta', 'ejecuciones correctas')} y ${pluralEs(bugs, 'error', 'errores')}`,
+    styles: (total) => `Calificando ${pluralEs(total, 'estilo correcto', 'estilos correctos')}`,
     done: (done, total) => `${done} de ${total} listas`,
     shortBudget: (time) =>
       `--budget no alcanza: solo las ejecuciones obligatorias tardan cerca de ${time}, y se harán todas. ` +

@@ -80,7 +80,7 @@ describe('a dry run', () => {
       /^ {2}no-such-package \(npm package\): ana$/m,
       /own grade would be kept .*: Bo$/m,
       /No submission from: Cy$/m,
-      /^Estimated time: about \d/m,
+      /^Estimated time: about \d+ \w+ – \d+ min /m,
     ])
       assert.match(stdout, expected);
     const lines = (stdout + stderr).split('\n');

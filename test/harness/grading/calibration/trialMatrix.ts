@@ -19,7 +19,7 @@ import { writeVariant } from '../../../../harness/grading/catalogue/variant.ts';
 import { raft } from '../../../../harness/grading/rubrics/builtin/leaders.ts';
 import { defaultRubric } from '../../../../harness/grading/rubrics/select.ts';
 import { Scheduler } from '../../../../harness/grading/scheduler.ts';
-import { verdictOfList, verdictOfTest } from '../../../../harness/grading/scoring/seedList.ts';
+import { isListDecided, verdictOfTest } from '../../../../harness/grading/scoring/seedList.ts';
 import type { SimRun, SimWorkers } from '../../../../harness/grading/simulation/tasks.ts';
 import { campaignOptions } from '../../../../harness/grading/simulation/translation.ts';
 import { atPace, paceTrialOf } from '../../../../harness/grading/trials/pacing.ts';
@@ -44,7 +44,10 @@ interface Row {
   readonly calls: Record<string, number>;
 }
 
-const { values, positionals } = parseArgs({ options: { first: { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { first: { type: 'boolean' } },
+  allowPositionals: true,
+});
 const scratch = mkdtempSync(join(tmpdir(), 'ordeal-matrix-'));
 const scheduler = new Scheduler({ ...capacityFor(1), cores: 1 });
 try {
@@ -83,11 +86,13 @@ async function rowOf(program: Program, workers: SimWorkers): Promise<Row> {
   const row: Row = { name, caughtBy: [], undecided: [], calls: {} };
   for (const run of chosen?.flatMap(named) ?? all) {
     const finding = await workers.add(run).result();
-    const { kind } = run.options.test === undefined ? verdictOfList([finding]) : verdictOfTest(finding);
+    const { kind } = verdictOfTest(finding);
+    // One seed of a list may do nothing useful.
+    const isCaught = run.options.test === undefined ? isListDecided([finding]) : kind === 'failed';
     row.calls[labelOf(run)] = finding.calls;
     if (kind === 'undecided') row.undecided.push(labelOf(run));
-    if (kind === 'failed') row.caughtBy.push(labelOf(run));
-    if (kind === 'failed' && values.first === true) break;
+    if (isCaught) row.caughtBy.push(labelOf(run));
+    if (isCaught && values.first === true) break;
   }
   return row;
 }
