@@ -3,20 +3,16 @@
  * students and to `grade merge`. No sandbox shows either place.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { delimiter, dirname, join, resolve } from 'node:path';
-import { orElse } from '../base/orElse.ts';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { codeIdentity } from '../build/identity.ts';
 import type { GradedTrial, ItemGrade } from '../contract/grading.ts';
 import { contains } from '../runtime/sandbox/toolFolders.ts';
-import { packagesFor, sanitizedEnv } from '../targets/submission/build.ts';
+import { machineState } from '../targets/submission/machineState.ts';
 import { keyWordsOf, type EquippedSubmission } from './toolchain/toolchain.ts';
 import { trialKey } from './trials/journal.ts';
 import { programsOf } from './trials/plan.ts';
 import { flagsOf, type TrialOptions } from './trials/trialOptions.ts';
-
-/** Like the folders of PATH, they are modified when software is installed or upgraded. */
-const installationRecords: readonly string[] = ['/etc/ld.so.cache', '/var/lib/dpkg/status'];
 
 export class KeptBuilds {
   /** Holds the builds while the submission is graded. */
@@ -64,13 +60,6 @@ function sourcesOf({ folder, hash, rubric, teacher, description, programs }: Equ
   const tools = [...programs.values()].flatMap((program) => keyWordsOf(program.tools));
   const teachersFiles = [teacher?.sharedHash ?? '', description?.hash ?? ''];
   return [folder, hash, ...teachersFiles, JSON.stringify(commands), ...tools];
-}
-
-function machineState(): string {
-  const env = { ...packagesFor('sandboxed build'), ...sanitizedEnv(process.env) };
-  const paths = [...(env['PATH'] ?? '').split(delimiter), ...installationRecords];
-  const modifiedMs = paths.map((path) => orElse(() => statSync(path).mtimeMs, null));
-  return JSON.stringify([Object.entries(env).map(String).sort(), modifiedMs]);
 }
 
 /** A build can succeed without something that the program needs, and that the machine has by the next grading. */
