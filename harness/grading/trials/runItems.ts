@@ -212,8 +212,7 @@ class ItemsRun {
     const context = this.contextOf(needed);
     if (search !== undefined) return searchJob(this.paper.rubric, search, context);
     const trial = isMeasurement ? this.paceTrials.get(item) : context.trials.find((one) => one.name === name);
-    // The report explains a lost item by its first failure, which has been shrunk.
-    return { trial: { ...trial!, ...(needed.isItemLost && { skipsShrinking: true }) }, context };
+    return { trial: trial!, context };
   }
 
   private contextOf({ item: id, name, crashes, isUnavailable }: NeededTrial): ItemContext & ItemTrials {
@@ -266,6 +265,6 @@ function searchJob(rubric: Rubric, { items, promises, seedToShrink }: Search, co
   };
 }
 
-function labelOf({ item, name, isMeasurement, crashes, isItemLost }: NeededTrial): string {
-  return JSON.stringify([item, name, isMeasurement, crashes, isItemLost]);
+function labelOf({ item, name, isMeasurement, crashes }: NeededTrial): string {
+  return JSON.stringify([item, name, isMeasurement, crashes]);
 }
