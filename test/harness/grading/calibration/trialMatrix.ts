@@ -53,8 +53,11 @@ const scheduler = new Scheduler({ ...capacityFor(1), cores: 1 });
 try {
   await scheduler.runAll(positionals.flatMap(programsOf), undefined, async (program) => {
     const workers = scheduler.openWorkers();
-    const row = await rowOf(program, workers).finally(() => workers.release());
-    process.stdout.write(`${JSON.stringify(row)}\n`);
+    try {
+      process.stdout.write(`${JSON.stringify(await rowOf(program, workers))}\n`);
+    } finally {
+      await workers.release();
+    }
   });
 } finally {
   rmSync(scratch, { recursive: true, force: true });
