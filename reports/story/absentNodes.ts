@@ -33,6 +33,9 @@ export function absentNodes(run: Run, endNs: number): readonly string[] {
     const joinedNs = Math.min(endNs, firstSharedValueNs(node, all), firstMessageNs(node, run));
     if (joinedNs < firstFaultNs) return false;
     if (config.model === 'raft' && wasIgnored(node, run, joinedNs)) return true;
+    // Other protocols may exchange state only rarely, so a node that turns up without a restart may have been a member all along.
+    const hasTurnedUp = joinedNs < endNs && activeIn(crashesOf(node, run), 0, joinedNs).length === 0;
+    if (config.model !== 'raft' && hasTurnedUp) return false;
     const misses = missesAt(node, run).filter(({ readNs }) => readNs < joinedNs);
     if (!misses.some(({ readNs }) => readNs < firstFaultNs)) return false;
     return misses.some(({ isLasting }) => isLasting) || hasMissedInSilence(misses, run);
@@ -102,10 +105,26 @@ interface Miss {
 /** Keys soon go out of use, so a node may never be asked for an old one. But one that only lags would be getting messages. */
 function hasMissedInSilence(misses: readonly Miss[], run: Run): boolean {
   const [fromNs, toNs] = [misses[0]!.readNs, misses.at(-1)!.readNs];
-  return toNs - fromNs >= syncDueNs && finderOf(run)?.isComplete?.(fromNs, toNs) === true;
+  return isOverdue(run, fromNs, toNs) && finderOf(run)?.isComplete?.(fromNs, toNs) === true;
 }
 
-function missesAt(node: string, { operations, bands }: Run): readonly Miss[] {
+/** A Raft replicates at once. Another protocol may wait for its next exchange, which any fault may prevent. */
+function isOverdue({ config, bands }: Run, fromNs: number, toNs: number): boolean {
+  const obstacles = config?.model === 'raft' ? [] : activeIn(bands, fromNs, toNs);
+  let [freeNs, freeFromNs] = [0, fromNs];
+  for (const band of obstacles.toSorted((one, other) => one.fromNs - other.fromNs)) {
+    freeNs += Math.max(0, band.fromNs - freeFromNs);
+    freeFromNs = Math.max(freeFromNs, band.toNs);
+  }
+  return freeNs + Math.max(0, toNs - freeFromNs) >= syncDueNs;
+}
+
+function crashesOf(node: string, { bands }: Run): Run['bands'] {
+  return bands.filter((band) => isCrash(band) && hits(band, node));
+}
+
+function missesAt(node: string, run: Run): readonly Miss[] {
+  const { operations, bands } = run;
   const keyOf = ({ operation }: Observation): string | undefined => operation.operation.invocation.key;
   const all = operations.map(observationOf);
   const isDeletion = ({ value, operation }: Observation): boolean =>
@@ -115,12 +134,12 @@ function missesAt(node: string, { operations, bands }: Run): readonly Miss[] {
     .map(observationOf)
     .filter((write) => write.node !== node && !deleted.has(keyOf(write)));
   const firstWrittenNs = new Map(writes.toReversed().map((write) => [keyOf(write), write.operation.endNs]));
-  const crashes = bands.filter((band) => isCrash(band) && hits(band, node));
+  const crashes = crashesOf(node, run);
   return all.flatMap((read) => {
     const readNs = read.operation.startNs;
     const writtenNs = firstWrittenNs.get(keyOf(read)) ?? Infinity;
     if (read.node !== node || !isRead(read.operation) || read.value !== null || readNs < writtenNs) return [];
-    const isLasting = readNs - writtenNs >= syncDueNs && activeIn(crashes, writtenNs, readNs).length === 0;
+    const isLasting = isOverdue(run, writtenNs, readNs) && activeIn(crashes, writtenNs, readNs).length === 0;
     return [{ readNs, isLasting }];
   });
 }

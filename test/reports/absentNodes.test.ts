@@ -12,6 +12,7 @@ import { syntheticRun } from './syntheticRun.ts';
 const neverFormed = /^The cluster never formed/;
 const submission = { folder: 'store', manifest: { run: ['node'] } };
 const config = { submission, model: 'raft', nodes: 2 };
+const gossip = { ...config, model: 'eventual' };
 
 function sent(from: string, to: string, atS: number, message: Json) {
   return { from, to, sentNs: atS * 1e9, timeNs: atS * 1e9, fate: 'arrived', message } as const;
@@ -52,11 +53,27 @@ describe('a node that took no part', () => {
     ['was cut off from the start', 'null', { bands: [band('partition', 'n2', 0.1, 7)] }],
     ['may have lost the write in a crash', 'null', { bands: [band('kill', 'n2', 6, 7)] }],
     ['got a message', 'null', { bands: [band('pause', 'n1', 6, 7)], messages: [sent('n1', 'n2', 3, {})] }],
+    [
+      'was cut off when its exchange was due',
+      'null',
+      { config: gossip, bands: [band('partition', 'n2', 5, 12)] },
+    ],
     ['belongs to a reference model', 'null', { config: { model: 'raft', nodes: 2 } }],
   ];
   for (const [name, value, scenario] of lookalikes)
     it(`is not one that ${name}`, () =>
       assert.doesNotMatch(withLastRead(value, scenario).headline, neverFormed));
+
+  it('is not one whose first exchange comes late, unless a restart came before', () => {
+    const headlineAfter = (fault: string) =>
+      withLastRead('null', {
+        config: gossip,
+        bands: [band(fault, 'n2', 6, 6.5)],
+        messages: [sent('n1', 'n2', 10.5, {})],
+      }).headline;
+    assert.doesNotMatch(headlineAfter('pause'), neverFormed);
+    assert.match(headlineAfter('kill'), neverFormed);
+  });
 
   it('is recognised in a short simulated Raft, unless a peer has contacted it', () => {
     const headlineWith = (messages: NonNullable<Scenario['messages']>) =>
