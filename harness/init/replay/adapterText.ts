@@ -34,8 +34,8 @@ function word(field) {
   return String(field);
 }
 
-function match(shapes, reply, key) {
-  const sources = shapes.map(({ source }) => source.replaceAll('<key>', key).replaceAll('<value>', '([\\w.:-]+)'));
+function match(shapes, reply, key, value = '([\\w.:-]+)') {
+  const sources = shapes.map(({ source }) => source.replaceAll('<key>', key).replaceAll('<value>', value));
   return sources.map((source) => new RegExp(source).exec(reply)).find(Boolean);
 }
 
@@ -52,7 +52,10 @@ function valueIn(reply, key) {
 }
 
 async function read(node, { key }) {
-  const isKnown = (reply) => valueIn(reply, key) !== undefined || match(replies.refused, reply, key);
+  const isKnown = (reply) => {
+    const value = valueIn(reply, key);
+    return value === null ? !valueMayFollow : value !== undefined || match(replies.refused, reply, key);
+  };
   const reply = await send(node, requests.read(word(key)), isKnown);
   const value = valueIn(reply, key);
   if (value === undefined) throw new NotApplied(unknown(reply));
@@ -61,9 +64,9 @@ async function read(node, { key }) {
 
 async function write(node, { key, value }) {
   if (!/^\d+$/.test(value)) words.add(word(value));
-  const isKnown = (reply) => match([...replies.written, ...replies.refused], reply, key);
+  const isKnown = (reply) => match([...replies.written, ...replies.refused], reply, key, value);
   const reply = await send(node, requests.write(word(key), word(value)), isKnown);
-  if (!match(replies.written, reply, key)) throw new Error(unknown(reply));
+  if (!match(replies.written, reply, key, value)) throw new Error(unknown(reply));
 }`;
 
 const writeAtLeader = `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
@@ -150,11 +153,13 @@ function protocolOf({ write, read, written, found, missing, refused }: Replay): 
   const isWhole = length
     ? `(reply) => reply.length === reply.charCodeAt(${length.at}) + ${length.rest}`
     : '() => true';
+  const mayFollow = missing.some((one) => found.some(({ reply }) => reply.startsWith(one.reply)));
   const parts = [...write.request, ...read.request];
   return [
     `const requests = {\n  write: (key, value) => ${callText(write)},\n  read: (key) => ${callText(read)},\n};`,
     `// Only "written" acknowledges a write. After any other reply, its outcome is unknown.\nconst replies = {\n${replies.join('')}};`,
     `// Whether a reply with a value is as long as it says, if it says so.\nconst isWhole = ${isWhole};`,
+    `// Whether the reply for a missing key is also the start of a reply with a value.\nconst valueMayFollow = ${mayFollow};`,
     ...(parts.some((part) => part.kind === 'length' && part.digits === undefined) ? [byte] : []),
     ...(parts.some(({ kind }) => kind === 'id') ? [newId] : []),
   ];

@@ -4,6 +4,7 @@ import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.ts';
 import { http2Preface } from '../protocol.ts';
 import { exchange } from './exchange.ts';
+import { reportsFailure } from './shapes.ts';
 import { callsOf, entriesIn, isHttp, isText, pairIn, replaceWord, type Take } from './templates.ts';
 
 export interface Recording {
@@ -59,7 +60,7 @@ async function substitutedTakes(recording: Recording, { key, value }: Entry): Pr
 }
 
 /** The entrance, and the same port of each other server. The client may have reached a follower. */
-function counterpartsOf(entrance: Listener, servers: Recording['servers']): readonly Listener[] {
+export function counterpartsOf(entrance: Listener, servers: Recording['servers']): readonly Listener[] {
   const isEntrance = ({ host, port }: Listener): boolean => host === entrance.host && port === entrance.port;
   const entered = servers.find((listeners) => listeners.some(isEntrance)) ?? [];
   const others = servers.filter((listeners) => listeners !== entered && listeners.length === entered.length);
@@ -75,26 +76,27 @@ class Sampler {
     const readsBack = async (node: Listener, entry: Entry): Promise<boolean> => {
       const write = await this.ask(node, calls.write, entry);
       const read = await this.awaitValue(node, calls.read, entry);
-      (read === undefined ? refused : written).push(write);
+      (read === undefined || reportsFailure(write) ? refused : written).push(write);
       if (read !== undefined) found.push(read);
       return read !== undefined;
     };
     const accepts = await Promise.all(nodes.map((node) => readsBack(node, this.newEntry())));
     const writer = nodes[accepts.indexOf(true)];
     if (writer === undefined) return undefined;
-    let entry = this.newEntry();
+    const fresh = this.newEntries();
     // The reply to an overwrite may differ, and may quote the old value.
-    for (let write = 0; write < 3; write++) {
-      entry = { ...this.newEntry(), key: entry.key };
-      if (!(await readsBack(writer, entry))) return undefined;
-    }
+    const overwrites = this.newEntries().map(({ value }, at) => ({ key: fresh[at]!.key, value }));
+    for (const each of [...fresh, ...overwrites]) if (!(await readsBack(writer, each))) return undefined;
+    const entry = overwrites[0]!;
     const sampleReads = async (node: Listener): Promise<void> => {
       const read = await this.awaitValue(node, calls.read, entry);
       // What a node that serves no reads says about a missing key is a refusal.
       if (read === undefined) return;
       found.push(read);
-      for (const unwritten of [this.newEntry(), this.newEntry()])
-        missing.push(await this.ask(node, calls.read, unwritten));
+      const replies: Sample[] = [];
+      for (const unwritten of this.newEntries()) replies.push(await this.ask(node, calls.read, unwritten));
+      // It may have been deposed meanwhile.
+      if ((await this.ask(node, calls.read, entry)).reply.includes(entry.value)) missing.push(...replies);
     };
     await Promise.all(nodes.map(sampleReads));
     return {
@@ -105,6 +107,11 @@ class Sampler {
       missing,
       refused,
     };
+  }
+
+  /** Enough to tell a counter or a length in the replies from a status. */
+  private newEntries(): readonly Entry[] {
+    return [this.newEntry(), this.newEntry(), this.newEntry()];
   }
 
   /** Successive ones differ in length, so that no length in a reply looks constant. */

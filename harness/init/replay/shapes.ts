@@ -5,7 +5,9 @@
 import type { Sample } from '../../contract/replay.ts';
 import { isText, marks } from './templates.ts';
 
-const anyWord = String.raw`[\w.-]+`;
+const anyNumber = String.raw`\d+`;
+/** A name, an address or a hash. It has a digit and no sign, so it is neither `ERROR` nor `-1`. */
+const anyName = String.raw`(?=[\w.-]*\d)\w[\w.-]*`;
 const anyByte = '[^]';
 /** What follows such a name changes with the leader or with time, though perhaps in no sample. */
 const changingField =
@@ -44,26 +46,35 @@ function tokensOf({ key, value, reply }: Sample): Tokens {
   const patterns = [...marked.matchAll(isBinary ? /[^]/g : /[\w.-]+|[^]/g)].map(({ 0: token, index }) => {
     if (token === marks.key) return '<key>';
     if (token === marks.value) return '<value>';
-    const isName = /^(\w[\w.-]*\d|\d|[A-Z])$/.test(token) && changingField.test(marked.slice(0, index));
-    return !isBinary && (isName || /^(n|node|server)[-_]?\d+$/i.test(token)) ? anyWord : literal(token);
+    if (isBinary) return literal(token);
+    const mayChange = changingField.test(marked.slice(0, index));
+    if (mayChange && /^[A-Z]$/.test(token)) return '[A-Z]';
+    const isName = mayChange ? /^(\w[\w.-]*)?\d$/.test(token) : /^(n|node|server)[-_]?\d+$/i.test(token);
+    return isName ? anyName : literal(token);
   });
   return { isBinary, patterns: [...Array<string>(prefixSize).fill(anyByte), ...patterns] };
 }
 
-/** Undefined if they differ in more than numbers and binary bytes. */
-function merged(one: Tokens, other: Tokens): Tokens | undefined {
-  if (one.patterns.length !== other.patterns.length) return undefined;
-  const patterns = one.patterns.map((pattern, at) => {
-    const both = [pattern, other.patterns[at]!];
-    if (both[1] === pattern) return pattern;
-    if (both.some((each) => each.startsWith('<'))) return undefined;
-    if (one.isBinary) return anyByte;
-    // 200 and 201 are two statuses, and say nothing about 500.
-    if (both.every((each) => /^2\d\d$/.test(each))) return undefined;
-    if (both.every((each) => /^(\d+|\\d\+)$/.test(each))) return String.raw`\d+`;
-    return both.every((each) => each === anyWord || /^(?!\\x).*(\d|\\d)/.test(each)) ? anyWord : undefined;
-  });
-  return patterns.every((pattern) => pattern !== undefined) ? { ...one, patterns } : undefined;
+/** Undefined if they differ in more than numbers, names and binary bytes. */
+function merged(group: readonly Tokens[]): readonly string[] | undefined {
+  const { isBinary, patterns: first } = group[0]!;
+  if (group.some(({ patterns }) => patterns.length !== first.length)) return undefined;
+  const common = first.map((_, at) =>
+    generalised([...new Set(group.map(({ patterns }) => patterns[at]!))], isBinary),
+  );
+  return common.every((pattern) => pattern !== undefined) ? common : undefined;
+}
+
+/** `seen` has the distinct patterns of one place in the replies. */
+function generalised(seen: readonly string[], isBinary: boolean): string | undefined {
+  if (seen.length === 1) return seen[0];
+  if (seen.some((each) => each.startsWith('<'))) return undefined;
+  // A counter or a length takes more values. Two may be statuses such as 200 and 201, which say nothing about 500.
+  const mayBeStatus = seen.length === 2 && (isBinary || seen.every((each) => /^\d{1,3}$/.test(each)));
+  if (mayBeStatus) return `(?:${seen.join('|')})`;
+  if (isBinary) return anyByte;
+  if (seen.every((each) => /^\d+$/.test(each))) return anyNumber;
+  return seen.every((each) => each === anyName || /^(?![\\-]).*\d/.test(each)) ? anyName : undefined;
 }
 
 /** A binary counter soon carries into its next byte, which lies on the side of its zeros. */
@@ -75,13 +86,13 @@ function withCarries(source: string): string {
 
 /** An empty reply has no shape, since a node that crashes gives it too. */
 export function shapesOf(samples: readonly Sample[]): readonly string[] {
-  const groups: Tokens[] = [];
+  const groups: Tokens[][] = [];
   for (const tokens of samples.filter(({ reply }) => reply !== '').map(tokensOf)) {
-    const at = groups.findIndex((group) => merged(group, tokens) !== undefined);
-    if (at < 0) groups.push(tokens);
-    else groups[at] = merged(groups[at]!, tokens)!;
+    const group = groups.find((each) => merged([...each, tokens]) !== undefined);
+    if (group === undefined) groups.push([tokens]);
+    else group.push(tokens);
   }
-  return groups.map(({ patterns }) => `^${withCarries(patterns.join(''))}$`);
+  return groups.map((group) => `^${withCarries(merged(group)!.join(''))}$`);
 }
 
 export function hasShape(shapes: readonly string[], { key, value, reply }: Sample): boolean {
@@ -113,10 +124,17 @@ export function lengthByteOf(
   return undefined;
 }
 
+/** A word of failure, unless it names a field that is empty. */
+const failureWord =
+  /(err(or)?|fail(ed|ure)?|timed?.?out|unavailable|no.?quorum|not?.?leader)(?![a-z])(?!\w*"?\s*[:=]\s*("(ok)?"|\[\]|0\b|null|none|false|<nil>))/i;
+
+/** A write may take effect although its reply says that it failed, as when a quorum responds too late. */
+export function reportsFailure({ reply }: Sample): boolean {
+  return failureWord.test(reply) || /(ok|success|committed)\W+false|^[45]\d\d /i.test(reply);
+}
+
 /** A node that is cut off could give such a reply too, and its read would then look like a lost write. */
-export function isGeneralError({ reply }: Sample): boolean {
-  const saysMissing = /found|exist|no.?such|miss|absent|unknown.key|no.?key|encontr|^404 /i.test(reply);
-  const saysFailed =
-    /(err(or)?|fail\w*)\b(?!"?\s*[:=]\s*(""|null|false|<nil>))|(ok|success)\W+false|^5\d\d /i;
-  return !saysMissing && saysFailed.test(reply);
+export function isGeneralError(sample: Sample): boolean {
+  const saysMissing = /found|exist|no.?such|miss|absent|unknown.key|no.?key|encontr|^404 /i;
+  return !saysMissing.test(sample.reply) && reportsFailure(sample);
 }

@@ -18,7 +18,7 @@ interface Protocol {
   /** A read has no value. */
   encode(key: string, value?: string): string;
   decode(request: string): readonly (string | undefined)[];
-  written(index: number): string;
+  written(index: number, value: string): string;
   found(value: string): string;
   readonly missing: string;
   readonly refused: string;
@@ -41,6 +41,13 @@ const lines: Protocol = {
 
 const protocols: Readonly<Record<string, Protocol>> = {
   'lines after a greeting': lines,
+  'lines that echo a write, and report a missing key by the lack of a value': {
+    ...lines,
+    written: (_, value) => `${value}\n`,
+    found: (value) => `OK\n${value}\n`,
+    missing: 'OK\n',
+    refused: 'FOLLOWER\n',
+  },
   RESP: {
     encode: (key, value) =>
       value === undefined
@@ -111,7 +118,7 @@ describe('an adapter from recorded bytes', function () {
       if (number !== state.leader) return protocol.refused;
       if (value === undefined) return table.has(key) ? protocol.found(table.get(key)!) : protocol.missing;
       table.set(key, value);
-      return protocol.written(++state.index);
+      return protocol.written(++state.index, value);
     };
     const server = createServer({ noDelay: true }, (socket) => {
       socket.on('error', () => undefined).write(protocol.greeting ?? '');
@@ -174,6 +181,37 @@ describe('an adapter from recorded bytes', function () {
       await assert.rejects(write(leader, entry), { name: 'Error' }, 'a deposed leader may have applied it');
       await write(follower, entry);
     });
+
+  it('takes no error for an acknowledgement, although the write took effect', async () => {
+    const written = (index: number): string => (index === 2 ? 'ERR_TIMEOUT\n' : 'OK\n');
+    const { replay } = await learn({ ...lines, greeting: '', written });
+    assert.deepEqual(shapesOf(replay!.written), ['^OK\\n$']);
+  });
+
+  it('takes no refusal of a deposed leader for a missing key', async () => {
+    const { replay } = await learn({
+      ...lines,
+      get missing() {
+        state.leader = -1;
+        return lines.missing;
+      },
+    });
+    assert.deepEqual(replay!.missing, []);
+  });
+
+  it('widens no acknowledgement to another status, an error or a negative index', () => {
+    const sample = (reply: string): Replay['written'][number] => ({ key: 'pear', value: '77', reply });
+    for (const [seen, accepted, rejected] of [
+      [['\0', '\x01', '\x01'], '\x01', '\x02'],
+      [['rc 0', 'rc 1', 'rc 1'], 'rc 0', 'rc 2'],
+      [['index=1', 'index=2'], 'index=30', 'index=-1'],
+      [['n1'], 'n2', 'BUSY'],
+      [['a3f', '9c1', 'b77'], 'e20', 'BUSY'],
+    ] as const) {
+      const shapes = shapesOf(seen.map(sample));
+      assert(hasShape(shapes, sample(accepted)) && !hasShape(shapes, sample(rejected)), shapes.join());
+    }
+  });
 
   it('is not written for requests with a checksum', async () => {
     const encode = (key: string, value?: string): string =>
