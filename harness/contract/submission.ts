@@ -50,7 +50,7 @@ export interface Manifest {
   /** A second port of each node, at which its peers reach it. */
   readonly peerPort?: number;
   readonly startOrder?: readonly StartGroup[];
-  /** The processes first start one at a time, with this pause between them. */
+  /** The processes first start one at a time, with this pause after each. */
   readonly startPauseSeconds?: number;
   /** Left by an `init` that failed, so that the next one knows its own file. Runs ignore it. */
   readonly draft?: { readonly checksum: string; readonly isModelGuessed: boolean };

@@ -112,7 +112,7 @@ export class ProgramSimulator {
     const wait = new FirstWriteWait();
     const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
-    const pausesMs = (waves.length - 1) * (program.startPauseMs?.(config) ?? 0);
+    const pausesMs = waves.length * (program.startPauseMs?.(config) ?? 0);
     const limitMs = setup.limitMs + pausesMs + (6 + (usesHooks ? nodes.length : 0)) * program.readyMs;
     const simulation = new Simulation({ ...setup, limitMs, hostFunction: () => tester?.port }, (sim) => {
       transport = this.program.connect({ config, simulation: sim, personality, prng, trace });
@@ -330,8 +330,8 @@ function clusterOf(
     const nodes = waves[wave];
     if (nodes === undefined) return ready();
     const starting = new Set(nodes);
-    const pauseMs = wave + 1 < waves.length ? program.startPauseMs?.(config) : 0;
-    const startNext = (): void => afterPause(simulation, pauseMs ?? 0, () => startFrom(wave + 1, ready));
+    const pauseMs = program.startPauseMs?.(config) ?? 0;
+    const startNext = (): void => afterPause(simulation, pauseMs, () => startFrom(wave + 1, ready));
     for (const node of nodes) {
       const onStarted = (problems: readonly string[]): void => {
         if (problems.length > 0 || !starting.delete(node) || starting.size > 0) return;

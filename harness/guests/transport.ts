@@ -50,7 +50,7 @@ export interface VirtualProgram {
   build?(scratch: string, signal: AbortSignal, options?: { readonly mayDownload: boolean }): Promise<string>;
   /** Groups of nodes, each of which starts when the one before it is ready. By default all start together. */
   startWaves?(config: RunConfig): readonly (readonly NodeId[])[];
-  /** The wait between two of those groups. */
+  /** The wait after each of those groups. */
   startPauseMs?(config: RunConfig): number;
   programOf(
     node: NodeId,

@@ -16,7 +16,7 @@ export interface Deployment {
   readonly roles: readonly Role[];
   /** Groups of nodes. Each group starts once the previous one is ready. */
   readonly startOrder: readonly (readonly NodeId[])[];
-  /** The wait between two of those groups. */
+  /** The wait after each of those groups. */
   readonly startPauseMs?: number;
   /** The name of the role that clients connect to. */
   readonly clientRole: string;

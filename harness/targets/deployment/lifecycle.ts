@@ -54,8 +54,8 @@ export class Lifecycle {
     const { signal } = this.context;
     await this.processes.addAll();
     for (const [at, group] of startOrder.entries()) {
-      if (at > 0 && startPauseMs > 0) await pause(startPauseMs, signal);
       await this.processes.startGroup(group);
+      if (startPauseMs > 0) await pause(startPauseMs, signal);
       await Promise.all(group.map((node) => this.hook('started', node)));
       await this.client.addRoles(this.deployment, at, this.nodes, signal);
     }

@@ -1,5 +1,6 @@
 /** Creates the clients of a running submission, and waits until its cluster can serve them. */
 import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../base/ids.ts';
 import type { OptionValues } from '../../contract/system.ts';
 import type { Adapter, AdapterNode } from '../../contract/adapter.ts';
@@ -8,6 +9,7 @@ import type { Submission } from '../../contract/submission.ts';
 import { stateCall } from '../../contract/state.ts';
 import type { WireRequest } from '../../contract/wire.ts';
 import { clientOf } from '../../runtime/process/clientFor.ts';
+import { headerTimeoutMs } from '../../runtime/process/links/linkConnection.ts';
 import type { Endpoint, GrpcService, NodeClient } from '../../runtime/process/nodeClient.ts';
 import type { ProcessCluster } from '../../runtime/process/processCluster.ts';
 import { readProto } from '../../wire/protoFile.ts';
@@ -63,6 +65,8 @@ export async function awaitCluster(settings: ClientSettings, signal: AbortSignal
   const { submission, adapter, cluster, entrances, profile, hasLeader } = settings;
   const readyMs = readyMsOf(submission.manifest);
   if (adapter !== undefined) {
+    // A link passes a silent connection on late. No client may overtake it, as a backup may take its first caller for the primary.
+    if (cluster.nodes.length > 1) await sleep(3 * headerTimeoutMs);
     const { client, nodes } = await connectAdapter(adapter, settings);
     const definition = { name: submission.manifest.name, readySeconds: readyMs / 1000, timeoutMs: readyMs };
     await awaitReady({ definition, nodes, client }, signal).finally(() => client.close());

@@ -16,7 +16,7 @@ import { MessageStream, type FrameItem, type Item } from './messageStream.ts';
  * HTTP clients send the whole header soon after connecting. A header that stays incomplete is another
  * protocol, and a silent client may be waiting for the server to speak first.
  */
-const headerTimeoutMs = 300;
+export const headerTimeoutMs = 300;
 const nameLengthMax = 60;
 const noBytes = Buffer.alloc(0);
 
