@@ -91,4 +91,6 @@ export interface Mapped {
   readonly hasTraffic: boolean;
   /** The value was gone after all nodes had been killed. */
   readonly losesData: boolean;
+  /** An adapter's `setup` had joined the nodes, and writes no longer spread once they had been killed. */
+  readonly forgetsSetup?: boolean;
 }

@@ -13,7 +13,8 @@ export function nextAttempt(draft: Draft, { failure, gap }: Conclusion): Draft |
   }
   const wasTyped = settings.start !== undefined || draft.isResumed === true;
   const isAlone = manifest.nodes === 1 && manifest.proxy === undefined;
-  if (!wasTyped || isAlone || manifest.startPauseSeconds !== undefined) return undefined;
+  if (!wasTyped || isAlone || manifest.startPauseSeconds !== undefined)
+    return gap === 'setup' ? draft.reordered : undefined;
   return { ...draft, manifest: { ...manifest, startPauseSeconds: personPauseSeconds } };
 }
 

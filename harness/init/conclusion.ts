@@ -39,7 +39,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
       isPlainTcp: findings.speaksHttp === false && draft.candidates === undefined,
     };
   }
-  const { slowestMs, losesData, writers, missed = [], unserved = {} } = findings;
+  const { slowestMs, losesData, forgetsSetup = false, writers, missed = [], unserved = {} } = findings;
   const timeoutMs = Math.ceil((3 * slowestMs) / 1000) * 1000;
   const claim = settings.model === undefined ? claimOf(manifest, findings) : {};
   // Only a declared leader is the same node in every run. A follower that accepts a write may keep it to itself.
@@ -59,7 +59,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
   };
   const found: Manifest = {
     ...{ ...manifest, ...claim },
-    ...(losesData && { durable: false }),
+    ...((losesData || forgetsSetup) && { durable: false }),
     ...(slowestMs > slowMs && { timeoutMs }),
     // Even an empty mapping says that the program has this model's routes, so a rubric for another model keeps them.
     api,
@@ -71,6 +71,7 @@ export function conclude(draft: Draft, findings: Searched): Conclusion {
     ...metadataOf(api).map((name) => message('init.null-metadata', { name })),
     ...Object.entries(unserved).map(([kind, exchange]) => message('init.unserved', { kind, exchange })),
     ...(losesData ? [message('init.not-durable')] : []),
+    ...(forgetsSetup ? [message('init.forgets-setup')] : []),
     ...(slowestMs > slowMs ? [message('init.slow', { timeoutMs, ms: Math.round(slowestMs) })] : []),
     ...(missed.length > 0 ? [message('init.missed', { nodes: namesOf(missed) })] : []),
   ];

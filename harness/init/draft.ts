@@ -35,6 +35,8 @@ export interface InitSettings extends Partial<Pick<Manifest, 'model' | 'nodes' |
 
 export interface Draft {
   readonly manifest: Manifest;
+  /** The draft in which the node that the user wrote to leads. The others may be replicas that keep a write to themselves. */
+  readonly reordered?: Draft;
   readonly settings: InitSettings;
   /** Where to look for routes. */
   readonly sources: readonly string[];

@@ -1,4 +1,5 @@
-/** Finds out whether a program keeps its data when all its nodes are killed. */
+/** Finds out whether a program keeps its data and its members when all its nodes are killed. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../base/ids.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 import type { RunningCluster } from '../targets/systemUnderTest.ts';
@@ -6,6 +7,8 @@ import type { Prober } from './prober.ts';
 
 /** How long restarted nodes may take to replay their logs. */
 const replayMs = 3000;
+/** A program that saves every second means to be durable, and a run should show what it loses. */
+const saveMs = 1500;
 
 type NodeTest = (node: NodeId) => Promise<boolean>;
 
@@ -20,7 +23,20 @@ export interface Written {
   readonly value: number;
 }
 
-export function storeSample(prober: Prober, profile: ApiProfile, { key, value }: Written): Sample {
+/** Undefined if no node accepts the write. */
+async function writeAnywhere(prober: Prober, profile: ApiProfile): Promise<Written | undefined> {
+  for (const node of prober.entrances) {
+    const [key, value] = [prober.newKey(), prober.newValue()];
+    if ((await prober.write(profile, node, key, value)).outcome.kind === 'ok') return { key, value };
+  }
+  return undefined;
+}
+
+/** Prefers a new value, since `earlier` may be on disk only in the snapshot with which a replica joined. */
+export async function storeSample(prober: Prober, profile: ApiProfile, earlier: Written): Promise<Sample> {
+  const latest = (await writeAnywhere(prober, profile)) ?? earlier;
+  await sleep(saveMs);
+  const { key, value } = (await readersOf(prober, profile, latest)) > 0 ? latest : earlier;
   return {
     // A new leader applies its log once it has committed an entry of its own.
     async isReady(node) {
@@ -62,4 +78,27 @@ export async function losesData(
   const problems = await cluster.perform(cluster.nodes.map((node) => ({ kind: 'start', node })));
   if (problems.length > 0 || !(await prober.eventually(limitMs, () => atAnyNode(isReady)))) return false;
   return !(await prober.eventually(replayMs, () => atAnyNode(isKept)));
+}
+
+async function readersOf(prober: Prober, profile: ApiProfile, { key, value }: Written): Promise<number> {
+  const found = await Promise.all(prober.entrances.map((node) => prober.valueAt(profile, node, key)));
+  return found.filter((each) => each === value).length;
+}
+
+/** Whether a write to the restarted nodes reaches as many `readers` as before. */
+export async function formsAgain(
+  prober: Prober,
+  profile: ApiProfile,
+  readers: number,
+  limitMs: number,
+): Promise<boolean> {
+  let first: Written | undefined;
+  const hasSpread = async (written: Written | undefined): Promise<boolean> =>
+    written !== undefined && (await readersOf(prober, profile, written)) >= readers;
+  // The first write may take long to spread, or may have come before the nodes reconnected.
+  return prober.eventually(limitMs, async () => {
+    const latest = await writeAnywhere(prober, profile);
+    first ??= latest;
+    return (await prober.eventually(replayMs, () => hasSpread(latest))) || hasSpread(first);
+  });
 }

@@ -7,6 +7,7 @@ import type { Manifest } from '../contract/submission.ts';
 import { isUnfinished } from '../targets/submission/adapter.ts';
 import { parseHandwritten } from '../targets/submission/handwrittenJson.ts';
 import { readManifest } from '../targets/submission/manifestFile.ts';
+import { paced } from './demonstration/pasted.ts';
 import { buildCommand, checked, type Draft, type InitSettings } from './draft.ts';
 
 function checksumOf({ draft: _draft, ...fields }: Manifest): string {
@@ -21,6 +22,10 @@ function manifestIn(file: string): Manifest | undefined {
 
 export function markedAsDraft(manifest: Manifest, isModelGuessed: boolean): Manifest {
   return { ...manifest, draft: { checksum: checksumOf(manifest), isModelGuessed } };
+}
+
+export function hasAdapter(file: string): boolean {
+  return typeof manifestIn(file)?.client === 'string';
 }
 
 export function isUneditedDraft(file: string): boolean {
@@ -53,5 +58,5 @@ export function resumedDraft(file: string, flags: InitSettings, hasComposeFile: 
     ...(!isGuessed && { model: manifest.model }),
     ...(manifest.durable === false && { inMemory: true }),
   };
-  return { manifest, settings, isResumed: true, sources: [], steps: [], notes: [] };
+  return { manifest: paced(manifest, false), settings, isResumed: true, sources: [], steps: [], notes: [] };
 }

@@ -26,7 +26,7 @@ import { candidatesIn } from './candidates.ts';
 import { claimNotes } from './claims.ts';
 import { claimOf, conclude, type Conclusion } from './conclusion.ts';
 import type { Draft } from './draft.ts';
-import { isUneditedDraft, markedAsDraft } from './earlierAttempt.ts';
+import { hasAdapter, isUneditedDraft, markedAsDraft } from './earlierAttempt.ts';
 import { grpcServicesIn } from './grpc.ts';
 import { nodeErrorsIn } from './nodeErrors.ts';
 import { copyProgram, Project } from './project.ts';
@@ -54,7 +54,7 @@ export function manifestToCreate(folder: string, isForced: boolean): string {
     throw new UsageError(message('init.not-a-folder', { folder: resolve(folder) }));
   const file = resolve(folder, manifestName);
   if (lstatSync(file, { throwIfNoEntry: false }) !== undefined && !isForced && !isUneditedDraft(file))
-    throw new UsageError(message('init.exists', { file }));
+    throw new UsageError(message(hasAdapter(file) ? 'init.exists-with-adapter' : 'init.exists', { file }));
   return file;
 }
 
@@ -176,7 +176,9 @@ async function tryAttempts(settings: TrialSettings, draft: Draft, signal: AbortS
   const next = signal.aborted ? undefined : nextAttempt(draft, tried);
   if (next === undefined) return tried;
   const again = await tryAttempts({ ...settings, out: join(settings.out, 'again') }, next, signal);
-  return progressOf(again) > progressOf(tried) ? again : tried;
+  if (progressOf(again) <= progressOf(tried)) return tried;
+  // The nodes have other numbers than those that were printed.
+  return next === draft.reordered ? { ...again, notes: [...next.notes, ...again.notes] } : again;
 }
 
 /** Adds to a failure what the nodes printed, and what else the user can show. */

@@ -1,11 +1,15 @@
 /** The trial of `init`, inside a worker: starts the program once, finds its API, and watches how its nodes behave. */
 import { nodeNumber, type NodeId } from '../base/ids.ts';
+import type { ApiProfile } from '../contract/apiProfile.ts';
+import type { RunConfig } from '../contract/config.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { RunSettings } from '../contract/runOptions.ts';
-import type { StartContext } from '../targets/systemUnderTest.ts';
+import type { RunningCluster, StartContext } from '../targets/systemUnderTest.ts';
+import { loadAdapter } from '../targets/submission/adapter.ts';
+import { adapterFile } from '../targets/submission/trust.ts';
 import { planTest } from '../engine/planTest.ts';
-import type { BuiltInApi, Findings, TrialRequest } from '../contract/initTrial.ts';
-import { counterSample, losesData, storeSample } from './durability.ts';
+import type { BuiltInApi, Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
+import { counterSample, formsAgain, losesData, storeSample, type Written } from './durability.ts';
 import { MappingSearch } from './mapping.ts';
 import { Prober, type Probe } from './prober.ts';
 import { protocolAt } from './protocol.ts';
@@ -30,12 +34,8 @@ export async function tryProgram(
   const client = await system.connect();
   try {
     const { cluster } = system;
-    const prober = new Prober(
-      cluster,
-      client,
-      rosterOf(model, config.options, config.nodes).entrances,
-      signal,
-    );
+    const { entrances } = rosterOf(model, config.options, config.nodes);
+    const prober = new Prober(cluster, client, entrances, signal);
     const readyMs = target.startupMs ?? 0;
     if (model.api === 'crdt') {
       const sample = await counterSample(prober, profile, readyMs);
@@ -79,11 +79,36 @@ export async function tryProgram(
       refusesClearly: writes.every(({ outcome }) => outcome.kind !== 'unclear'),
       hasTraffic: await hasTraffic(cluster),
       unserved: isAdapted ? {} : await search.unserved(mapping),
-      losesData:
-        kills && (await losesData(cluster, prober, storeSample(prober, mapping.profile, written), readyMs)),
+      losesData: false,
+      ...(kills &&
+        (await tryRestart({ cluster, prober, config, readyMs }, mapping.profile, written, spread))),
     };
   } finally {
     client.close();
     await system.close();
   }
+}
+
+interface Running {
+  readonly cluster: RunningCluster;
+  readonly prober: Prober;
+  readonly config: RunConfig;
+  readonly readyMs: number;
+}
+
+/** No run repeats an adapter's `setup`. Nodes that forget it need an operator after a crash, which is no bug of their protocol. */
+async function tryRestart(
+  { cluster, prober, config, readyMs }: Running,
+  profile: ApiProfile,
+  written: Written,
+  { readers }: Pick<Mapped, 'readers'>,
+): Promise<Pick<Mapped, 'losesData' | 'forgetsSetup'>> {
+  if (await losesData(cluster, prober, await storeSample(prober, profile, written), readyMs))
+    return { losesData: true };
+  const adapter = config.submission && adapterFile(config.submission);
+  const hasSetup = adapter !== undefined && (await loadAdapter(adapter)).setup !== undefined;
+  return {
+    losesData: false,
+    forgetsSetup: hasSetup && !(await formsAgain(prober, profile, readers.length, readyMs)),
+  };
 }

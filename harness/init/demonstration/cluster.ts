@@ -12,12 +12,16 @@ export type Member = Launch &
 /** The kernel hands out ports from here on to programs that ask for any. */
 const ephemeralPortMin = 32_768;
 
-/** `entrance` is where the client wrote. Throws UsageError. */
-export function layoutOf(members: readonly Member[], entrance: Listener | undefined): Layout {
+/** `entrance` is where the client wrote, and counts as the leader if `entranceLeads`. Throws UsageError. */
+export function layoutOf(
+  members: readonly Member[],
+  entrance: Listener | undefined,
+  entranceLeads = false,
+): Layout {
   requireOwnCommands(members);
   const isEntrance = ({ host, port }: Listener): boolean => host === entrance?.host && port === entrance.port;
   const entered = members.find(({ listeners }) => listeners.some(isEntrance));
-  const { nodes, proxies, hasLeader } = rolesOf(members, entered);
+  const { nodes, proxies, hasLeader } = rolesOf(members, entered, entranceLeads);
   const all = [...nodes, ...proxies];
   rejectLaunchers(all);
   const listenerOf = ({ listeners }: Member): Listener => {
@@ -131,11 +135,13 @@ interface Roles extends Pick<Layout, 'hasLeader'> {
 }
 
 /** The nodes run the most common program. A server with another program, or with a role such as `router`, stands apart. */
-function rolesOf(members: readonly Member[], entered: Member | undefined): Roles {
+function rolesOf(members: readonly Member[], entered: Member | undefined, enteredLeads: boolean): Roles {
   const copiesOf = (member: Member): number =>
     members.filter((other) => programOf(other) === programOf(member)).length;
   const copiesMax = Math.max(...members.map(copiesOf));
-  const leaders = members.filter((member) => isLeader(labelOf(member), settingsOf(member)));
+  const leaders = members.filter((member) =>
+    enteredLeads ? member === entered : isLeader(labelOf(member), settingsOf(member)),
+  );
   const leader = leaders.length === 1 && members.length > 1 ? leaders[0] : undefined;
   const fronts = members.filter((member) => front.test(labelOf(member)));
   const isApart = (member: Member): boolean =>

@@ -2,7 +2,8 @@
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
-import { personPauseSeconds, type Demonstration } from '../../contract/demonstration.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { Demonstration } from '../../contract/demonstration.ts';
 import { ProgramError, UsageError } from '../../contract/exit.ts';
 import type { Manifest } from '../../contract/submission.ts';
 import { askWorker } from '../../engine/worker.ts';
@@ -22,11 +23,10 @@ import { adapterText, isUsable, type SetupRequest } from '../replay/adapterText.
 import { isHttp } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
-import { isRequest, withContext } from './pasted.ts';
+import { isRequest, joins, paced, withContext } from './pasted.ts';
 import { usageIn } from './requests.ts';
 
 const conversationsShown = 4;
-const joins = /(?<![a-z])join/i;
 
 /** Throws UsageError, ProgramError or Interrupted. */
 export async function demonstratedDraft(
@@ -73,15 +73,15 @@ function demonstrate(
     };
     const seen = await askWorker({}, { signal, isolation, env: { PATH: systemPath() } }, request);
     const draft = draftFrom(seen as Demonstration, stage, settings);
-    return { ...draft, manifest: paced(draft.manifest, isPaced) };
+    const wroteAtNode = client.length > 0 && draft.manifest.proxy === undefined;
+    const led = wroteAtNode ? draftFrom(seen as Demonstration, stage, settings, true) : draft;
+    const isReordered = !isDeepStrictEqual(led.manifest.processes, draft.manifest.processes);
+    return {
+      ...draft,
+      manifest: paced(draft.manifest, isPaced),
+      ...(isReordered && { reordered: { ...led, manifest: paced(led.manifest, isPaced) } }),
+    };
   });
-}
-
-/** A trial cannot rule the pause out for nodes that join: on a busy machine, they are late enough by chance. */
-function paced(manifest: Manifest, wasPaced: boolean): Manifest {
-  const { processes = [] } = manifest;
-  const needsPause = processes.length > 1 && (wasPaced || joins.test(JSON.stringify(processes)));
-  return needsPause ? { ...manifest, startPauseSeconds: personPauseSeconds } : manifest;
 }
 
 async function stageIn(
@@ -113,7 +113,7 @@ async function stageIn(
   return { folder, built, copy, env, startedMs: Date.now() };
 }
 
-function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): Draft {
+function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings, entranceLeads = false): Draft {
   const { servers, takes, portless } = seen;
   const usage = usageIn(takes);
   const members = servers.map((server) => ({
@@ -123,7 +123,7 @@ function draftFrom(seen: Demonstration, stage: Stage, settings: InitSettings): D
     feeder: server.feeder?.replaceAll(stage.folder, '.'),
   }));
   const replay = seen.replay !== undefined && isUsable(seen.replay) ? seen.replay : undefined;
-  const layout = layoutOf(members, usage?.entrance ?? replay?.entrance ?? takes.flat()[0]);
+  const layout = layoutOf(members, usage?.entrance ?? replay?.entrance ?? takes.flat()[0], entranceLeads);
   const setup = setupOf(seen, layout.fields);
   const repeated = setup.filter(isRepeatable);
   const replaying = replay && adapterText(replay, repeated);

@@ -1,4 +1,15 @@
 /** What pasted lines mean beyond themselves. Pure. */
+import { personPauseSeconds } from '../../contract/demonstration.ts';
+import type { Manifest } from '../../contract/submission.ts';
+
+export const joins = /(?<![a-z])join/i;
+
+/** A trial cannot rule the pause out for nodes that join: on a busy machine, they are late enough by chance. */
+export function paced(manifest: Manifest, wasPaced: boolean): Manifest {
+  const { processes = [], startPauseSeconds = personPauseSeconds } = manifest;
+  const needsPause = processes.length > 1 && (wasPaced || joins.test(JSON.stringify(processes)));
+  return needsPause ? { ...manifest, startPauseSeconds } : manifest;
+}
 
 /** Each command has a shell of its own, so it gets the last `cd` line, and the `export` and `source` lines before it. */
 export function withContext(lines: readonly string[]): readonly string[] {

@@ -18,6 +18,8 @@ export class Recorder {
   session: number | undefined;
   /** When the client last received something, by `performance.now()`. */
   repliedMs = 0;
+  /** Leads the client's connections to another server. They are recorded under the address that it dialled. */
+  detour: { readonly from: Listener; readonly to: Listener } | undefined;
   private readonly conversations: Conversation[] = [];
   private readonly sockets: Socket[] = [];
 
@@ -55,10 +57,18 @@ export class Recorder {
   }
 
   private relay(caller: Socket, { host, port }: Listener): void {
-    const server = connect({ host, port, localAddress: relayAddress, allowHalfOpen: true });
     const turns = [{ sent: '', received: '' }];
     const conversation = { host, port, sent: '', received: '', turns, halfCloses: false };
     const isRecorded = this.conversations.length < conversationsMax && this.isClient(caller);
+    const { detour } = this;
+    const isDiverted = isRecorded && detour?.from.host === host && detour.from.port === port;
+    const target = isDiverted ? detour.to : { host, port };
+    const server = connect({
+      host: target.host,
+      port: target.port,
+      localAddress: relayAddress,
+      allowHalfOpen: true,
+    });
     if (isRecorded) this.conversations.push(conversation);
     if (isRecorded) this.sockets.push(caller, server);
     caller.on('end', () => (conversation.halfCloses = turns.at(-1)!.received === ''));

@@ -12,8 +12,9 @@ import {
   type Server,
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
-import { protocolAt } from '../protocol.ts';
-import { learnReplay } from '../replay/learn.ts';
+import { http2Preface, protocolAt } from '../protocol.ts';
+import { counterpartsOf, learnReplay } from '../replay/learn.ts';
+import { returnsValue } from '../replay/templates.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
 import { isRequest, staysConnected } from './pasted.ts';
@@ -30,6 +31,8 @@ const clientMsMax = 30_000;
 const electionMs = 10_000;
 /** Long enough for a timestamp in seconds to change. */
 const betweenTakesMs = 1000;
+/** A write may show only after the read that follows it. */
+const searchRounds = 2;
 
 /** Throws ProgramError if the cluster does not start, or Interrupted. */
 export async function watch(given: DemonstrationRequest, signal: AbortSignal): Promise<Demonstration> {
@@ -167,6 +170,10 @@ async function recordClient(
     first = await record(request.client);
     await pause(betweenTakesMs, signal);
   } while (performance.now() < electedMs && shells.some((shell) => shell.hasFailed));
+  if (await seekLeader(first, servers, recorder, () => record(request.client), signal)) {
+    first = await record(request.client);
+    await pause(betweenTakesMs, signal);
+  }
   const takes = [first, await record(request.client)];
   const clientOutput = shells.flatMap((shell) => shell.describe());
   const recording = {
@@ -179,6 +186,34 @@ async function recordClient(
   let replay = await learnReplay(recording, signal);
   if (mayBeEarly) replay ??= await learnReplay(recording, signal);
   return { takes, clientOutput, replay };
+}
+
+/**
+ * The node that led in the user's terminal may be a follower now. If the `first` run of the client read nothing back, this leads
+ * it to each node in turn. Returns whether that helped, and if so leaves the detour in place.
+ */
+async function seekLeader(
+  first: readonly Conversation[],
+  servers: readonly Server[],
+  recorder: Recorder,
+  runClient: () => Promise<readonly Conversation[]>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const [from] = first;
+  if (from === undefined || from.sent.startsWith(http2Preface) || returnsValue(first)) return false;
+  const nodes = counterpartsOf(
+    from,
+    servers.map(({ listeners }) => listeners),
+  );
+  for (let round = 0; round < searchRounds && nodes.length > 1; round++) {
+    for (const to of nodes) {
+      recorder.detour = { from, to };
+      if (returnsValue(await runClient())) return true;
+    }
+    await pause(betweenTakesMs, signal);
+  }
+  recorder.detour = undefined;
+  return false;
 }
 
 /** Records a command until it has ended, or has nothing more to say. */

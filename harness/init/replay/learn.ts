@@ -5,7 +5,16 @@ import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.t
 import { http2Preface } from '../protocol.ts';
 import { exchange } from './exchange.ts';
 import { reportsFailure } from './shapes.ts';
-import { callsOf, entriesIn, isHttp, isText, pairIn, replaceWord, type Take } from './templates.ts';
+import {
+  callsOf,
+  entriesIn,
+  isHttp,
+  isText,
+  pairIn,
+  replaceWord,
+  withSpacedLengths,
+  type Take,
+} from './templates.ts';
 
 export interface Recording {
   readonly commands: readonly string[];
@@ -40,9 +49,12 @@ export async function learnReplay(recording: Recording, signal: AbortSignal): Pr
       ? await substitutedTakes(recording, entry)
       : takes.map((take) => ({ ...entry, conversations: take }));
     const calls = one && other && callsOf(one, other);
+    if (calls === undefined) continue;
     const entrance = { host: write.conversation.host, port: write.conversation.port };
-    const samples = calls && (await sampler.sample(calls, counterpartsOf(entrance, servers)));
-    if (samples !== undefined) return { ...samples, entrance };
+    for (const guess of [calls, withSpacedLengths(calls, entry)]) {
+      const samples = guess && (await sampler.sample(guess, counterpartsOf(entrance, servers)));
+      if (samples !== undefined) return { ...samples, entrance };
+    }
   }
   return undefined;
 }

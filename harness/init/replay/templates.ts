@@ -101,6 +101,16 @@ export function entriesIn(
   return [...new Map(ranked.map(({ key, value }) => [`${key} ${value}`, { key, value }])).values()];
 }
 
+/** Whether a reply had a word that only an earlier request sent, as when a write was read back. */
+export function returnsValue(conversations: readonly Conversation[]): boolean {
+  const requests = requestsIn(conversations);
+  return requests.some((read, at) => {
+    const reply = isHttp(read.sent) ? (read.received.split('\r\n\r\n')[1] ?? '') : read.received;
+    const earlier = requests.slice(0, at).flatMap(({ sent }) => wordsIn(sent));
+    return earlier.some((word) => !fieldName.test(word) && !has(read.sent, word) && has(reply, word));
+  });
+}
+
 /** The last write and the last read, since a client may have been redirected before. */
 export function pairIn({ conversations, key, value }: Take): Record<keyof Calls, Request> | undefined {
   const requests = requestsIn(conversations).filter(({ sent }) => has(sent, key));
@@ -159,6 +169,29 @@ function constantPart(token: string, following: string, entry: Entry): Part {
       return { kind: 'length', base: 0, of: [kind], digits: 1 };
   }
   return { kind: 'bytes', bytes: token };
+}
+
+/**
+ * Reads each number that stands before a field of that size as its length, as in `SET 4 pear 5 green`. It may also be a setting
+ * that fits by chance. Undefined if there is none.
+ */
+export function withSpacedLengths(calls: Calls, entry: Entry): Calls | undefined {
+  const split = (part: Part, at: number, parts: readonly Part[]): readonly Part[] => {
+    const field = parts[at + 1]?.kind;
+    if (part.kind !== 'bytes' || (field !== 'key' && field !== 'value')) return [part];
+    const length = new RegExp(`(?<!\\d)${entry[field].length}\\W$`).exec(part.bytes);
+    if (length === null) return [part];
+    return [
+      { kind: 'bytes', bytes: part.bytes.slice(0, length.index) },
+      { kind: 'length', base: 0, of: [field], digits: 1 },
+      { kind: 'bytes', bytes: part.bytes.slice(-1) },
+    ];
+  };
+  const spaced = (call: Call): Call => ({ ...call, request: call.request.flatMap(split) });
+  const write = spaced(calls.write);
+  return write.request.length === calls.write.request.length
+    ? undefined
+    : { write, read: spaced(calls.read) };
 }
 
 /** A number that grew by as much as the key, the value or both. */

@@ -7,26 +7,30 @@ import type { ApiProfile } from '../../../harness/contract/apiProfile.ts';
 import type { Manifest } from '../../../harness/contract/submission.ts';
 import { tcpTemplate } from '../../../harness/init/adapterTemplate.ts';
 import { nextAttempt } from '../../../harness/init/attempts.ts';
+import { layoutOf } from '../../../harness/init/demonstration/cluster.ts';
 import { withContext } from '../../../harness/init/demonstration/pasted.ts';
 import { suggestionIn } from '../../../harness/init/demonstration/readme.ts';
-import { markedAsDraft } from '../../../harness/init/earlierAttempt.ts';
+import { markedAsDraft, resumedDraft } from '../../../harness/init/earlierAttempt.ts';
 import { manifestToCreate } from '../../../harness/init/init.ts';
 import { Project } from '../../../harness/init/project.ts';
 import { whyNoNamespaces } from '../../../harness/runtime/netns/machine.ts';
 import { runCommand } from '../../command.ts';
 import { temporaryFolder } from '../../e2e/folder.ts';
 
-/** The first node leads after two seconds. Another asks it once to join, or is added with `ADD PORT`. */
+/** The first node leads after two seconds. Another asks it once to join, or is added with `ADD PORT` once it has run for a second. */
 const node = `
   const net = require('node:net');
   const [port, role] = process.argv.slice(2);
   const [table, members] = [new Map(), []];
   process.title = 'node kv';
-  let [leads, last] = [false, Promise.resolve()];
+  let [leads, isUp, last] = [false, false, Promise.resolve()];
+  setTimeout(() => (isUp = true), 1000);
   const ask = (to, line) => new Promise((done) => net.connect(to, '127.0.0.1').on('data', done).on('error', done).write(line));
   async function reply([verb, key, value]) {
     if (verb === 'GET') return table.has(key) ? 'VALUE ' + table.get(key) : 'NONE';
+    if (verb === 'HELLO' && !isUp) table.set = () => {};
     if (verb !== 'COPY' && !leads) return 'NOT_LEADER';
+    if (verb === 'ADD' && value === undefined) await ask(Number(key), 'HELLO');
     if (verb === 'ADD') return members.push(Number(key)), 'OK';
     table.set(key, value);
     for (const member of members) await ask(member, ['COPY', key, value].join(' '));
@@ -36,9 +40,36 @@ const node = `
     socket.on('error', () => {}).once('data', async (line) => socket.end((await (last = last.then(() => reply(String(line).trim().split(' '))))) + '\\n'));
   }).listen(Number(port), '127.0.0.1');
   if (role === 'first') setTimeout(() => (leads = true), 2000);
-  if (role === '--join') ask(7001, 'ADD ' + port);`;
+  if (role === '--join') ask(7001, 'ADD ' + port + ' self');`;
 
 const client = `require('node:net').connect(7001, '127.0.0.1').resume().write(process.argv.slice(2).join(' ') + '\\n')`;
+
+const lineAdapter = tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, '');
+
+/** Saves its data, perhaps with its peer, or else only a snapshot when it first serves a copied value. */
+const savingNode = `
+  const fs = require('node:fs');
+  const [port, keeps] = process.argv.slice(2);
+  let { table = {}, peer } = fs.existsSync('saved') ? JSON.parse(fs.readFileSync('saved')) : {};
+  require('node:http').createServer(async (request, response) => {
+    const [, verb, key, value] = request.url.split('/');
+    if (verb === 'join') peer = decodeURIComponent(key);
+    if (value) table[key] = value;
+    if (verb === 'set' && peer) await fetch([peer, 'copy', key, value].join('/')).catch(() => {});
+    const saves = keeps === 'snapshot' ? verb === 'get' && table[key] && !fs.existsSync('saved') : verb !== 'get';
+    if (saves) fs.writeFileSync('saved', JSON.stringify({ table, peer: keeps !== 'data' && peer }));
+    response.end(table[key] ?? 'null');
+  }).listen(Number(port));`;
+
+const joiningAdapter = `
+  const ask = async (node, ...words) => (await fetch([node.url, ...words].join('/'))).json();
+  export default {
+    setup: (first) => ask(first, 'join', encodeURIComponent(first.peerUrl(first.nodes[1]))),
+    operations: {
+      write: async (node, { key, value }) => void (await ask(node, 'set', key, value)),
+      read: (node, { key }) => ask(node, 'get', key),
+    },
+  };`;
 
 describe('ordeal init with pasted commands', function () {
   this.timeout(240_000);
@@ -77,7 +108,7 @@ describe('ordeal init with pasted commands', function () {
 
   it('goes on through a filled-in adapter, and learns that data is lost', async () => {
     write('node.cjs', node);
-    write('adapter.mjs', tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, ''));
+    write('adapter.mjs', lineAdapter);
     const run = ['node', 'node.cjs', '{port}', 'first'];
     const draft = markedAsDraft({ name: 'x', model: 'eventual', nodes: 1, run, client: 'adapter.mjs' }, true);
     write('submission.json', JSON.stringify(draft));
@@ -88,6 +119,72 @@ describe('ordeal init with pasted commands', function () {
       [manifest().durable, manifest().client, manifest().draft],
       [false, 'adapter.mjs', undefined],
     );
+  });
+
+  for (const [title, keeps, note] of [
+    ['kills no nodes that forget a request to join', 'data', /"durable" is false, so runs kill no node/],
+    ['takes no early snapshot for durability', 'snapshot', /"durable" is false: the value was gone/],
+    ['tests crashes of nodes that keep their data and members', 'all', /^(?![^]*"durable")/],
+  ] as const)
+    it(title, async () => {
+      write('node.cjs', savingNode);
+      write('adapter.mjs', joiningAdapter);
+      const run = ['node', 'node.cjs', '{port}', keeps];
+      const fields = { name: 'x', model: 'eventual', nodes: 2, run, readySeconds: 10, client: 'adapter.mjs' };
+      write('submission.json', JSON.stringify(fields));
+      const { code, stdout, stderr } = await runCommand(['init', folder(), '--force']);
+      assert.equal(code, 0, stderr);
+      assert.match(stdout, note);
+      assert.equal(manifest().durable, keeps === 'all' ? undefined : false);
+    });
+
+  it('learns a read of the whole table from a client that reaches a follower', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write(
+      'node.cjs',
+      `const [table, port] = [{}, Number(process.argv[2])];
+      require('node:http').createServer(async (request, response) => {
+        const [, verb, key, value] = request.url.split('/');
+        if (verb === 'set' && port === 7001) return response.writeHead(421).end();
+        if (value) table[key] = value;
+        if (verb === 'set') await fetch(['http://127.0.0.1:7001/copy', key, value].join('/'));
+        response.end(JSON.stringify(verb === 'all' ? { table } : {}));
+      }).listen(port);`,
+    );
+    const start = each('--start', 'node node.cjs 7001', 'node node.cjs 7002');
+    const use = `node -e "fetch('http://localhost:7001/set/pear/green').then(() => fetch('http://localhost:7001/all'))"`;
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...start, '--client', use]);
+    assert.equal(code, 0, stderr);
+    assert.match(JSON.stringify(manifest().api), /"result":"table\.\{key\}"/);
+  });
+
+  it("lets no client overtake a peer's silent connection", async () => {
+    write(
+      'node.cjs',
+      `const net = require('node:net');
+      const [port, peer, role] = process.argv.slice(2);
+      const backup = role === 'leader' && net.connect(Number(peer), '127.0.0.1');
+      const table = {};
+      let callers = 0;
+      net.createServer((socket) => {
+        const isPrimary = !backup && callers++ === 0;
+        socket.on('error', () => {}).on('data', (lines) => {
+          const sets = [...String(lines).matchAll(/SET (\\S+) (\\S+)/g)];
+          const key = String(lines).trim().slice(4);
+          if (sets.length === 0) return socket.end(table[key] ? 'VALUE ' + table[key] + '\\n' : 'NONE\\n');
+          if (backup || isPrimary) for (const [, name, value] of sets) table[name] = value;
+          if (backup) backup.write(lines);
+          if (!isPrimary) socket.write(backup ? 'OK\\n' : 'BACKUP\\n');
+        });
+      }).listen(Number(port), '127.0.0.1');`,
+    );
+    write('adapter.mjs', lineAdapter);
+    const run = ['node', 'node.cjs', '{port}', '{peerPorts}', '{role}'];
+    const fields = { name: 'x', model: 'leader-follower', nodes: 2, run, startOrder: ['nodes', 'leader'] };
+    write('submission.json', JSON.stringify({ ...fields, client: 'adapter.mjs' }));
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', '--force']);
+    assert.equal(code, 0, stderr);
+    assert.equal(manifest().startPauseSeconds, undefined);
   });
 
   it("names the read, quotes the node's exception, and replaces only an unedited draft", async function () {
@@ -117,6 +214,17 @@ describe('ordeal init with pasted commands', function () {
     assert.throws(() => manifestToCreate(folder(), false), /--force/);
   });
 
+  it('offers to go on through the adapter of any manifest, and paces its nodes if they join', () => {
+    const processes = [{ run: ['kv'] }, { run: ['kv', '-join', ':7001'] }];
+    const fields = { name: 'x', model: 'raft', nodes: 2, run: ['kv'], processes, client: 'adapter.mjs' };
+    write('submission.json', JSON.stringify(fields));
+    assert.throws(
+      () => manifestToCreate(folder(), false),
+      /--force alone, init tries it through its adapter/,
+    );
+    assert.deepEqual(resumedDraft(file(), {}, false)?.manifest, { ...fields, startPauseSeconds: 4 });
+  });
+
   it('tries the other ports, and a slower start, once each', () => {
     const fields = { name: 'x', model: 'raft', nodes: 2, run: ['x'], ports: [1, 2] };
     const draft = {
@@ -136,6 +244,23 @@ describe('ordeal init with pasted commands', function () {
       assert.deepEqual(next.manifest, { ...fields, ...change });
       assert.equal(nextAttempt(next, failed), undefined);
     }
+  });
+
+  it('lets the node that the client wrote to lead, if writes to the first one never spread', () => {
+    const members = [7001, 7002, 7003].map((port, at) => ({
+      ...{ run: ['kv', String(port)], env: {}, compile: [], arrange: [], childPorts: [], feeder: undefined },
+      ...{ listeners: [{ host: '127.0.0.1', port }], startedMs: 1000 * at, listenedMs: 1000 * at + 100 },
+    }));
+    const { fields, hasLeader } = layoutOf(members, members[2]!.listeners[0], true);
+    assert.deepEqual(
+      [fields.ports, fields.startOrder, hasLeader],
+      [[7003, 7001, 7002], ['nodes', 'leader'], true],
+    );
+    const found = { name: 'x', model: 'eventual', run: ['kv'] };
+    const reordered = { manifest: found, settings: { start: ['kv'] }, sources: [], steps: [], notes: [] };
+    const failed = { manifest: found, notes: [], failure: 'no', gap: 'setup' } as const;
+    const slower = nextAttempt({ ...reordered, reordered }, failed)!;
+    assert.equal(nextAttempt(slower, failed), reordered);
   });
 
   it('reads a key from a table, but takes no failure for a missing key', () => {

@@ -48,6 +48,12 @@ const protocols: Readonly<Record<string, Protocol>> = {
     missing: 'OK\n',
     refused: 'FOLLOWER\n',
   },
+  'lines with a length before each word': {
+    ...lines,
+    encode: (key, value) => lines.encode(`${key.length} ${key}`, value && `${value.length} ${value}`),
+    decode: (request) =>
+      [...request.matchAll(/ (\d+) (\w+)/g)].map(([, size, word]) => word!.slice(0, Number(size))),
+  },
   RESP: {
     encode: (key, value) =>
       value === undefined

@@ -6,6 +6,12 @@ export const initMessages = {
     en: ({ folder }) => `${folder} is not a folder`,
     es: ({ folder }) => `${folder} no es una carpeta`,
   }),
+  'init.exists-with-adapter': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `${file} exists already. With --force alone, init tries it through its adapter and adds what it learns. With --force and new commands, it replaces it`,
+    es: ({ file }) =>
+      `${file} ya existe. Con solo --force, init lo prueba a través de su adaptador y añade lo que aprende. Con --force y comandos nuevos, lo reemplaza`,
+  }),
   'init.exists': entry<Texts<'file'>>({
     en: ({ file }) => `${file} exists already. Use --force to replace it`,
     es: ({ file }) => `${file} ya existe. Usa --force para sustituirlo`,
@@ -196,6 +202,12 @@ export const initMessages = {
   'init.not-durable': entry({
     en: () => '"durable" is false: the value was gone after all nodes were killed',
     es: () => '"durable" es false: el valor se perdió al matar todos los nodos',
+  }),
+  'init.forgets-setup': entry({
+    en: () =>
+      '"durable" is false, so runs kill no node: after a restart, writes no longer spread, and setup runs only once. To test crashes, let the nodes join through their own flags or files',
+    es: () =>
+      '"durable" es false, así que no se mata ningún nodo: tras un reinicio las escrituras dejaron de propagarse, y setup se ejecuta solo una vez. Para probar caídas, haz que los nodos se unan con sus propias opciones o archivos',
   }),
   'init.slow': entry<Texts<'timeoutMs' | 'ms'>>({
     en: ({ timeoutMs, ms }) => `"timeoutMs" is ${timeoutMs}: a request took ${ms} ms`,
