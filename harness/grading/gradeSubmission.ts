@@ -71,6 +71,7 @@ export async function gradeSubmission(
     const equipped = submission.programs.get(item.program);
     return {
       equipped,
+      isDescribed: submission.description !== undefined,
       trials: trialsOf(rubric, plan.item, crashes ? item : withoutCrashes(item)),
       program: { ...plan.program, ...isolation },
       studentOptions,

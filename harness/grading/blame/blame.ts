@@ -13,6 +13,7 @@ import {
   notInstalled,
   sandboxFailed,
   unexplainedBuild,
+  unfitDescription,
   type Withholding,
 } from './causes.ts';
 import { complaintsIn, type Complaint } from './complaints.ts';
@@ -20,7 +21,7 @@ import { doubtAbout } from './failedImports.ts';
 import type { FailedProgram } from './failedProgram.ts';
 import type { StagedFailure } from './failure.ts';
 import { isHiddenModule, isUnmet, unmetDeclaration } from './needs.ts';
-import { explainsBuild, isCertainMistake } from './ownMistakes.ts';
+import { explainsBuild, isCertainMistake, missesFile } from './ownMistakes.ts';
 import { exceedsStated, packageDoubt } from './versions.ts';
 
 /** What is known about a failure besides its ending and output. What is unknown refutes nothing. */
@@ -35,6 +36,8 @@ export interface Circumstances {
   readonly hadSpace?: boolean;
   /** Other programs of this machine can hold its ports. */
   readonly sharesPorts?: boolean;
+  /** Its commands are those of the teacher's description, which may be for an earlier hand-in. */
+  readonly isDescribed?: boolean | undefined;
 }
 
 /** Undefined if the fault is inside the submission. */
@@ -57,6 +60,7 @@ export function outsideCauseOf(
   if (standing !== undefined) return withholdingFor(standing);
   const ended = outsideEnding(failure);
   if (ended !== undefined) return ended;
+  if (circumstances.isDescribed === true && !hasStarted && missesFile(failure)) return unfitDescription;
 
   if (program === undefined) return undefined;
   if (exceedsStated(output, complaints, { program, tools })) return undefined;

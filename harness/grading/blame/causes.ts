@@ -22,6 +22,11 @@ export function sandboxFailed(error: string): Withholding {
   return { why, cause: { kind: 'sandbox' } };
 }
 
+export const unfitDescription: Withholding = {
+  why: inEveryLanguage(message('description.unfit')),
+  cause: { kind: 'description' },
+};
+
 /** `name` is that of a package, a library or a command. */
 export function notInstalled(name: string): Withholding {
   const why = {

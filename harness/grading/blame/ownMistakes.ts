@@ -6,23 +6,39 @@ import type { ProcessFailure } from '../../contract/processFailure.ts';
 
 const certainMistakes: readonly RegExp[] = [
   /\b(?:Indentation|Tab)Error\b|invalid syntax|missing separator|\bEJSONPARSE\b/,
-  // A file or a target that it names is not in it.
+  /Non-parseable POM (?!.*\/\.m2\/)|undefined reference to|multiple definition of/,
+];
+
+/** A file or a target that is named is not in the submission. */
+const absences: readonly RegExp[] = [
   /can't open file '|Cannot find module '[./]|attempted relative import/,
   /No rule to make target|no makefile found|Missing script|go\.mod file not found|could not find `Cargo\.toml`/,
   /Could not read package\.json|Could not open requirements file|file not found: |Could not find or load main class/,
-  /Non-parseable POM (?!.*\/\.m2\/)|there is no POM in this directory/,
-  /undefined reference to|multiple definition of/,
+  /there is no POM in this directory/,
   /(?:^|[\s:'])(?!\/)[\w.-]*[./][\w./-]+'?: (?:No such file|not found)|\bspawn \.\S+ (?:ENOENT|EACCES)|cannot (?:open|stat) '?[\w.]/,
 ];
 
 /** Whether the submission would fail like this on any machine. */
-export function isCertainMistake({ stage, ending, output }: StagedFailure, program: FailedProgram): boolean {
+export function isCertainMistake(failure: StagedFailure, program: FailedProgram): boolean {
+  const { ending, output } = failure;
   // The limits of the sandbox are the same on every machine.
   if (ending.kind === 'limit' || ending.kind === 'not-compiled') return true;
   const isSyntaxError = /\bSyntaxError\b/.test(output) && pointsToOwnLine(output, program);
-  // A node outlived what it logged before its traceback, such as a file that it has yet to write.
-  const fatal = stage === 'build' ? output : output.split('Traceback (most recent call last):').at(-1)!;
-  return isSyntaxError || certainMistakes.some((pattern) => pattern.test(fatal));
+  const fatal = fatalOutput(failure);
+  return isSyntaxError || [...certainMistakes, ...absences].some((pattern) => pattern.test(fatal));
+}
+
+const absentFolder = /\bcd: (?:can't cd to |.*: No such file)/;
+
+/** Whether it failed for want of a file, a folder or a target. */
+export function missesFile(failure: StagedFailure): boolean {
+  const fatal = fatalOutput(failure);
+  return [...absences, absentFolder].some((pattern) => pattern.test(fatal));
+}
+
+/** A node outlived what it logged before its traceback, such as a file that it has yet to write. */
+function fatalOutput({ stage, output }: StagedFailure): string {
+  return stage === 'build' ? output : output.split('Traceback (most recent call last):').at(-1)!;
 }
 
 /** Whether a failed build blames a line of the submission, or says nothing but what the submission told it to. */

@@ -21,7 +21,14 @@ import { promisingItems, searchTrialOf, statementFor, withStatement } from './se
 /** What an item runs. */
 export interface ItemTrials extends Pick<
   ItemContext,
-  'program' | 'studentOptions' | 'identity' | 'functionHashes' | 'buildCache' | 'language' | 'equipped'
+  | 'program'
+  | 'studentOptions'
+  | 'identity'
+  | 'functionHashes'
+  | 'buildCache'
+  | 'language'
+  | 'equipped'
+  | 'isDescribed'
 > {
   readonly trials: readonly PlannedTrial[];
 }

@@ -49,6 +49,8 @@ export interface TrialContext {
   readonly program: TrialOptions;
   /** A student's program, and what it is built and run with. */
   readonly equipped?: EquippedProgram | undefined;
+  /** Its manifest is the teacher's description of it. */
+  readonly isDescribed?: boolean;
   /** The grading output folder. */
   readonly out: string;
   /** The parent of this program's run folders. */
@@ -149,13 +151,14 @@ function withoutFacts({ failure: _, ...problem }: Problem): Problem {
 /** Examines the machine and the program's files after a failed build or start. */
 export function circumstancesOf(
   failure: ProcessFailure,
-  { program, equipped, out }: TrialContext,
+  { program, equipped, isDescribed, out }: TrialContext,
 ): Circumstances {
   return {
     program: failedProgramOf(program),
     tools: equipped?.tools,
     machineFault: machineFaultAfter(failure, out),
     sharesPorts: program.network !== 'netns',
+    isDescribed,
   };
 }
 

@@ -65,6 +65,12 @@ export const descriptionMessages = {
     es: ({ operations }) =>
       `este criterio necesita una operación que falta en la descripción (${operations}). Añádela, o añade una decisión si el programa no la tiene`,
   }),
+  'description.unfit': entry({
+    en: () =>
+      "the description's commands need a file that the submission lacks. Correct the description, or add a decision if the file was not handed in",
+    es: () =>
+      'los comandos de la descripción necesitan un archivo que falta en la entrega. Corrige la descripción, o añade una decisión si el archivo no se entregó',
+  }),
   'description.no-export': entry({
     en: () =>
       'a rubric with "descriptions" cannot be exported: an autograder has no sandbox, so each team could read those of the others. Download the submissions and grade them here',
@@ -105,6 +111,10 @@ export const descriptionMessages = {
   'description.left-out': entry<Texts<'fields'>>({
     en: ({ fields }) => `Left out, since only the rubric may set it, for all submissions: ${fields}`,
     es: ({ fields }) => `Se omite, porque solo la rúbrica puede fijarlo, para todas las entregas: ${fields}`,
+  }),
+  'description.trying': entry<Texts<'file'>>({
+    en: ({ file }) => `trying a write and a read with ${file}, under the rubric's rules`,
+    es: ({ file }) => `probando una escritura y una lectura con ${file}, según las reglas de la rúbrica`,
   }),
   'description.works': entry<Texts<'file'>>({
     en: ({ file }) => `A write and a read worked. Grading will use ${file}`,

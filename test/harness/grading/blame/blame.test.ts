@@ -45,6 +45,16 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
       printed: '    at org.codehaus.plexus.Launcher.main (Launcher.java:348)',
     },
   ],
+  [
+    'a script that only the description names',
+    'description',
+    { files: { 'server.py': '' }, printed: "python3: can't open file 'node.py'", isDescribed: true },
+  ],
+  [
+    'a folder that only the description names',
+    'description',
+    { files: {}, printed: "sh: 1: cd: can't cd to src", isDescribed: true },
+  ],
   ['a kill under a shell', 'limit', { files: {}, printed: '', ending: { kind: 'exit', code: 137 } }],
   ['a broken interpreter', 'machine', { files: {}, printed: '', ending: { kind: 'no-interpreter' } }],
   [
@@ -284,6 +294,7 @@ const withheld: readonly (readonly [what: string, cause: string, Failure])[] = [
 const broken: readonly (readonly [what: string, Failure])[] = [
   ['a claim to have been killed', { files: {}, printed: 'n1 was killed by SIGKILL' }],
   ["words that resemble Ordeal's", { files: {}, printed: 'store did not start: no journal' }],
+  ['a syntax error in a described program', { files: {}, printed: 'invalid syntax', isDescribed: true }],
   ['a segmentation fault', { files: {}, printed: '', ending: { kind: 'signal', signal: 'SIGSEGV' } }],
   ['a limit of the sandbox', { files: {}, build: make, printed: '', ending: { kind: 'limit' } }],
   [
