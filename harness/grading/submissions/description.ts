@@ -3,7 +3,7 @@
  * the sandbox, so all of its code has to be in that folder. The folder's hash then covers it, and none of it is the submission's.
  */
 import { createHash } from 'node:crypto';
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { models } from '../../../nodes/index.ts';
 import type { Adapter } from '../../contract/adapter.ts';
@@ -43,7 +43,8 @@ export async function readDescription(
 ): Promise<Description> {
   const folder = dirname(manifestFile);
   const files = readOverlay(folder, ['runs', 'node_modules']);
-  for (const path of files.keys()) requireWithin(folder, realpathSync(join(folder, path)));
+  const paths = [...files.keys(), 'node_modules'].map((path) => join(folder, path));
+  for (const path of paths.filter(existsSync)) requireWithin(folder, realpathSync(path));
   const submission = readSubmission(program, models, manifestFile);
   const { manifest } = submission;
   requireNoDemands(manifest, rubric);
@@ -74,6 +75,8 @@ function requireOwnCode(adapter: string, folder: string, files: FileCopies): voi
   }
 }
 
+/** The results of runs are no part of a description, and hold copies of the submission. */
 function requireWithin(folder: string, file: string): void {
-  if (!contains(folder, file)) throw new UsageError(message('description.outside', { file }));
+  if (!contains(folder, file) || contains(join(folder, 'runs'), file))
+    throw new UsageError(message('description.outside', { file }));
 }

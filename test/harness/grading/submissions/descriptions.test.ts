@@ -103,6 +103,14 @@ describe('a folder of descriptions', () => {
     await assertWithheld(importing('./link.mjs'), outside);
   });
 
+  it("loads none of a submission's code from a run's copy or through linked packages", async () => {
+    const copy = 'runs/1/nodes/n1/copy/own.mjs';
+    const outside = /is outside the description/;
+    await assertWithheld({ ...importing(`./${copy}`), [`${described}/${copy}`]: '' }, outside);
+    symlinkSync(join(root, handedIn), join(root, described, 'node_modules'));
+    await assertWithheld(importing('own.mjs'), outside);
+  });
+
   it('must lie outside the download, and needs a rubric with a model and no commands', async () => {
     await assert.rejects(preview({}, { descriptions: 'class/teams' }), /keep the two folders apart/);
     await assert.rejects(preview({}, { model: undefined }), /needs a "model"/);
