@@ -74,9 +74,9 @@ async function describe(work: Work): Promise<void> {
 }
 
 /** Returns the failure, if there is one. */
-async function tryAgain(file: string, { drafting, note, signal }: Work): Promise<Phrase | undefined> {
-  note(message('init.trying', { file }));
-  const failure = await whyNotWorking(file, drafting, signal);
+async function tryAgain(file: string, { drafting, flags, note, signal }: Work): Promise<Phrase | undefined> {
+  note(message('description.trying', { file }));
+  const failure = await whyNotWorking(file, drafting, flags.language, signal);
   if (signal.aborted) throw new Interrupted(message('init.interrupted'));
   return failure;
 }
@@ -101,12 +101,15 @@ async function draftAnew(file: string, work: Work): Promise<Phrase | undefined> 
   const described = Object.fromEntries(
     fields.filter(([name]) => !demands.includes(name)),
   ) as unknown as Manifest;
-  writeManifest(file, failure === undefined ? described : markedAsDraft(described, false));
+  writeManifest(file, markedAsDraft(described, false));
   for (const line of notes) note(phrase`  ${line}`);
   const leftOut = fields.filter(([name]) => demands.includes(name) && !(name in work.drafting.rubric));
   if (leftOut.length > 0)
     note(message('description.left-out', { fields: JSON.stringify(Object.fromEntries(leftOut)) }));
-  return failure;
+  // The first trial had its own time limits and options, and as many nodes as the commands started.
+  const remaining = failure ?? (await tryAgain(file, work));
+  if (remaining === undefined) writeManifest(file, described);
+  return remaining;
 }
 
 async function settingsFor(file: string, { drafting, flags }: Work): Promise<InitSettings> {

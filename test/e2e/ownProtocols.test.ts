@@ -34,7 +34,7 @@ createServer(async (request, response) => {
   if (request.method === 'PUT') store.set(request.url, JSON.parse(body).dato);
   response.statusCode = store.has(request.url) ? 200 : 404;
   response.end(JSON.stringify({ dato: store.get(request.url) }));
-}).listen(Number(process.argv[2]));`;
+}).listen(Number(process.argv[2] ?? 5001));`;
 const client = `import './confined.mjs';
 const url = 'http://127.0.0.1:5001/datos/pear';
 await fetch(url, { method: 'PUT', headers: { 'content-type': 'application/json' }, body: '{"dato":7}' });
@@ -97,20 +97,20 @@ describe('a class in which each team has its own protocol', function () {
     );
   });
 
-  it('drafts a description with the build, the nodes and the client in the sandbox', async () => {
+  it('runs the build, the node and the client in the sandbox, and holds their draft to the rubric', async () => {
     const output = await ordeal(
       'init',
       3,
       '--only=Web',
       '--build=node confined.mjs',
-      '--start=node node.mjs 5001 & node node.mjs 5002 & true',
+      '--start=node node.mjs & true',
       '--client=node client.mjs',
     );
-    assert.match(output, /PUT \/datos\/\{key\}[^]*never reached n2/);
-    // The program is at fault, so the teacher accepts the draft.
+    assert.match(output, /PUT \/datos\/\{key\}[^]*under the rubric's rules[^]*2 nodes/);
+    assert.deepEqual(readdirSync(at('descriptions/Web_2')), ['draft.json']);
     const draft = JSON.parse(readFileSync(at('descriptions/Web_2/draft.json'), 'utf8')) as object;
     writeFiles(at('descriptions/Web_2'), {
-      'submission.json': JSON.stringify({ ...draft, client: undefined }),
+      'submission.json': JSON.stringify({ ...draft, run: ['node', 'node.mjs', '{port}'], ports: undefined }),
     });
     assert.match(await ordeal('init', 254, '--only=Web', '--start=true'), /--force/);
   });

@@ -12,6 +12,7 @@ import { keepingSecret } from '../../runtime/sandbox/secretPaths.ts';
 import { packagesAbove } from '../../runtime/sandbox/toolFolders.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
 import { surveyClass } from '../grade.ts';
+import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields } from '../rubrics/requirements.ts';
 import { loadRubric } from '../rubrics/select.ts';
 import { secretsDuringGrading } from '../solution.ts';
@@ -88,12 +89,16 @@ export async function withDrafting(
 export async function whyNotWorking(
   manifestFile: string,
   { rubric, program }: Drafting,
+  language: string,
   signal: AbortSignal,
 ): Promise<Phrase | undefined> {
   const { manifest } = await readDescription(manifestFile, program, rubric);
   const test = rubric.model === 'crdt' ? 'count-and-read' : 'write-and-read';
   const rules = rulesFor(rubric, {});
-  const fields = { ...requiredFields(manifest, rules, { id: test, title: test, points: 1 }), ...rules };
+  const item = { id: test, title: test, points: 1 };
+  const fields = { ...requiredFields(manifest, rules, item), ...rules };
+  const conflict = conflictWith({ ...manifest, ...fields }, rules.nodes, item);
+  if (conflict !== undefined) return textIn(conflict, language);
   // Not beside the adapter, since a run holds copies of the program.
   const out = mkdtempSync(join(tmpdir(), 'ordeal-init-'));
   const results = await runInWorker(
