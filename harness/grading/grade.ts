@@ -1,7 +1,7 @@
 /** Grades a set of submissions against a rubric and writes the gradebook, the reports and the CSV. */
 import { mkdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { visible } from '../../reports/data/text.ts';
+import { headline, visible } from '../../reports/data/text.ts';
 import { codeIdentity } from '../build/identity.ts';
 import { UsageError } from '../contract/exit.ts';
 import { textIn, type Gradebook, type Rubric, type SubmissionGrade } from '../contract/grading.ts';
@@ -275,7 +275,8 @@ async function gradeInto(
 
   const { all, pending } = await prepareClass(survey, out, rubric, sandbox.options, options);
   for (const { withheld = '', cause } of pending)
-    if (cause?.kind === 'description') onProgress?.({ kind: 'rubric', note: textIn(withheld, language) });
+    if (cause?.kind === 'description')
+      onProgress?.({ kind: 'rubric', note: headline(textIn(withheld, language)) });
   if (pending.some(executesOwnFile)) requireWorkingMachine(out, { executes: true });
   const grades = await keepingSecret(secretsDuringGrading(teacher, out), () =>
     gradeAll(pending, { out, deadline }, sandbox.options, options),
