@@ -110,7 +110,12 @@ describe('a class in which each team has its own protocol', function () {
     assert.deepEqual(readdirSync(at('descriptions/Web_2')), ['draft.json']);
     const draft = JSON.parse(readFileSync(at('descriptions/Web_2/draft.json'), 'utf8')) as object;
     writeFiles(at('descriptions/Web_2'), {
-      'submission.json': JSON.stringify({ ...draft, run: ['node', 'node.mjs', '{port}'], ports: undefined }),
+      'submission.json': JSON.stringify({
+        ...draft,
+        run: ['node', 'node.mjs', '{port}'],
+        ports: undefined,
+        hosts: undefined,
+      }),
     });
     assert.match(await ordeal('init', 254, '--only=Web', '--start=true'), /--force/);
   });
