@@ -3,7 +3,7 @@
  * time when it could affect that value. Being the run's most recent fault is not enough.
  */
 import { activeIn, heldDown, type Band } from '../data/bands.ts';
-import { isolationOf, isRead, replicationNs } from './observations.ts';
+import { endOf, isolationOf, isRead, replicationNs } from './observations.ts';
 import { observationsOf, type Loss, type Observation, type StaleRead, type Witness } from './witness.ts';
 
 export interface RelevantFault {
@@ -195,9 +195,17 @@ export function related(band: Band, node: string | undefined, subject: Observati
   return { band, node: node ?? targets[0], subject, ...timingOf(band, subject) };
 }
 
-function timingOf({ fromNs, toNs }: Band, { operation }: Observation): Pick<RelevantFault, 'when' | 'gapNs'> {
+/** The start of a fault follows from how long it took to inject, which is rounded to a millisecond. */
+const roundingNs = 0.5e6;
+
+function timingOf(
+  { fromNs, toNs, index }: Band,
+  { operation }: Observation,
+): Pick<RelevantFault, 'when' | 'gapNs'> {
   // Inclusive, because a directed test sends its next request at the exact time that a fault ends.
   if (toNs <= operation.startNs) return { when: 'before', gapNs: operation.startNs - toNs };
   if (fromNs > operation.endNs) return { when: 'after', gapNs: fromNs - operation.endNs };
+  // A directed test also starts a fault as soon as a request has ended.
+  if (fromNs >= operation.endNs - roundingNs && index > endOf(operation)) return { when: 'after', gapNs: 0 };
   return { when: 'during', gapNs: 0 };
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Band } from '../../reports/data/bands.ts';
-import { relevantFaultOf } from '../../reports/story/relevantFault.ts';
+import { related, relevantFaultOf } from '../../reports/story/relevantFault.ts';
 import type { Observation, Witness } from '../../reports/story/witness.ts';
 
 function band(fault: string, fromNs: number, toNs: number, node: string): Band {
@@ -40,5 +40,17 @@ describe('the fault behind a final total that is too low', () => {
 
   it('is not a crash that left time to replicate', () => {
     assert.equal(relevantFaultOf(witness, [partition, band('kill', 70, 80, 'n1')]), undefined);
+  });
+});
+
+describe('a fault that is recorded after a read', () => {
+  const operation = { startNs: 32e6, endNs: 39.1e6, outcome: 'ok', operation: { completion: { index: 5 } } };
+  const read = { node: 'n1', operation } as Observation;
+  const timingFrom = (fromNs: number) =>
+    related({ ...band('kill', fromNs, 90e6, 'n1'), index: 6 }, 'n1', read).when;
+
+  it('overlaps it only if rounding cannot explain that', () => {
+    assert.equal(timingFrom(38.9e6), 'after');
+    assert.equal(timingFrom(37e6), 'during');
   });
 });
