@@ -120,6 +120,14 @@ describe('a class in which each team has its own protocol', function () {
     assert.match(await ordeal('init', 254, '--only=Web', '--start=true'), /--force/);
   });
 
+  it('describes a team from commands that fit the rubric', async () => {
+    const single = rubric.replace('nodes: 2', 'nodes: 1').replace(': descriptions', ': single');
+    writeFiles(folder, { 'single.yaml': single });
+    const commands = ['--start=node node.mjs', '--client=node client.mjs'];
+    await ordeal('init', 0, '--rubric', at('single.yaml'), '--only=Web', ...commands);
+    assert.deepEqual(readdirSync(at('single/Web_2')), ['submission.json']);
+  });
+
   it('accepts a draft once its adapter works', async () => {
     const run = ['python3', 'node.py', '{port}', '{peerPorts}'];
     writeFiles(at(lines), {

@@ -3,19 +3,15 @@ import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { visible } from '../../../reports/data/text.ts';
-import { readHistory } from '../../check/library.ts';
 import { UsageError } from '../../contract/exit.ts';
 import { textIn, type Rubric } from '../../contract/grading.ts';
 import { joined, message, phraseOf, phrasesOf, type Phrase } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
 import { runInWorker } from '../../engine/worker.ts';
-import type { History } from '../../history/columns/history.ts';
-import { showsUpdate } from '../../results/evidence/updates.ts';
 import { whyNoSandbox } from '../../runtime/netns/machine.ts';
 import { keepingSecret } from '../../runtime/sandbox/secretPaths.ts';
 import { packagesAbove } from '../../runtime/sandbox/toolFolders.ts';
 import { withTemporaryFolder } from '../../runtime/temporaryFolder.ts';
-import { runPaths } from '../../store/runFolder.ts';
 import { surveyClass } from '../grade.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields } from '../rubrics/requirements.ts';
@@ -118,17 +114,15 @@ export async function whyNotWorking(
     },
     { signal },
   );
-  const lines = trialFailures(results, () => readHistory(runPaths(results.folder).history).history);
+  const lines = trialFailures(results);
   if (lines !== undefined) return joined([...lines, message('init.logs', { folder: out })], '\n  ');
   rmSync(out, { recursive: true, force: true });
   return undefined;
 }
 
-/** Undefined if the trial would earn its points. Reads that find nothing violate no rule of this test, but earn none. */
-export function trialFailures(results: Results, historyOf: () => History): readonly Phrase[] | undefined {
+/** Undefined if the trial would earn its points. */
+function trialFailures(results: Results): readonly Phrase[] | undefined {
   const { problem, valid, reasons, warnings } = results;
   if (problem !== undefined) return [phraseOf(problem, problem.explanation)];
-  if (valid !== true) return phrasesOf(results, [...reasons, ...warnings]);
-  if (showsUpdate(historyOf()) === true) return undefined;
-  return [message('no-written-value'), ...phrasesOf(results, warnings)];
+  return valid === true ? undefined : phrasesOf(results, [...reasons, ...warnings]);
 }

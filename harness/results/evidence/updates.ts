@@ -46,7 +46,7 @@ export function showsUpdate(history: History): boolean | null {
 }
 
 /** Due for the acknowledged updates that a read of their key followed. */
-function firstSightings({ history, spec }: Scene): readonly Sighting[] {
+function firstSightings({ history, spec, run }: Scene): readonly Sighting[] {
   const { start, end } = history.operations;
   // Only a user's own spec knows what its empty state looks like.
   const isBuiltIn = spec !== undefined && specs.includes(spec);
@@ -71,8 +71,12 @@ function firstSightings({ history, spec }: Scene): readonly Sighting[] {
       unread.set(key, concurrent);
     }
   }
-  if (missed < (areAllIgnored ? 1 : missedMin)) return [];
-  const text = areAllIgnored ? message('only-nil-reads') : message('no-update-read', { count: missed });
+  // A directed test waits for its few updates to show.
+  const isDirected = run?.config.test !== undefined && run.workload?.isTestFunction !== true;
+  if (missed < (areAllIgnored || isDirected ? 1 : missedMin)) return [];
+  if (areAllIgnored) return [unseen('first', message('only-nil-reads'))];
+  const text =
+    missed < missedMin ? message('no-written-value') : message('no-update-read', { count: missed });
   return [unseen('first', text)];
 }
 

@@ -2,13 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { dryRunSummary } from '../../../../harness/cli/grade/dryRunSummary.ts';
-import { message } from '../../../../harness/contract/messages/index.ts';
-import type { Results } from '../../../../harness/contract/results.ts';
 import { dryRun } from '../../../../harness/grading/dryRun.ts';
 import { publicPart } from '../../../../harness/grading/handout/handout.ts';
 import { filesOfRubric, writeFiles, type Files } from '../../../../harness/grading/rubrics/teacherFiles.ts';
-import { trialFailures } from '../../../../harness/grading/submissions/drafting.ts';
-import { History } from '../../../../harness/history/columns/history.ts';
 import { adapterTemplate } from '../../../../harness/init/adapterTemplate.ts';
 import { temporaryFolder } from '../../../e2e/folder.ts';
 
@@ -125,24 +121,5 @@ describe('a folder of descriptions', () => {
     assert.equal(publicPart(rubric).descriptions, undefined);
     assert.throws(() => filesOfRubric(rubric, root), /cannot be exported/);
     await assert.rejects(preview(describing(), { overlay: 'teams' }), /students would get/);
-  });
-});
-
-describe('the trial of a description', () => {
-  function failuresIfRead(value: number | null) {
-    const steps = [
-      { type: 'invoke', f: 'write', value: 17 },
-      { type: 'ok', f: 'write', value: 17 },
-      { type: 'invoke', f: 'read', value: null },
-      { type: 'ok', f: 'read', value },
-    ] as const;
-    const ops = steps.map((step, index) => ({ ...step, index, timeNs: index, process: 0, key: 'x' }));
-    const results = { valid: true, reasons: [], warnings: [] } as unknown as Results;
-    return trialFailures(results, () => History.of(ops));
-  }
-
-  it('passes only if the write was read back', () => {
-    assert.equal(failuresIfRead(17), undefined);
-    assert.deepEqual(failuresIfRead(null), [message('no-written-value')]);
   });
 });

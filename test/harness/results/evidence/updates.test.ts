@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Json } from '../../../../harness/base/json.ts';
 import { check } from '../../../../harness/check/library.ts';
+import { message } from '../../../../harness/contract/messages/index.ts';
 import type { Ledger } from '../../../../harness/contract/results.ts';
 import { History } from '../../../../harness/history/columns/history.ts';
 import { evidenceOfSeed, pooledGaps, sumOfEvidence } from '../../../../harness/results/evidence/campaign.ts';
@@ -52,6 +53,14 @@ describe('a recorded history whose reads show no update', () => {
     };
     const options = { spec: 'rw-register', guarantee: 'read-committed' } as const;
     assert.equal(check(historyOf([1, 2, 3, 4].map(own)), options).valid, 'unknown');
+  });
+});
+
+describe('a directed test with one write', () => {
+  it('passes only if the write was read back', () => {
+    const config = { ...defaultConfig, faults: [], test: 'write-and-read' };
+    assert.deepEqual(gapsIn([write(17), read(17)], { config }), []);
+    assert.deepEqual(gapsIn([write(17), read(null)], { config }), [message('no-written-value').text]);
   });
 });
 
