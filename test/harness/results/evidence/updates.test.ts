@@ -58,9 +58,11 @@ describe('a recorded history whose reads show no update', () => {
 
 describe('a directed test with one write', () => {
   it('passes only if the write was read back', () => {
-    const config = { ...defaultConfig, faults: [], test: 'write-and-read' };
+    const config = { ...defaultConfig, faults: [], test: 'write-and-read', guarantee: 'sequential' };
     assert.deepEqual(gapsIn([write(17), read(17)], { config }), []);
-    assert.deepEqual(gapsIn([write(17), read(null)], { config }), [message('no-written-value').text]);
+    assert.deepEqual(gapsIn([write(17), lagging(read(null))], { config }), [
+      message('no-written-value').text,
+    ]);
   });
 });
 
