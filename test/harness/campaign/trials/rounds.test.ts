@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { fieldsOf } from '../../../../harness/base/json.ts';
 import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { campaignOf, type CampaignOptions } from '../../../../harness/campaign/campaign.ts';
@@ -8,6 +9,8 @@ import { shrinkHurried } from '../../../../harness/campaign/trials/shrink.ts';
 import { runTrial, simulatePlan } from '../../../../harness/campaign/trials/trial.ts';
 import { planTrial, type Campaign } from '../../../../harness/campaign/trials/trialPlan.ts';
 import { anyOf } from '../../../../harness/contract/redundancy.ts';
+import { ClusterWatch } from '../../../../harness/run/progress/clusterWatch.ts';
+import { ProgressCheck } from '../../../../harness/run/progress/progressCheck.ts';
 import { models } from '../../../../nodes/index.ts';
 import { roundSentences } from '../../../../reports/data/rounds.ts';
 import { isLong, itLong, itLongUnless } from '../../../depth.ts';
@@ -143,4 +146,23 @@ describe('rounds', () => {
     );
     assert(rounds.length >= 6);
   });
+});
+
+describe('rounds whose leader is never seen', () => {
+  afterEach(() => mock.reset());
+
+  /** The longest time that the run offers as its new pace, in paces. A reference model keeps its pace, so these do not compound. */
+  function longestWait(profile: string): number {
+    const waits: number[] = [];
+    mock.method(ClusterWatch.prototype, 'leaderOf', () => undefined);
+    mock.method(ProgressCheck.prototype, 'onServed', function (this: ProgressCheck, tookMs: number) {
+      waits.push(tookMs / this.paceMs);
+    });
+    simulatePlan(planTrial(subjectOf({ profile, nodes: 3 }).campaign, 1));
+    assert(waits.length > 1);
+    return Math.max(...waits);
+  }
+
+  it('do not multiply the pace', () => assert(longestWait('rounds@2') <= 1));
+  it('still multiply it in revision 1', () => assert(longestWait('rounds') >= 4));
 });
