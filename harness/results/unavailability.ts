@@ -2,11 +2,12 @@
 import { expectations } from '../checkers/expectations.ts';
 import type { Results } from '../contract/results.ts';
 import { situationCauses } from './evidence/situation.ts';
+import { isUnreadUpdate } from './evidence/updates.ts';
 import { decidingVerdicts, standingOf } from './standing.ts';
 
 export function isOnlyUnavailable(results: Results): boolean {
   const { internalFailure, checkers, gaps = [] } = results;
-  const standing = standingOf(results);
+  const standing = standingOf({ ...results, gaps: gaps.filter((gap) => !isUnreadUpdate(gap)) });
   if (standing === 'violated') {
     const anomalies = decidingVerdicts(results).flatMap(([, verdict]) => verdict.anomalies);
     return internalFailure === undefined && anomalies.every(({ kind }) => kind === 'unanswered');

@@ -11,6 +11,7 @@ import type { Symptom } from '../../contract/symptom.ts';
 import { looksAgain, type DirectedTest } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { History } from '../../history/columns/history.ts';
+import { isUnreadUpdate } from '../../results/evidence/updates.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
 import { meetsOwnChecks, searchNodesMax } from './ownChecks.ts';
 
@@ -89,7 +90,8 @@ function symptomsOf(test: DirectedTest, results: Results, history: readonly Op[]
   const symptoms = new Set(anomalies.map(({ kind }) => symptomOfExpectation[kind] ?? 'wrong-result'));
   for (const symptom of symptomsOfResponses(test, results, history)) symptoms.add(symptom);
   const isUndecided = decidingVerdicts(results).some(([, { valid }]) => valid === 'unknown');
-  if (isUndecided || results.gaps?.length || stats?.['unserved'] !== undefined) symptoms.add('incomplete');
+  const hasGap = results.gaps?.some((gap) => !isUnreadUpdate(gap)) === true;
+  if (isUndecided || hasGap || stats?.['unserved'] !== undefined) symptoms.add('incomplete');
   return [...symptoms].sort();
 }
 

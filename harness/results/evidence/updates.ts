@@ -45,6 +45,11 @@ export function showsUpdate(history: History): boolean | null {
   return hasRead ? false : null;
 }
 
+/** Whether the gap says only that a directed test never read its few updates. That prevents a pass, but explains no failure. */
+export function isUnreadUpdate({ coded = [] }: Gap): boolean {
+  return coded.some(({ code }) => code === 'no-written-value');
+}
+
 /** Due for the acknowledged updates that a read of their key followed. */
 function firstSightings({ history, spec, run }: Scene): readonly Sighting[] {
   const { start, end } = history.operations;

@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { divergenceSymptoms, singleCopySymptoms } from '../../../../harness/grading/scoring/symptoms.ts';
+import { directedTestNamed } from '../../../../harness/directed/index.ts';
+import {
+  divergenceSymptoms,
+  singleCopySymptoms,
+  symptomEvidence,
+} from '../../../../harness/grading/scoring/symptoms.ts';
+import { isUnreadUpdate } from '../../../../harness/results/evidence/updates.ts';
+import { isOnlyUnavailable } from '../../../../harness/results/unavailability.ts';
+import { models } from '../../../../nodes/index.ts';
+import { play, type Played } from '../../directed/simulated.ts';
 import { historyOf } from '../histories.ts';
 
 describe('the symptoms of a single copy', () => {
@@ -65,4 +74,23 @@ describe('the symptoms of replicas that differ', () => {
   ] as const)
     it(`are ${expected} if ${title}`, () =>
       assert.equal(divergenceSymptoms(historyOf(history)).join(), expected));
+});
+
+describe('a directed test whose write was never read', () => {
+  const test = directedTestNamed('lost-in-election')!;
+  let run: Played;
+  before(() => {
+    const model = models.find(({ name }) => name === 'leader-follower')!;
+    run = play(test, model, { bug: 'ack-before-replication' });
+    assert(run.results.gaps?.some(isUnreadUpdate));
+  });
+
+  it('is complete if it has found the loss', () => {
+    assert.deepEqual(symptomEvidence(test.name, run.results, run.history).symptoms, ['diverged']);
+  });
+
+  it('shows only unavailability if the program stopped serving', () => {
+    const gaps = [...run.results.gaps!, { code: 'no-final', text: 'no final read' } as const];
+    assert(isOnlyUnavailable({ ...run.results, valid: 'unknown', gaps }));
+  });
 });
