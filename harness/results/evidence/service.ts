@@ -2,15 +2,17 @@
  * The evidence that the system served its clients while it was being tested. A system that hangs throughout the faults still
  * collects successes afterwards, in the final reads and in overtime (run/overtime.ts), so those do not count here.
  */
+import { fieldsOf } from '../../base/json.ts';
 import { nodeOf } from '../../checkers/objects/rows.ts';
-import { nsPerMs } from '../../contract/event.ts';
+import { nsPerMs, type Op } from '../../contract/event.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { foundAnotherValue, hasStatus, returnedFalse } from '../../contract/operationError.ts';
 import type { Gap, Ledger, Sighting } from '../../contract/results.ts';
+import { roundEvents } from '../../contract/round.ts';
 import type { History } from '../../history/columns/history.ts';
 import { failOutcome, okOutcome } from '../../history/columns/operations.ts';
 import { causeOf, quoted } from './errors.ts';
-import { healOf } from './nemesisEvents.ts';
+import { healOf, nemesisEventsOf } from './nemesisEvents.ts';
 import type { RunScene } from './scene.ts';
 import { showsData } from './successes.ts';
 
@@ -30,7 +32,9 @@ interface Requests {
 /** One sighting for reads and one for writes. `seen` counts their successes, and is 0 if those were too few. O(operations). */
 export function serviceSightings(scene: RunScene): readonly Sighting[] {
   return Object.entries(requestsIn(scene)).map(([subject, requests]): Sighting => {
-    const { successes, failures } = requests;
+    const { successes } = requests;
+    const mayBeExcused = successes > 0 && !isAtWork(requests);
+    const failures = mayBeExcused ? withoutCutOff(requests.failures, scene) : requests.failures;
     const isUnserved = !isAtWork(requests) && failures.length >= failuresPerSuccess * (successes + 1);
     if (!isUnserved) return { subject, seen: successes, due: 0 };
     return { subject, seen: 0, due: 1, otherwise: gapOf(scene.history, requests) };
@@ -81,6 +85,27 @@ function endOfTest({ history, events, run }: RunScene): number {
   const lastStopAt = events.findLast(({ kind }) => kind === 'stop')?.index ?? -1;
   const limitNs = timeNs[start[0]!]! + run.config.timeLimitSeconds * 1000 * nsPerMs;
   return start.findLastIndex((at) => at < healedAt && (at < lastStopAt || timeNs[at]! < limitNs)) + 1;
+}
+
+/**
+ * Rounds ask a leader that they have left out, or are about to, because a wrong one would answer. A correct one cannot, so those
+ * failures show no lack of service. O(events + failures × rounds).
+ */
+function withoutCutOff(failures: readonly number[], { history, run }: RunScene): readonly number[] {
+  if (run.model?.leaderless === true) return failures;
+  const rounds = nemesisEventsOf(history).filter(({ f }) => f === roundEvents.start);
+  const { start, end } = history.operations;
+  return failures.filter((row) => {
+    const { index, node } = history.op(start[row]!);
+    const current = rounds.findLast((round) => round.index < index);
+    const next = rounds.find((round) => round.index > index && round.index < end[row]!);
+    return ![current, next].some((round) => round !== undefined && cutsOff(round, node));
+  });
+}
+
+function cutsOff(round: Op, node: string | undefined): boolean {
+  const { absent, restarted } = fieldsOf(round.value);
+  return node !== undefined && (restarted === node || (Array.isArray(absent) && absent.includes(node)));
 }
 
 /** Whether an operation failed on its merits, as a request for a lock that is taken does. */

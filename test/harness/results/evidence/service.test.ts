@@ -42,6 +42,16 @@ describe('the evidence of service', () => {
       assert.deepEqual(gapsIn([write(1), times(20, write(2, { error })), ...finals]), []);
   });
 
+  it('does not count the requests that a round cuts off, once one was served', () => {
+    const without = (node: string) => event('round', { absent: [node] });
+    const [asked, failed] = read(null, hung);
+    const interrupted = (node: string) => times(10, [...without('n2'), asked, ...without(node), failed]);
+    assert.deepEqual(gapsIn([write(1), read(1), interrupted('n1'), ...finals]), []);
+    assert.deepEqual(gapsIn([write(1), read(1), without('n1'), times(10, read(null, hung)), ...finals]), []);
+    assert.match(gapsIn([write(1), read(1), interrupted('n3'), ...finals]).join(), /1 of 11 attempts/);
+    assert.match(gapsIn([write(1), interrupted('n1'), ...finals]).join(), /0 of 10 attempts/);
+  });
+
   it('takes no refusal for a conflict before a write has succeeded', () => {
     const steps = [times(5, write(2, { error: '409' })), write(1), ...finals];
     assert.match(gapsIn(steps, lasting(1)).join(), /0 of 5 attempts to write/);
