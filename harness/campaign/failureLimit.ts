@@ -12,9 +12,11 @@ interface Limits {
 
 /** As many as the summary shows. One shallow bug may show in every seed, so those that do no harm get most of a rotation. */
 const ofSlowPrograms: Limits = { plain: 5, all: 20 };
+export const firstFailure: Limits = { plain: 1, all: 1 };
 
 export class FailureLimit {
   private readonly limits: Limits;
+  private done = 0;
   private plain = 0;
   private failures = 0;
   private suspects = 0;
@@ -24,6 +26,7 @@ export class FailureLimit {
   }
 
   isReachedWith(trial: Trial): boolean {
+    this.done++;
     if (trial.seemsStalled) this.suspects++;
     if (trial.kind !== null) this.failures++;
     if (trial.kind !== null && !isOnlyInState(trial)) this.plain++;
@@ -32,7 +35,8 @@ export class FailureLimit {
 
   /** Why not all `seeds` have run. */
   note(seeds: number): Phrase {
-    const { failures, suspects } = this;
+    const { done, failures, suspects } = this;
+    if (this.limits === firstFailure) return message('stopped-at-failure', { done, seeds });
     return suspects === 0
       ? message('enough-failures', { failures, seeds })
       : message('enough-suspects', { count: failures + suspects, seeds });

@@ -36,7 +36,9 @@ export async function libraryCampaign(
     const reasons = valid === 'unknown' ? gaps.map(({ text }) => text) : [];
     if (firstUnknown !== null) reasons.unshift(`seed ${firstUnknown.seed}: ${firstUnknown.reason}`);
     if (valid === true && notInjected.length > 0) warnings.push(`not injected: ${notInjected.join(', ')}`);
-    warnings.push(...caveats);
+    // The library always stops there, so that deserves no warning.
+    const stop = result.coded?.find(({ code }) => code === 'stopped-at-failure');
+    warnings.push(...caveats.filter((caveat) => caveat !== stop?.text));
     return { valid, seeds: result.seeds, operations, hash, failures, reasons, warnings, repro };
   } catch (error) {
     if (!(error instanceof ProgramError))

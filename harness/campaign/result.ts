@@ -90,6 +90,8 @@ export interface SimShard {
   readonly flags: CampaignOptions;
   /** The seeds of the whole campaign. */
   readonly seeds: SeedRange;
+  /** Set by `--fail-fast`: the trials end with this part's first failure. */
+  readonly stopsAtFailure?: boolean;
   /** The trials of this part only. */
   readonly trials: readonly Trial[];
 }

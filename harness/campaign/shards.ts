@@ -1,7 +1,7 @@
 /** Splits a campaign across machines, and merges the parts into the result that one machine would have produced. */
 import { readFileSync } from 'node:fs';
 import { messageOf, UsageError } from '../contract/exit.ts';
-import { message, type Coded, type Phrase } from '../contract/messages/index.ts';
+import { message, withCoded, type Coded, type Phrase } from '../contract/messages/index.ts';
 import { schemaProblems } from '../contract/schemas/validate.ts';
 import { StatementTally } from '../simulator/statements.ts';
 import type { Trial } from './trials/trial.ts';
@@ -51,7 +51,7 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const shards = results.map(({ shard }) => shard);
   const [first] = shards;
   if (first === undefined) throw new UsageError('no shards to merge');
-  const { flags, of } = first;
+  const { flags, of, seeds } = first;
   const fallback = commonFallback(results);
   if (new Set(shards.map(campaignKey)).size > 1)
     throw new UsageError(
@@ -65,13 +65,19 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   const tally = new Tally();
   const stalls = new ProvenStalls();
   const trials = shards.flatMap((shard) => shard.trials).sort((one, other) => one.seed - other.seed);
-  for (const trial of trials) tally.add(withOutcome(stalls.settle(trial)));
-  if (tally.seeds < first.seeds.count)
+  const last = first.stopsAtFailure ? trials.find(({ kind }) => kind !== null) : undefined;
+  const needed = last === undefined ? seeds.count : last.seed - seeds.first + 1;
+  for (const trial of trials)
+    if (trial.seed <= (last?.seed ?? Infinity)) tally.add(withOutcome(stalls.settle(trial)));
+  if (tally.seeds < needed)
     throw new UsageError(
-      `${first.seeds.count - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
+      `${needed - tally.seeds} seeds are missing because a shard was interrupted; run that shard again`,
     );
   const seedsPerMinute = results.reduce((sum, result) => sum + result.seedsPerMinute, 0);
-  return withCaveat(simResultOf(tally.summary(), seedsPerMinute, flags), fallback);
+  const summary = tally.summary();
+  const caveats: Phrase[] = [...summary.caveats];
+  if (needed < seeds.count) caveats.push(message('stopped-at-failure', { done: needed, seeds: seeds.count }));
+  return withCaveat(simResultOf(withCoded({ ...summary, caveats }), seedsPerMinute, flags), fallback);
 }
 
 /** A trial in a shard. Earlier releases recorded flags in place of its outcome. */
@@ -98,6 +104,6 @@ function commonFallback(results: readonly ShardResult[]): Phrase | undefined {
   throw new UsageError(message('shards-need-native', { shards, why }));
 }
 
-function campaignKey({ flags, seeds, of, release }: SimShard): string {
-  return JSON.stringify([flags, seeds, of, release]);
+function campaignKey({ flags, seeds, of, release, stopsAtFailure }: SimShard): string {
+  return JSON.stringify([flags, seeds, of, release, stopsAtFailure]);
 }

@@ -20,7 +20,7 @@ import {
 import { addToShard, seedsOfShard } from './shards.ts';
 import { SlowSeeds } from './slowSeeds.ts';
 import { ProvenStalls } from './stallSearch.ts';
-import { FailureLimit } from './failureLimit.ts';
+import { FailureLimit, firstFailure } from './failureLimit.ts';
 import { hasFallback, withCaveat } from './fallback.ts';
 import { storeFirstFinding } from './findings.ts';
 import { replayScenario, type ReplayOptions } from './replay/replay.ts';
@@ -38,7 +38,7 @@ export interface SimOptions extends Partial<CampaignOptions>, ReplayOptions {
   readonly shard?: { readonly number: number; readonly of: number };
   /** Run the scenario of this run folder or file instead of seeds. For a folder of runs, call `replaySuite`. */
   readonly replay?: string;
-  /** End the campaign at its first failure. */
+  /** `--fail-fast`: end the campaign, or the shard, at its first failure in the order of the seeds. */
   readonly stopsAtFailure?: boolean;
   readonly onProgress?: (progress: SimProgress) => void;
   /** Called with the first failure that is found, if more seeds or its shrinking are still to come. */
@@ -90,7 +90,7 @@ export async function simulate(options: SimOptions): Promise<SimResult> {
 }
 
 async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions): Promise<SimResult> {
-  const { jobs = availableParallelism(), shard, onProgress } = options;
+  const { jobs = availableParallelism(), shard, stopsAtFailure, onProgress } = options;
   const flags = workers.options;
   const range = shard === undefined ? all : seedsOfShard(all, shard);
   const tally = new Tally();
@@ -117,7 +117,8 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     const trial = stalls.settle(given);
     tally.add(trial);
     const isFirstFailure = trial.outcome === 'failed' && tally.failureCount === 1;
-    if (isFirstFailure && (tally.seeds < range.count || options.shrink === true))
+    const goesOn = tally.seeds < range.count && stopsAtFailure !== true;
+    if (isFirstFailure && (goesOn || options.shrink === true))
       options.onFirstFailure?.(simFailureOf(trial, flags));
     if (shard !== undefined) addToShard(trials, trial);
     report();
@@ -129,7 +130,7 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
     inTurn(trial);
   };
   // A reference model's stall is cheap, and the first has to be proved anyway.
-  const mayStallTwice = all.count > 1 && options.stopsAtFailure !== true;
+  const mayStallTwice = all.count > 1 && stopsAtFailure !== true;
   const provenStalls = selectsProgram(flags) && mayStallTwice ? stalls.shapes : undefined;
   const notes: Phrase[] = [...cutOffWarnings(workers.campaign.settings.entries ?? [], flags.timeLimit)];
   try {
@@ -146,13 +147,14 @@ async function runCampaign(workers: Workers, all: SeedRange, options: SimOptions
       message('stopped-at-refusal', { seed: range.first + tally.seeds, feature: error.refused.feature }),
     );
   }
-  if (enough.signal.aborted && !options.stopsAtFailure) notes.push(limit!.note(all.count));
+  if (enough.signal.aborted) notes.push(limit!.note(range.count));
   if (options.signal?.aborted) notes.push(...slow.interruptions());
   const summary = tally.summary();
   const caveats = [...summary.caveats, ...notes];
   const result = simResultOf(withCoded({ ...summary, caveats }), perMinute(tally.seeds, startedMs), flags);
-  if (shard) return { ...result, shard: { ...shard, release: codeIdentity(), flags, seeds: all, trials } };
-  return storeFirstFinding(result, workers, options);
+  if (shard === undefined) return storeFirstFinding(result, workers, options);
+  const campaign = { release: codeIdentity(), flags, seeds: all, ...(stopsAtFailure && { stopsAtFailure }) };
+  return { ...result, shard: { ...shard, ...campaign, trials } };
 }
 
 /** A few seeds may end before the turn of the profile that holds a fault. Runs it if the verdict needs it, and says so. */
@@ -175,7 +177,7 @@ function failureLimitOf(
   { stopsAtFailure, seeds, shard }: SimOptions,
   { isSlow }: CampaignOptions,
 ): FailureLimit | undefined {
-  if (stopsAtFailure) return new FailureLimit({ plain: 1, all: 1 });
+  if (stopsAtFailure) return new FailureLimit(firstFailure);
   return isSlow === true && seeds === undefined && shard === undefined ? new FailureLimit() : undefined;
 }
 

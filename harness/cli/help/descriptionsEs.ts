@@ -133,6 +133,7 @@ export const descriptionsEs: Readonly<Record<string, string>> = {
     'Simula muchas ejecuciones en tiempo virtual, todas reproducibles con exactitud',
   'the folder of your program, or a file with your own test':
     'la carpeta de tu programa, o un archivo con tu propia prueba',
+  'stop at the first seed that fails': 'se detiene en la primera semilla que falla',
   'how many seeds to try': 'cuántas semillas probar',
   'test the current code against a run folder, a scenario file or a folder of runs':
     'prueba el código actual con una ejecución guardada, un archivo de escenario o una carpeta de ejecuciones',

@@ -28,6 +28,7 @@ import { printTests } from './tests.ts';
 interface Flags extends Omit<SimOptions, 'language'>, OutputFlags {
   readonly sandbox?: boolean;
   readonly debug?: string;
+  readonly failFast?: boolean;
 }
 
 export function simCommand(): Command {
@@ -94,6 +95,7 @@ function addSimFlags(command: Command): Command {
     'Execution:': [
       flag('jobs', { byDefault: 'one per core' }),
       flag('shard'),
+      new Option('--fail-fast', 'stop at the first seed that fails'),
       new Option('--exact', 'with --replay: do not try the original seed and other timings'),
       new Option('--debug <node>', 'with --replay: run this node under gdb, or under pdb for Python'),
     ],
@@ -125,7 +127,9 @@ Models, options and bugs: npm run list
 Manual: harness/docs/simulation.md`;
 
 async function simulateCampaign(_path: unknown, given: Flags, command: Command): Promise<void> {
-  const { json, language, reporter, debug, sandbox = false, ...flags } = given;
+  const { json, language, reporter, debug, sandbox = false, failFast = false, ...flags } = given;
+  if (failFast && (flags.test !== undefined || flags.replay !== undefined))
+    throw new UsageError(message('fail-fast-needs-campaign'));
   const output = { json, language, reporter };
   const selected = argumentSettings(command);
   const options = effectiveOptions({ ...flags, ...selected, ...(sandbox && { isolation: 'sandbox' }) });
@@ -138,6 +142,7 @@ async function simulateCampaign(_path: unknown, given: Flags, command: Command):
   const running = {
     ...options,
     ...progressPrinter(options, language),
+    stopsAtFailure: failFast,
     signal,
     language,
     describeIn,

@@ -236,6 +236,15 @@ export const simulatorMessages = {
     en: () => 'its scenario does not repeat the failure',
     es: () => 'su escenario no repite el fallo',
   }),
+  'stopped-at-failure': entry<Texts<'done' | 'seeds'>>({
+    en: ({ done, seeds }) => `stopped at the first failure, after ${done} of ${seeds} seeds`,
+    es: ({ done, seeds }) => `se detuvo en el primer fallo, tras ${done} de ${seeds} semillas`,
+  }),
+  'fail-fast-needs-campaign': entry({
+    en: () => '--fail-fast applies only to a campaign of random seeds: omit it with --test and --replay',
+    es: () =>
+      '--fail-fast solo se aplica a una campaña de semillas aleatorias: omítelo con --test y --replay',
+  }),
   'enough-failures': entry<Texts<'failures' | 'seeds'>>({
     en: ({ failures, seeds }) => `stopped after ${failures} failures; --seeds ${seeds} runs every seed`,
     es: ({ failures, seeds }) =>
