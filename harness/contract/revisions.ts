@@ -46,6 +46,8 @@ const since = {
   'sparing-samples': 2,
   /** Samples share a connection where that does not hold up the server (guests/sockets/observerClient.ts). */
   'held-connections': 2,
+  /** Python's threads are also switched inside a statement (guests/python/ordeal_guest/expressions.py). */
+  'split-statements': 2,
   /** Go's monitor thread sleeps longer while it has nothing to do (guests/native/calls/time.ts). */
   'idle-monitor': 2,
 } as const;

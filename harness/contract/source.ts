@@ -44,6 +44,19 @@ export interface SourcedError {
   readonly places: readonly Place[];
 }
 
+/** What the node's other threads ran of the program while one was interrupted. An assignment to a local does not count as one. */
+export type Meanwhile = 'same-assignment' | 'other-lines';
+
+/** The simulator stopped a thread where the program does not wait. */
+export interface Interruption {
+  readonly node: string;
+  readonly timeNs: number;
+  /** The innermost call first. */
+  readonly places: readonly Place[];
+  /** Absent if nothing ran, or if the thread never went on. */
+  readonly meanwhile?: Meanwhile;
+}
+
 /** The lines around all places in one file. */
 export interface Excerpt {
   readonly file: string;
@@ -58,6 +71,7 @@ export interface SourceTrace {
   readonly messages: readonly SourcedMessage[];
   readonly responses: readonly SourcedResponse[];
   readonly errors: readonly SourcedError[];
+  readonly interruptions?: readonly Interruption[];
   readonly excerpts: readonly Excerpt[];
 }
 

@@ -2,6 +2,8 @@
 import type { Json } from '../base/json.ts';
 import type {
   Excerpt,
+  Interruption,
+  Meanwhile,
   Place,
   SendSite,
   SourcedError,
@@ -24,6 +26,9 @@ export class SourceRecorder {
   private readonly messages: SourcedMessage[] = [];
   private readonly responses: SourcedResponse[] = [];
   private readonly errors: SourcedError[] = [];
+  private readonly interruptions: Interruption[] = [];
+  /** By node and thread: the index of its latest interruption. */
+  private readonly interruptedThreads = new Map<string, number>();
   private excerpts: readonly Excerpt[] = [];
 
   constructor(nowNs: () => number) {
@@ -32,8 +37,16 @@ export class SourceRecorder {
 
   /** Undefined if no line is known, as for a reference model. */
   recorded(): SourceTrace | undefined {
-    const { sites, messages, responses, errors, excerpts } = this;
-    return excerpts.length === 0 ? undefined : { sites, messages, responses, errors, excerpts };
+    const { sites, messages, responses, errors, interruptions, excerpts } = this;
+    if (excerpts.length === 0) return undefined;
+    return {
+      sites,
+      messages,
+      responses,
+      errors,
+      ...(interruptions.length > 0 && { interruptions }),
+      excerpts,
+    };
   }
 
   enter(node: string, site: SendSite): void {
@@ -64,11 +77,24 @@ export class SourceRecorder {
       this.errors.push({ ...error, timeNs: this.nowNs() });
   }
 
+  interrupted(node: string, thread: number, places: readonly Place[]): void {
+    const key = `${node} ${thread}`;
+    this.interruptedThreads.delete(key);
+    if (places.length === 0 || this.interruptions.length === traceEntriesMax) return;
+    this.interruptedThreads.set(key, this.interruptions.length);
+    this.interruptions.push({ node, timeNs: this.nowNs(), places });
+  }
+
+  resumed(node: string, thread: number, meanwhile: Meanwhile): void {
+    const at = this.interruptedThreads.get(`${node} ${thread}`);
+    if (at !== undefined) this.interruptions[at] = { ...this.interruptions[at]!, meanwhile };
+  }
+
   /** Adds the text of the lines, when the run is over. */
   quote(excerptsOf: (places: readonly Place[]) => readonly Excerpt[]): void {
     this.excerpts = excerptsOf([
       ...this.sites.flatMap(({ calls, before }) => [...calls, ...before]),
-      ...this.errors.flatMap(({ places }) => places),
+      ...[...this.errors, ...this.interruptions].flatMap(({ places }) => places),
     ]);
   }
 }

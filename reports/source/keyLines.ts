@@ -21,7 +21,16 @@ interface TracedRun extends SimTrace {
 }
 
 /** Three responses are often a write and two reads that disagree. */
-const linesMax = { sent: 2, handled: 2, caught: 2, responded: 3, last: 3, crashed: 1 };
+const linesMax = {
+  sent: 2,
+  handled: 2,
+  caught: 2,
+  responded: 3,
+  last: 3,
+  crashed: 1,
+  'same-assignment': 3,
+  'other-lines': 2,
+};
 
 /** The latest of each kind. Among messages, those that were lost come first, and then those with the value in question. */
 export function keyLinesOf(run: TracedRun, results: Results, language: Language = 'en'): readonly KeyLine[] {
@@ -46,7 +55,8 @@ export function keyLinesOf(run: TracedRun, results: Results, language: Language 
     latest(kind),
   );
   const wrong = latest('responded', ({ emphasis }) => emphasis === 'wrong');
-  const chosen = new Set([...(sent ?? []), ...others, ...wrong]);
+  const interrupted = [latest('same-assignment'), latest('other-lines')].find((lines) => lines.length > 0);
+  const chosen = new Set([...(sent ?? []), ...(interrupted ?? []), ...others, ...wrong]);
   return all
     .filter(({ line }) => chosen.has(line))
     .map(({ line: { what, calls, before } }) => ({ what, calls, before }));

@@ -10,6 +10,8 @@ import { sourceWords } from './words.ts';
 
 const placesShown = 3;
 const stepsShown = 6;
+/** These happened between their step and the next. */
+const laterKinds: ReadonlySet<StepLine['kind']> = new Set(['caught', 'same-assignment', 'other-lines']);
 
 export function captionOf(lines: readonly StepLine[], language: Language): JSX.Element {
   return (
@@ -17,7 +19,7 @@ export function captionOf(lines: readonly StepLine[], language: Language): JSX.E
       {lines.map((line, at) => (
         <small key={at} class="caption">
           <span>
-            {line.kind === 'caught' && `${sourceWords[language].afterwards} `}
+            {laterKinds.has(line.kind) && `${sourceWords[language].afterwards} `}
             {visible(line.what)} {siteText(line, placesShown, language)}
           </span>
         </small>

@@ -2,18 +2,26 @@
 import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import type { Language } from '../../harness/contract/language.ts';
 import type { InternalFailure } from '../../harness/contract/results.ts';
-import type { KeyLine, SourcedError, SourcedMessage, SourceTrace } from '../../harness/contract/source.ts';
+import type {
+  Interruption,
+  KeyLine,
+  Meanwhile,
+  SourcedError,
+  SourcedMessage,
+  SourceTrace,
+} from '../../harness/contract/source.ts';
 import { atSteps, type Step } from '../messages/story.ts';
 import { sourceWords, type SourceWords } from './words.ts';
 
 export interface StepLine extends KeyLine {
-  /** `last` is what a node sent last before the cluster failed inside. */
-  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | SourcedError['kind'];
+  /** `last` is what a node sent last before the cluster failed inside. An interruption goes by what ran meanwhile. */
+  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | SourcedError['kind'] | Meanwhile;
 }
 
 /** An adapter may take a few turns of its event loop to complete an operation. */
 const clientLagNs = 2e6;
 const errorsPerStepMax = 3;
+const interruptionsPerStepMax = 3;
 
 export function linesOfSteps(
   source: SourceTrace,
@@ -23,11 +31,18 @@ export function linesOfSteps(
 ): readonly (readonly StepLine[])[] {
   const words = sourceWords[language];
   const errors = atSteps(source.errors, steps);
+  const interruptions = atSteps(source.interruptions ?? [], steps);
   return steps.map((step, at) => {
     const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded, words));
     const ofErrors = distinct(own).slice(-errorsPerStepMax);
+    const interrupted = interruptions.filter((one) => one.step === at).map(({ recorded }) => recorded);
     if (step.kind !== 'failure' || failure === undefined)
-      return [...arrowLines(source, step, words), ...handlerLines(source, step, steps, words), ...ofErrors];
+      return [
+        ...arrowLines(source, step, words),
+        ...handlerLines(source, step, steps, words),
+        ...interruptionLines(interrupted, words),
+        ...ofErrors,
+      ];
     return ofErrors.some(({ kind }) => kind === 'crashed')
       ? ofErrors
       : [...lastLines(source, failure, words), ...ofErrors];
@@ -46,6 +61,19 @@ function errorLine({ kind, node, error, places }: SourcedError, words: SourceWor
     calls: places,
     before: [],
   };
+}
+
+/** Those during which another thread ran the same assignment, or else those during which one ran at all. */
+function interruptionLines(interruptions: readonly Interruption[], words: SourceWords): readonly StepLine[] {
+  const linesOf = (kind: Meanwhile): readonly StepLine[] =>
+    interruptions
+      .filter(({ meanwhile }) => meanwhile === kind)
+      .map(({ node, places }) => {
+        const what = `${node} ${words.interrupted} (${words.meanwhile[kind]})`;
+        return { kind, what, calls: places, before: [] };
+      });
+  const same = distinct(linesOf('same-assignment'));
+  return (same.length > 0 ? same : distinct(linesOf('other-lines'))).slice(-interruptionsPerStepMax);
 }
 
 function responseLines(

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SourceTrace } from '../../harness/contract/source.ts';
+import type { Meanwhile, SourceTrace } from '../../harness/contract/source.ts';
 import type { Step } from '../../reports/messages/story.ts';
 import { linesOfSteps } from '../../reports/source/stepLines.ts';
 
@@ -25,6 +25,23 @@ describe('the lines of a request between nodes', () => {
   it('include its handler, unless the reply is a step too', () => {
     assert.deepEqual(linesOf(5, [request]), [['n2 replied']]);
     assert.deepEqual(linesOf(5, [request, step('n2', 'n1', 5, reply)]), [[], ['n2 sent']]);
+  });
+
+  it('name an interruption only if another thread ran, and prefer an assignment that both ran', () => {
+    const shownOf = (...kinds: readonly (Meanwhile | undefined)[]): readonly string[] => {
+      const interruptions = kinds.map((meanwhile, at) => {
+        const places = [{ file: 'node.py', line: at + 1, name: 'add' }];
+        return { node: 'n2', timeNs: 5, places, ...(meanwhile && { meanwhile }) };
+      });
+      const source = { sites: [], messages: [], responses: [], errors: [], excerpts: [], interruptions };
+      return linesOfSteps(source, [request], undefined)[0]!.map(
+        ({ what, calls }) => `${calls[0]!.line}: ${what}`,
+      );
+    };
+    assert.deepEqual(shownOf(undefined, 'other-lines'), ['2: n2 had a thread interrupted (another ran)']);
+    assert.deepEqual(shownOf('same-assignment', 'other-lines'), [
+      '1: n2 had a thread interrupted (another ran the same assignment)',
+    ]);
   });
 
   it('leave out a later reply, which may be that of another request', () => {

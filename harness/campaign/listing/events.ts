@@ -1,15 +1,18 @@
 /** Merges the history and the trace of a simulated run into one list of events. */
+import { placeText } from '../../../reports/source/places.ts';
+import { sourceWords } from '../../../reports/source/words.ts';
 import { withShortBase64 } from '../../base/base64.ts';
 import { fieldsOf, isObject, type Json } from '../../base/json.ts';
 import type { Op } from '../../contract/event.ts';
 import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts';
 import type { BinaryContent, MessageRecord } from '../../contract/messageRecord.ts';
 import type { Recorded } from '../../contract/recorded.ts';
+import type { Interruption } from '../../contract/source.ts';
 import { traceEntriesMax, type NodeLog, type NodeState, type SimTrace } from '../../contract/trace.ts';
 import { overtakenAmong } from './overtaken.ts';
 
 export type ListedRun = Pick<Recorded, 'history' | 'failure'> &
-  Pick<SimTrace, 'messages' | 'logs' | 'states'>;
+  Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source'>;
 
 type MessageKind = 'message' | 'overtaken' | 'held' | 'lost';
 
@@ -23,6 +26,7 @@ export interface ListedEvent {
     | 'note'
     | 'role'
     | 'state'
+    | 'switch'
     | 'failure';
   /** A node, or a sender and a receiver. Empty for the whole cluster. */
   readonly place: string;
@@ -51,13 +55,16 @@ const kindsByFate = { arrived: 'message', held: 'held', dropped: 'lost' } as con
 const shownBytesMax = 128;
 
 /** In order of time. */
-export function eventsOf({ messages, logs, states, history, failure }: ListedRun): readonly ListedEvent[] {
+export function eventsOf(run: ListedRun): readonly ListedEvent[] {
+  const { messages, logs, states, history, failure } = run;
+  const interruptions = run.source?.interruptions ?? [];
   const traced = [...outputEvents(logs), ...messageEvents(messages)].sort((a, b) => a.rank - b.rank);
   const events = [
     ...traced,
+    ...interruptions.map(switchEvent),
     ...stateEvents(states),
     ...history.map(historyEvent),
-    ...limitNotes({ messages, states, 'writes to stdout and stderr': logs }),
+    ...limitNotes({ messages, states, interruptions, 'writes to stdout and stderr': logs }),
   ];
   if (failure !== null) {
     const { timeNs, node, kind, explanation } = failure;
@@ -134,6 +141,13 @@ function* stateEvents(states: readonly NodeState[]): Iterable<ListedEvent> {
     if (role !== (before?.role ?? '')) yield { timeNs, kind: 'role', place: node, text };
     else if (text !== before?.text) yield { timeNs, kind: 'state', place: node, text };
   }
+}
+
+function switchEvent({ timeNs, node, places, meanwhile }: Interruption): ListedEvent {
+  const where = `a thread is interrupted at ${placeText(places[0]!)}`;
+  const text =
+    meanwhile === undefined ? where : `${where}; meanwhile, ${sourceWords.en.meanwhile[meanwhile]}`;
+  return { timeNs, kind: 'switch', place: node, text, content: text };
 }
 
 function historyEvent(op: Op): ListedEvent {

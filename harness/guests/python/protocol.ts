@@ -43,6 +43,8 @@ export interface LifeSettings {
   readonly pid: number;
   readonly hostname: string;
   readonly preempts: boolean;
+  /** Whether a pre-emption may also come inside a statement. */
+  readonly splitsStatements: boolean;
   readonly slowsRetries: boolean;
   readonly hasFreeOutput: boolean;
   readonly tracesLines: boolean;

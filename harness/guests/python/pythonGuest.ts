@@ -76,6 +76,7 @@ export class PythonGuest implements Guest {
     const settings: LifeSettings = {
       ...{ seed: machine.prng.int(0, 2 ** 32), pid: machine.pid, hostname: machine.hostname },
       preempts: machine.preempts,
+      splitsStatements: applies('split-statements', machine.revision),
       hasFreeOutput: machine.hasFreeOutput === true,
       slowsRetries: applies('slow-retries', machine.revision),
       tracesLines: machine.tracesLines,

@@ -37,6 +37,10 @@ export class Executed {
         return this.addUncaught(note[1], note[2], note[3]);
       case 'site':
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
+      case 'interrupted':
+        return this.recorder?.interrupted(node, note[1], this.placesOf(note[2]));
+      case 'meanwhile':
+        return this.recorder?.resumed(node, note[1], note[2]);
       default: {
         const [kind, error, frames] = note;
         this.recorder?.error({

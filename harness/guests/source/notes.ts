@@ -1,4 +1,5 @@
 /** What a guest says about the code that it runs. Notes never affect a run, and the program can forge them. */
+import type { Meanwhile } from '../../contract/source.ts';
 
 /** The path is absolute. */
 export type Frame = readonly [path: string, line: number, name: string];
@@ -9,6 +10,9 @@ export type SourceNote =
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
   /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
   | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string]
+  | readonly ['interrupted', thread: number, frames: readonly Frame[]]
+  /** Completes the thread's latest interruption. */
+  | readonly ['meanwhile', thread: number, ran: Meanwhile]
   | readonly ['statements', path: string, lines: readonly number[]]
   | readonly ['ran', path: string, ran: string];
 
@@ -26,6 +30,10 @@ export function isSourceNote(note: unknown): note is SourceNote {
       return isName(first) && areFrames(second);
     case 'uncaught':
       return isName(first) && areFrames(second) && isName(third);
+    case 'interrupted':
+      return Number.isSafeInteger(first) && areFrames(second);
+    case 'meanwhile':
+      return Number.isSafeInteger(first) && (second === 'same-assignment' || second === 'other-lines');
     case 'statements':
       return isName(first) && Array.isArray(second) && second.every(isLine);
     case 'ran':

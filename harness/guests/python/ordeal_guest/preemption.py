@@ -1,5 +1,6 @@
-"""Switches threads inside the program's own code: while one spins, and in some seeds between statements.
+"""Switches threads inside the program's own code: while one spins, and in some seeds at random places.
 
+There is a place before each statement, and expressions.py adds those inside one.
 The program's syntax tree gets calls into this module. A trace function would cost three times as much.
 """
 from __future__ import annotations
@@ -12,10 +13,12 @@ import threading
 import types
 import weakref
 
-from . import breakpoints, host, kernel, log_lines, statements
+from . import breakpoints, expressions, host, kernel, log_lines, sites, statements
 
 # Each life picks one mean number of statements between two pre-emptions, for short or for long handlers.
 STATEMENTS_PER_PREEMPTION = 2, 5, 15
+# With those inside statements, handlers have about this many. The pre-emptions must reach as far into them.
+PLACES_PER_STATEMENT = 1.5
 # Three of CPython's switch intervals. Computing takes no time here, so a thread that lost none would meet
 # no other.
 LOST_SECONDS_MAX = 0.015
@@ -48,10 +51,11 @@ class _Stretch:
 
 
 _stretches: weakref.WeakKeyDictionary[kernel.Strand, _Stretch] = weakref.WeakKeyDictionary()
-_statements_mean = 0
-_statements_left = 0
+_places_mean = 0.0
+_places_left = 0
 _laps_left = LAPS_PER_CHECK
 _is_observed = False
+splits_statements = False
 
 
 def install() -> None:
@@ -66,13 +70,17 @@ def _on_observed(is_observed: bool) -> None:
     _is_observed = is_observed
 
 
-def start(preempts: bool) -> None:
+def start(preempts: bool, may_split_statements: bool) -> None:
     """At the start of a life. `kernel.dice` has been seeded."""
-    global _laps_left, _statements_mean
+    global _laps_left, _places_mean, splits_statements
     _laps_left = LAPS_PER_CHECK
     vars(builtins)[_IS_ON] = preempts
+    splits_statements = preempts and may_split_statements
     if preempts:
-        _statements_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION)
+        _places_mean = kernel.dice.choice(STATEMENTS_PER_PREEMPTION)
+        if splits_statements:
+            _places_mean *= PLACES_PER_STATEMENT
+            expressions.start(_inner_tick)
         _refuel()
 
 
@@ -97,8 +105,7 @@ def instrument(tree: ast.Module, path: str) -> None:
 
 def _add_ticks(node: ast.AST, in_function: bool) -> None:
     if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
-        # Methods such as `__hash__` and `__del__` also run inside the simulator's own code.
-        in_function = not node.name.endswith("__") or node.name in ("__init__", "__call__")
+        in_function = expressions.may_switch_in(node)
     elif isinstance(node, ast.ClassDef):
         in_function = False
     for child in ast.iter_child_nodes(node):
@@ -137,24 +144,30 @@ def _stretch() -> _Stretch | None:
 
 
 def _refuel() -> None:
-    global _statements_left
-    _statements_left = int(kernel.dice.random() * 2 * _statements_mean)
+    global _places_left
+    _places_left = int(kernel.dice.random() * 2 * _places_mean)
 
 
 def _tick() -> None:
-    global _statements_left
+    global _places_left
     if _is_observed or kernel.is_frozen:
         return
-    _statements_left -= 1
-    if _statements_left >= 0:
+    _places_left -= 1
+    if _places_left >= 0:
         return
     _refuel()
     stretch = _stretch()
     if stretch is None or stretch.preemptions >= PREEMPTIONS_MAX or threading.active_count() == 1:
         return
     stretch.preemptions += 1
-    kernel.preempt(kernel.dice.random() * LOST_SECONDS_MAX)
+    with sites.interruption():
+        kernel.preempt(kernel.dice.random() * LOST_SECONDS_MAX)
     stretch.turn = kernel.current.turn
+
+
+def _inner_tick() -> None:
+    if preempts():
+        _tick()
 
 
 def _log_tick() -> None:

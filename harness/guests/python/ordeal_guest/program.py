@@ -10,9 +10,10 @@ import re
 import runpy
 import sys
 import types
+import warnings
 from typing import Any, Iterator
 
-from . import failed_calls, ordering, patching, preemption, statements, tracebacks
+from . import expressions, failed_calls, ordering, patching, preemption, sites, statements, tracebacks
 from .settings import ServerSettings
 
 # Importing these does something.
@@ -24,6 +25,8 @@ _settings: ServerSettings
 _copy = ""
 # By the path of the original. Tracebacks name it too, so that they are the same on all nodes.
 _compiled: dict[str, types.CodeType] = {}
+# The same with places inside statements, for the lives that switch there. The others do not pay for them.
+_split: dict[str, types.CodeType] = {}
 _sources: list[bytes] = []
 _imported: set[str] = set()
 
@@ -95,7 +98,7 @@ def run(copy: str, subfolder: str, args: list[str]) -> None:
     vars(main).update(__builtins__=sys.modules["builtins"], __annotations__={})
     if module is None:
         vars(main).update(__file__=script, __cached__=None)
-        exec(_compiled[_settings["script"]], vars(main))
+        exec(_code_of(_settings["script"]), vars(main))
     else:
         getattr(runpy, "_run_module_as_main")(module)
 
@@ -124,9 +127,13 @@ def _install_loader() -> None:
             return real(loader, name)
         if path not in _compiled:
             _compile(path)
-        return _compiled[path]
+        return _code_of(path)
 
     patching.replace(importlib.machinery.SourceFileLoader, get_code=get_code)
+
+
+def _code_of(path: str) -> types.CodeType:
+    return _split[path] if preemption.splits_statements and path in _split else _compiled[path]
 
 
 def _compile(path: str) -> list[str]:
@@ -136,11 +143,19 @@ def _compile(path: str) -> list[str]:
     tree = ast.parse(source, path)
     names = list(_imports_of(tree, path))
     written = statements.written_in(tree)
+    places = [] if statements.is_generated(path) else expressions.places_in(tree)
+    sites.learn_assignments(tree, path)
     ordering.instrument(tree)
     preemption.instrument(tree, path)
     statements.instrument(tree, path, written)
     failed_calls.instrument(written)
     _compiled[path] = compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
+    if places:
+        expressions.instrument(places)
+        # The tree is now deeper, perhaps too deep for the compiler. Its warnings have been given.
+        with contextlib.suppress(RecursionError, SyntaxError), warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            _split[path] = compile(tree, path, "exec", dont_inherit=True)
     _sources.append(source)
     _imported.update(name.partition(".")[0] for name in names)
     return names

@@ -30,6 +30,7 @@ class LifeSettings(TypedDict):
     pid: int
     hostname: str
     preempts: bool
+    splitsStatements: bool
     slowsRetries: bool
     hasFreeOutput: bool
     tracesLines: bool

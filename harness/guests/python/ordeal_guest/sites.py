@@ -4,12 +4,14 @@ Nothing here keeps a frame or an object of the program: a socket would close lat
 """
 from __future__ import annotations
 
+import ast
+import contextlib
 import contextvars
 import functools
 import sys
 import traceback
 from types import CodeType, FrameType
-from typing import Any, Callable, Iterable, Tuple
+from typing import Any, Callable, Iterable, Iterator, Tuple
 
 from . import host, kernel, patching, statements
 from .patching import replace, when_imported
@@ -62,6 +64,16 @@ class _Trail:
 
 
 _trails: contextvars.ContextVar[_Trail] = contextvars.ContextVar("trail")
+# For each line of an assignment that other threads may see, its first line.
+_assignments: dict[tuple[str, int], tuple[str, int]] = {}
+# For each strand that is interrupted, the lines that others have run since.
+_run_meanwhile: dict[int, set[tuple[str, int]]] = {}
+
+
+def learn_assignments(tree: ast.Module, path: str) -> None:
+    for one in statements.shared_assignments_in(tree):
+        for line in range(one.lineno, (one.end_lineno or one.lineno) + 1):
+            _assignments[path, line] = path, one.lineno
 
 
 def start(has_messages_on_stdout: bool) -> None:
@@ -111,6 +123,31 @@ def note_output(stream: str) -> None:
         note_response()
 
 
+@contextlib.contextmanager
+def interruption() -> Iterator[None]:
+    """Surrounds a pre-emption. Notes its place, and then what other threads ran during it."""
+    frames = frames_of(_stack()) if is_on else []
+    if not frames:
+        yield
+        return
+    thread, line = kernel.current.ident, frames[0][:2]
+    host.emit("note", ["interrupted", thread, frames])
+    others = _run_meanwhile[thread] = set()
+    try:
+        yield
+    finally:
+        _run_meanwhile.pop(thread, None)
+    if others:
+        is_same = any(_assignments.get(frame[:2]) in others for frame in frames)
+        host.emit("note", ["meanwhile", thread, "same-assignment" if is_same else "other-lines"])
+    _note_running(_assignments.get(line, line))
+
+
+def _note_running(line: tuple[str, int]) -> None:
+    for lines in _run_meanwhile.values():
+        lines.add(line)
+
+
 def started_here(run: Callable[[], object]) -> Callable[[], object]:
     """Wraps the body of a new thread."""
     if not is_on:
@@ -155,6 +192,8 @@ def _new_trail() -> _Trail:
 
 def _on_statement(frame: FrameType) -> None:
     code = frame.f_code
+    if _run_meanwhile:
+        _note_running((code.co_filename, frame.f_lineno))
     if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__") and code.co_name not in _LOGGERS:
         _trail().ran(code, frame.f_lineno)
 

@@ -75,6 +75,25 @@ def written_in(tree: ast.Module) -> list[ast.stmt]:
     return sorted(found, key=lambda one: one.lineno)
 
 
+def shared_assignments_in(tree: ast.Module) -> list[ast.stmt]:
+    """Those to anything but local variables. Call it before anything is added to the tree."""
+    found = [one for block in _blocks_of(tree) for one in block]
+    shared = {name for one in found if isinstance(one, (ast.Global, ast.Nonlocal)) for name in one.names}
+
+    def is_shared(target: ast.expr) -> bool:
+        if isinstance(target, (ast.Tuple, ast.List)):
+            return any(map(is_shared, target.elts))
+        return not isinstance(target, ast.Name) or target.id in shared
+
+    return [one for one in found if any(map(is_shared, _targets_of(one)))]
+
+
+def _targets_of(statement: ast.stmt) -> list[ast.expr]:
+    if isinstance(statement, (ast.AugAssign, ast.AnnAssign)):
+        return [statement.target]
+    return statement.targets if isinstance(statement, ast.Assign) else []
+
+
 def instrument(tree: ast.Module, path: str, written: list[ast.stmt]) -> None:
     """Comes after `preemption.instrument`, which would count the marks as statements."""
     if is_generated(path) or not written:

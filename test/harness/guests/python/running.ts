@@ -7,6 +7,8 @@ import { createPrng } from '../../../../harness/base/prng.ts';
 import type { RunConfig } from '../../../../harness/contract/config.ts';
 import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import type { InternalFailure } from '../../../../harness/contract/results.ts';
+import { newestRevision } from '../../../../harness/contract/revisions.ts';
+import type { Interruption } from '../../../../harness/contract/source.ts';
 import { closeForkServers } from '../../../../harness/guests/python/language.ts';
 import { ProgramSimulator } from '../../../../harness/guests/simulateProgram.ts';
 import { SocketTransport } from '../../../../harness/guests/sockets/socketTransport.ts';
@@ -29,6 +31,7 @@ export interface Outcome {
   /** Empty unless a storm ended the run. */
   readonly storm: string;
   readonly warnings: readonly string[];
+  readonly interruptions: readonly Interruption[];
 }
 
 const node = nodeId(1);
@@ -61,7 +64,7 @@ export function missingPython(...modules: readonly string[]): readonly string[] 
 export async function simulated(
   program: Program,
   seeds: readonly number[] = [1],
-  { hasFreeOutput = false } = {},
+  { hasFreeOutput = false, revision = newestRevision } = {},
 ): Promise<Outcome[]> {
   const { folder, command, stdin = '', env = {} } = program;
   const simulator = new ProgramSimulator({
@@ -74,7 +77,7 @@ export async function simulated(
   try {
     for (const seed of seeds) {
       const trace = new Trace();
-      const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput };
+      const personality = { ...quietPersonality, preempts: seed % 3 === 0, hasFreeOutput, revision };
       const setup = { run: { on: () => [] }, personality, limitMs: 1000, trace };
       const config = { timeLimitSeconds: 1, schedule: [] } as unknown as RunConfig;
       const {
@@ -86,7 +89,7 @@ export async function simulated(
         ...setup,
         prng: createPrng(seed),
       });
-      const { logs } = trace.recorded();
+      const { logs, source } = trace.recorded();
       const textOf = (name: string): string =>
         logs.flatMap(({ stream, text }) => (stream === name ? [text] : [])).join('');
       outcomes.push({
@@ -96,6 +99,7 @@ export async function simulated(
         hash,
         storm: inEnglish(storm),
         warnings: warnings.map(inEnglish),
+        interruptions: source?.interruptions ?? [],
       });
     }
   } finally {
