@@ -228,7 +228,7 @@ export async function shrinkRun<Model extends System>(
     const hasServers = subject.options.system !== undefined && simulated.isNative === true;
     const cost = costOf(subject, simulated, scenario);
     const steps = hasServers ? Math.min(cost, budget.steps / serverAttemptsMin) : cost;
-    return { hasFailed, history, failedNs: failure?.timeNs, steps };
+    return { hasFailed, history, failedNs: failure?.timeNs, failedNode: failure?.node, steps };
   };
   const isStall = wanted === stallKind;
   const scripted = {
@@ -241,7 +241,8 @@ export async function shrinkRun<Model extends System>(
   // A script consumes no random numbers, so the final reads may go to other nodes than in the original.
   const reproduces = scripted.operations === null || (await attempt(scripted)).hasFailed;
   const scenario = reproduces ? scripted : { ...scripted, operations: null, rate: plan.config.rate };
-  const failing = { scenario, history: original.history, failedNs: original.failure?.timeNs };
+  const { history, failure } = original;
+  const failing = { scenario, history, failedNs: failure?.timeNs, failedNode: failure?.node };
   return (isStall ? shrinkHurried : shrink)(failing, constraintsOf(campaign, plan), attempt, budget);
 }
 

@@ -42,6 +42,8 @@ const since = {
   'steady-pace': 2,
   /** A program's follower that names no leader has recovered once another node serves (run/recovery.ts). */
   'prompt-recovery': 2,
+  /** Threads pause at the places that a program offers (guests/pausePoints.ts). */
+  'thread-pauses': 2,
   /** A message that repeats itself, such as a heartbeat, causes no sample of its own (guests/stateSampler.ts). */
   'sparing-samples': 2,
   /** Samples share a connection where that does not hold up the server (guests/sockets/observerClient.ts). */

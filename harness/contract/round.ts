@@ -52,6 +52,7 @@ export const roundEvents = {
   tail: 'round-tail',
   backlog: 'round-backlog',
   slowSync: 'slow-sync',
+  threadPause: 'thread-pause',
 } as const;
 
 /** The value of a round's first event. */

@@ -15,6 +15,7 @@ import type { ProcessFailure } from './processFailure.ts';
 import type { Trap, TrapReport } from './trap.ts';
 import type { InternalFailure } from './results.ts';
 import type { SampledStates } from './state.ts';
+import type { ThreadPause } from './threadPauses.ts';
 import type { Watcher } from './watcher.ts';
 import type { BrokenFile } from './brokenFile.ts';
 
@@ -208,6 +209,7 @@ export type Report =
   | ({ readonly kind: 'held' } & Held)
   /** The simulator has begun to hold up a sync of the node, for at most `ms`. */
   | { readonly kind: 'slow-sync'; readonly node: NodeId; readonly ms: number }
+  | { readonly kind: 'thread-pause'; readonly pause: ThreadPause }
   /** A node exited without being killed or stopped. */
   | {
       readonly kind: 'exited';

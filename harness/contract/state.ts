@@ -97,4 +97,8 @@ export interface RaftActions {
   readonly applied?: readonly { readonly index: number; readonly command: string }[];
   /** Votes that the node has sent to candidates. */
   readonly votes?: readonly { readonly term: number; readonly candidate: string }[];
+  /** A term in which it has sent messages as the leader, and the most votes that it can have had by then. */
+  readonly led?: { readonly term: number; readonly votes: number; readonly nodes: number };
+  /** A snapshot that its service has adopted, and the last index that it had applied before. */
+  readonly restored?: { readonly index: number; readonly after: number };
 }

@@ -72,5 +72,7 @@ export interface RaftState {
 
 export const raftFields = ['role', 'term', 'votedFor', 'commit', 'log', 'logFrom'] as const;
 export type RaftField = (typeof raftFields)[number];
-/** The path of a field in a program's state, if it has another name there. `applied` and `votes` are read only if named. */
-export type RaftFieldNames = { readonly [Field in RaftField | 'applied' | 'votes']?: string };
+/** The path of a field in a program's state, if it has another name there. Those of `RaftActions` are read only if named. */
+export type RaftFieldNames = {
+  readonly [Field in RaftField | 'applied' | 'votes' | 'led' | 'restored']?: string;
+};

@@ -61,6 +61,7 @@ function runFolderOf(file: string, { seed }: RunConfig): string | undefined {
 interface StoredScenario {
   readonly seed: number;
   readonly slowSyncs?: object;
+  readonly threadPauses?: object;
 }
 
 function scenarioIn(folder: string): StoredScenario | undefined {
@@ -89,7 +90,8 @@ function whyNotScheduled(config: RunConfig, folder: string | undefined): Phrase 
 /** A run may end before its first fault, and shrinking may remove every round. */
 function injectedNothing(folder: string): boolean {
   const results = readResults(folder);
-  if (results === undefined || scenarioIn(folder)?.slowSyncs !== undefined) return false;
+  const { slowSyncs, threadPauses } = scenarioIn(folder) ?? {};
+  if (results === undefined || (slowSyncs ?? threadPauses) !== undefined) return false;
   return Object.values(results.faults).every(({ injected }) => injected === 0);
 }
 

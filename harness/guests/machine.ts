@@ -103,6 +103,18 @@ export const threadsMax = 1000;
 
 export type OutputStream = 'stdout' | 'stderr';
 
+/** How long the thread sleeps, and how many visits to the place pass before the program asks again. */
+export type PauseAnswer = readonly [ms: number, visitsToSkip: number];
+export const neverAgain: PauseAnswer = [0, -1];
+
+/** See pausePoints.ts. */
+export interface PauseRequests {
+  /** A thread has reached the place of this name, which is `at` a file and line. */
+  visit(place: string, at: string): PauseAnswer;
+  /** The program's build could add no places to this file. */
+  omit(file: string): void;
+}
+
 /** Everything that a guest can observe or change. After the process has ended, nothing has an effect. */
 export interface Machine extends Launch {
   readonly env: Readonly<Record<string, string>>;
@@ -139,6 +151,8 @@ export interface Machine extends Launch {
   losesPowerAtCall(): boolean;
   /** Present if some syncs are slow. Asked before each sync. The sync waits that long, and asks again as not new, until it gets 0. */
   readonly syncDelayUs?: ((isNew: boolean) => number) | undefined;
+  /** Present if threads pause in this run where the program offers it. */
+  readonly pauses?: PauseRequests | undefined;
   /** Shared by all nodes, and not reset by a restart. */
   monotonicUs(): number;
   /** The wall clock, since the Unix epoch. */

@@ -23,6 +23,7 @@ import { VirtualProcess, type ProcessSetup } from './virtualProcess.ts';
 import type { Watchdog } from './watchdog.ts';
 import { changedLaunch, nodeLaunchOf } from './nodeLaunch.ts';
 import { LimitedRun } from './limitedRun.ts';
+import { PausePoints } from './pausePoints.ts';
 import { SlowDisk } from './slowDisk.ts';
 import { StateSampler } from './stateSampler.ts';
 import { stateCall, type SampledStates } from '../contract/state.ts';
@@ -109,6 +110,7 @@ export class ProgramSimulator {
     let client: ClientProcess | undefined;
     let tester: FunctionProcess | undefined;
     let sampler: StateSampler | undefined;
+    let pausePoints: PausePoints | undefined;
     const wait = new FirstWriteWait();
     const excusesExit = (how: Phrase): boolean => wait.excusesExit(how) || run.isProbing === true;
     const usesHooks = this.program.usesHooks?.(config) === true;
@@ -119,14 +121,9 @@ export class ProgramSimulator {
       const shared = { simulation: sim, transport, turns, trace, workingDirectory: this.program.folder };
       const onSync = (node: NodeId): void => sampler?.soon(node);
       const onTooManyThreads = (node: NodeId): void => limited.storms.onTooManyThreads(node);
-      const world = {
-        ...rulesOf(personality),
-        ...disks,
-        executed,
-        excusesExit,
-        onSync,
-        onTooManyThreads,
-      };
+      pausePoints = pausePointsOf(sim, setup);
+      const callbacks = { excusesExit, onSync, onTooManyThreads };
+      const world = { ...rulesOf(personality), ...disks, ...callbacks, executed, pausePoints };
       processes = loaded.map(
         (one) => new VirtualProcess({ ...one, ...shared, ...world, ...partsOf(one.node, sim, setup) }),
       );
@@ -153,7 +150,11 @@ export class ProgramSimulator {
       .then(() => resultOf(simulation, transport, wait))
       .finally(() => keepData(processes, setup))
       .finally(() => [...processes, client?.process, tester?.process].forEach((one) => one?.discard()));
-    const result = { ...withNotes(ended, executed), calls: simulation.calls, ...factsOfGuests(loaded) };
+    const result = {
+      ...withNotes(ended, executed, pausePoints),
+      calls: simulation.calls,
+      ...factsOfGuests(loaded),
+    };
     return simulation.isOver ? withSamples(result, setup) : { ...result, ...limited.whyAbandoned() };
   }
 
@@ -212,6 +213,14 @@ function partsOf(
   };
 }
 
+function pausePointsOf(
+  simulation: Simulation,
+  { run, personality, prng }: RunSetup,
+): PausePoints | undefined {
+  const { threadPauses } = personality;
+  return threadPauses && new PausePoints({ ...threadPauses, run, simulation, prng: prng.fork('pauses') });
+}
+
 function samplerOf(
   states: SampledStates,
   simulation: Simulation,
@@ -253,10 +262,10 @@ function keepData(processes: readonly VirtualProcess[], { trace }: RunSetup): vo
 }
 
 /** A run's report shows its warnings, and a campaign's summary its caveats. */
-function withNotes(result: Simulated, executed: Executed): Simulated {
+function withNotes(result: Simulated, executed: Executed, pausePoints: PausePoints | undefined): Simulated {
   const { warnings = [], caveats = [] } = result;
   const statements = executed.finish();
-  const noted = executed.warnings;
+  const noted = [...executed.warnings, ...(pausePoints?.caveats ?? [])];
   return { ...result, statements, warnings: [...warnings, ...noted], caveats: [...caveats, ...noted] };
 }
 

@@ -45,7 +45,7 @@ export class SlowDisk {
 
   /** How long a new sync waits before it asks for `furtherDelayUs`. 0 lets it go on. */
   firstDelayUs(): number {
-    if (!this.isAllowed || !this.hasRested || !this.setup.prng.chance(this.setup.share)) return 0;
+    if (!mayHoldUp(this.setup) || !this.hasRested || !this.setup.prng.chance(this.setup.share)) return 0;
     this.stall();
     return this.furtherDelayUs();
   }
@@ -53,7 +53,7 @@ export class SlowDisk {
   /** How long the stalled sync waits before it asks again. */
   furtherDelayUs(): number {
     const { nowUs } = this;
-    if (!this.isAllowed) this.recover();
+    if (!mayHoldUp(this.setup)) this.recover();
     const stall = this.latest;
     if (stall === undefined || nowUs >= stall.untilUs) return 0;
     stall.waitedUs = Math.min(stall.untilUs, nowUs + sliceUs);
@@ -68,17 +68,6 @@ export class SlowDisk {
 
   private get nowUs(): number {
     return this.setup.simulation.scheduler.nowUs;
-  }
-
-  /**
-   * Only from the first round to the last, and not once progress is overdue. So a slow disk uses up neither the limit for a stall
-   * nor a deadline at the end of the run.
-   */
-  private get isAllowed(): boolean {
-    const { run, simulation } = this.setup;
-    const { watcher, isInEpilogue } = run;
-    const isPlaying = watcher?.isWatching === true && simulation.history.length > 0 && isInEpilogue !== true;
-    return isPlaying && !watcher.isOverdue;
   }
 
   /** A disk works for at least half of the time, however often it is synced. */
@@ -96,4 +85,14 @@ export class SlowDisk {
     const ms = Math.ceil(lengthUs / 1000);
     simulation.scheduler.after(0, () => simulation.report({ kind: 'slow-sync', node, ms }));
   }
+}
+
+/**
+ * Whether a sync or a thread may be held up: only from the first round to the last, and not once progress is overdue. So it uses up
+ * neither the limit for a stall nor a deadline at the end of the run.
+ */
+export function mayHoldUp({ run, simulation }: Pick<SlowDiskSetup, 'run' | 'simulation'>): boolean {
+  const { watcher, isInEpilogue } = run;
+  const isPlaying = watcher?.isWatching === true && simulation.history.length > 0 && isInEpilogue !== true;
+  return isPlaying && !watcher.isOverdue;
 }

@@ -15,6 +15,7 @@ import { VirtualFile, VirtualFiles } from './files.ts';
 import type { FolderChanges } from './folderDraft.ts';
 import type { Guest, Launch, Machine, OutputStream } from './machine.ts';
 import { NodeFolders, peekInto, peekOnDisk, type MountedNodes, type Peek } from './nodeFolders.ts';
+import type { PausePoints } from './pausePoints.ts';
 import type { SlowDisk } from './slowDisk.ts';
 import type { GuestProcess, GuestTransport } from './transport.ts';
 import type { Turns } from './turns.ts';
@@ -39,6 +40,7 @@ export interface ProcessSetup
   readonly launchWith?: (changes: Variables) => Pick<Machine, 'args' | 'env'>;
   /** Written to stdin at each start. */
   readonly stdin: string | undefined;
+  readonly pausePoints?: PausePoints | undefined;
   readonly slowDisk?: SlowDisk | undefined;
   /** Called when a sync begins on a `slowDisk`. */
   readonly onSync?: (node: NodeId) => void;
@@ -189,12 +191,25 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
   }
 
   /** A node has a limit for its start and for its end, and a sample of its state should take no time. */
+  private mayWait(instance: Instance): boolean {
+    return instance.isReady && !instance.isTerminating && this.observedAt === null;
+  }
+
+  private delaysOf(instance: Instance): Pick<Machine, 'syncDelayUs' | 'pauses'> {
+    const { node, slowDisk, pausePoints } = this.setup;
+    const mayPause = (): boolean => this.instance === instance && this.mayWait(instance);
+    return {
+      syncDelayUs: slowDisk && ((isNew) => this.syncDelayUs(instance, isNew)),
+      pauses: pausePoints?.requestsOf({ node, life: this.incarnations, mayPause }),
+    };
+  }
+
   private syncDelayUs(instance: Instance, isNew: boolean): number {
     const disk = this.setup.slowDisk;
     if (disk === undefined || this.instance !== instance) return 0;
     if (instance.isTerminating) disk.recover();
     if (!isNew) return disk.furtherDelayUs();
-    if (!instance.isReady || instance.isTerminating || this.observedAt !== null) return 0;
+    if (!this.mayWait(instance)) return 0;
     this.setup.onSync?.(this.node);
     return disk.firstDelayUs();
   }
@@ -343,7 +358,7 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
         return this.files;
       },
       losesPowerAtCall: () => this.losesPowerAtCall(instance),
-      syncDelayUs: this.setup.slowDisk && ((isNew) => this.syncDelayUs(instance, isNew)),
+      ...this.delaysOf(instance),
       monotonicUs: () => scheduler.nowUs,
       wallMs: () => epochMs + this.clockOffsetMs + scheduler.nowUs / 1000,
       schedule: whileAlive((delayUs, run) => this.schedule(delayUs, run)),

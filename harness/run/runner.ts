@@ -303,6 +303,10 @@ export class Runner implements Run {
         const value = { node: report.node, ms: report.ms };
         return this.clients.recordNemesis({ f: roundEvents.slowSync, value }, this.port.nowNs);
       }
+      case 'thread-pause': {
+        const value = { ...report.pause };
+        return this.clients.recordNemesis({ f: roundEvents.threadPause, value }, this.port.nowNs);
+      }
       case 'state':
         return this.states?.add(report.sample, this.port.nowNs);
       case 'exited':

@@ -1,6 +1,7 @@
 /** The environment of a simulated cluster: its network, disks and clocks. Generated once per run from the seed. */
 import type { Prng } from '../base/prng.ts';
 import type { Legs } from '../contract/latency.ts';
+import type { ThreadPauses } from '../contract/threadPauses.ts';
 import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
 import { sampleUs, type Latency } from './latency.ts';
 import { quietNetwork, type NetworkConditions } from './network.ts';
@@ -34,6 +35,8 @@ export interface Personality {
   readonly preempts?: boolean;
   /** They act only during rounds. */
   readonly slowSyncs?: SlowSyncs | undefined;
+  /** So do these. They change nothing for a program that offers no places. */
+  readonly threadPauses?: ThreadPauses | undefined;
   /** See contract/revisions.ts. Default: the newest. */
   readonly revision?: number | undefined;
   /** For stored failures: printing takes no virtual time and no random number. */

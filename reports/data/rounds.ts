@@ -3,6 +3,7 @@ import { fieldsOf, type Json } from '../../harness/base/json.ts';
 import { operationsOf, type Op } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { roundEvents } from '../../harness/contract/round.ts';
+import { isThreadPause } from '../../harness/contract/threadPauses.ts';
 import { listed } from './format.ts';
 import { visible, visibleJson } from './text.ts';
 import { verbOf } from './describe.ts';
@@ -28,6 +29,8 @@ const english = {
   tail: (node: string, writes: string) => `${node} is sent ${writes} writes`,
   backlog: (node: string, writes: string) => `${node} accepts ${writes} more writes`,
   slowSync: (node: string, ms: string) => `a disk sync of ${node} is held up for at most ${ms} ms`,
+  pause: (node: string, at: string, ms: string) => `a thread of ${node} pauses at ${at} for ${ms} ms`,
+  morePauses: (count: number) => `other pauses of threads: ${count}`,
 };
 
 const texts: ByLanguage<typeof english> = {
@@ -54,8 +57,13 @@ const texts: ByLanguage<typeof english> = {
     tail: (node, writes) => `se envían a ${node} ${writes} escrituras`,
     backlog: (node, writes) => `${node} acepta ${writes} escrituras más`,
     slowSync: (node, ms) => `se retiene una sincronización de disco de ${node} un máximo de ${ms} ms`,
+    pause: (node, at, ms) => `un hilo de ${node} se detiene en ${at} durante ${ms} ms`,
+    morePauses: (count) => `otras pausas de hilos: ${count}`,
   },
 };
+
+/** A run that has not been shrunk has hundreds. */
+const pausesPerRoundMax = 3;
 
 /** Empty for any other history. What follows `untilNs` or the last round is left out. O(events). */
 export function roundSentences(
@@ -68,18 +76,25 @@ export function roundSentences(
     operationsOf(history).map(({ invocation, completion }) => [invocation, completion]),
   );
   const rounds: string[][] = [];
-  /** The slow syncs that began before the first round, and may last into it. */
+  /** The slow syncs and pauses that began before the first round, and may last into it. */
   const earlier: string[] = [];
+  const pauses = new Set<string | undefined>();
   for (const op of history) {
     if (op.timeNs > untilNs || (op.process === 'nemesis' && op.f === 'heal')) break;
     if (startsRound(op)) rounds.push([]);
     const clause =
       op.type === 'invoke' ? operationClause(op, completions.get(op), language) : eventClause(op, language);
-    const clauses = rounds.at(-1) ?? (op.f === roundEvents.slowSync ? earlier : undefined);
+    if (isThreadPause(op)) pauses.add(clause);
+    const clauses =
+      rounds.at(-1) ?? (op.f === roundEvents.slowSync || isThreadPause(op) ? earlier : undefined);
     if (clause !== undefined && (op.type === 'invoke' || !clauses?.includes(clause))) clauses?.push(clause);
     if (startsRound(op)) clauses?.push(...earlier.splice(0));
   }
-  return rounds.map((clauses) => clauses.join('; '));
+  return rounds.map((clauses) => {
+    const untold = new Set(clauses.filter((clause) => pauses.has(clause)).slice(0, -pausesPerRoundMax));
+    const told = clauses.filter((clause) => !untold.has(clause));
+    return [...told, ...(untold.size > 0 ? [texts[language].morePauses(untold.size)] : [])].join('; ');
+  });
 }
 
 function startsRound({ process, f }: Op): boolean {
@@ -122,15 +137,17 @@ export function eventClause({ process, f, value }: Op, language: Language = 'en'
       return words.backlog(textOf(at), textOf(writes));
     case roundEvents.slowSync:
       return words.slowSync(textOf(node), textOf(ms));
+    case roundEvents.threadPause:
+      return words.pause(textOf(node), textOf(at, 200), textOf(ms));
     default:
       return undefined;
   }
 }
 
-function textOf(value: Json | undefined): string {
-  return typeof value === 'string' ? visible(value, 40) : visibleJson(value ?? null, 40);
+function textOf(value: Json | undefined, lengthMax = 40): string {
+  return typeof value === 'string' ? visible(value, lengthMax) : visibleJson(value ?? null, lengthMax);
 }
 
 function textsOf(list: Json | undefined): readonly string[] {
-  return Array.isArray(list) ? (list as readonly Json[]).map(textOf) : [];
+  return Array.isArray(list) ? (list as readonly Json[]).map((one) => textOf(one)) : [];
 }

@@ -18,6 +18,14 @@ const english: Readonly<Record<string, Advice>> = {
     'A node votes for at most one candidate in a term, and its term never decreases.',
     'Grant a vote only if votedFor is empty or that candidate. Store the term and the vote before responding.',
   ],
+  'elected-by-majority': [
+    'A node leads only in a term in which a majority voted for it.',
+    'Count a vote only in the term of its request. Check the role and read the term under one lock before sending entries.',
+  ],
+  'monotonic-apply': [
+    'A snapshot never takes the service back to an earlier index.',
+    'Ignore a snapshot that is not ahead of the commit index. Deliver snapshots and entries in order, from one thread.',
+  ],
   'leader-append-only': [
     'A leader never changes or removes an entry of its own log.',
     'A leader steps down before it accepts entries from another.',
@@ -52,6 +60,14 @@ const spanish: Readonly<Record<string, Advice>> = {
   'one-vote-per-term': [
     'Un nodo vota como máximo por un candidato en cada término, y su término nunca disminuye.',
     'Concede el voto solo si votedFor está vacío o es ese candidato. Guarda el término y el voto antes de responder.',
+  ],
+  'elected-by-majority': [
+    'Un nodo solo es líder en un término en el que lo votó una mayoría.',
+    'Cuenta un voto solo en el término de su solicitud. Comprueba el rol y lee el término bajo un mismo cerrojo antes de enviar entradas.',
+  ],
+  'monotonic-apply': [
+    'Una instantánea nunca devuelve el servicio a un índice anterior.',
+    'Ignora una instantánea que no supere el índice de commit. Entrega las instantáneas y las entradas en orden, desde un solo hilo.',
   ],
   'leader-append-only': [
     'Un líder nunca cambia ni elimina una entrada de su propio registro.',

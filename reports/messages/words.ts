@@ -44,6 +44,7 @@ const spanishEvents = new Map(
     'round-backlog': 'escrituras acumuladas',
     'round-tail': 'escrituras en un nodo aislado',
     'slow-sync': 'sincronización lenta',
+    'thread-pause': 'pausa de un hilo',
     'recovery-write': 'escritura tras la recuperación',
     expected: 'resultado esperado',
     replicas: 'réplicas',

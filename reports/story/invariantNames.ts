@@ -19,6 +19,11 @@ const names: Readonly<Record<string, ByLanguage<string>>> = {
   },
   'monotonic-commit': { en: 'a commit is never undone', es: 'una confirmación nunca se deshace' },
   'durable-log': { en: 'the log is durable', es: 'el log es persistente' },
+  'elected-by-majority': {
+    en: 'a leader has a majority of votes',
+    es: 'un líder tiene la mayoría de los votos',
+  },
+  'monotonic-apply': { en: 'a service never goes back', es: 'un servicio nunca retrocede' },
 
   'one-leader-per-epoch': { en: 'one leader per epoch', es: 'un solo líder por época' },
   'epochs-never-decrease': { en: 'epochs never decrease', es: 'las épocas nunca disminuyen' },

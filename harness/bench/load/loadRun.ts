@@ -157,6 +157,7 @@ export class LoadRun implements Run {
       case 'writes':
       case 'held':
       case 'slow-sync':
+      case 'thread-pause':
       case 'not-started':
       case 'lease-lost':
       case 'breakpoint-set':

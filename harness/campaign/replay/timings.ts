@@ -4,6 +4,7 @@
  */
 import { createPrng } from '../../base/prng.ts';
 import type { Round } from '../../contract/round.ts';
+import { withAnyVisits } from '../trials/pauseReductions.ts';
 import type { Scenario } from '../trials/scenario.ts';
 
 type Pacing = (scenario: Scenario, clientsMax: number) => Scenario;
@@ -32,7 +33,7 @@ export function otherTimings(
   clientsMax = clientsMaxDefault,
 ): readonly Scenario[] {
   return Array.from({ length: count }, (_, at) => ({
-    ...pacings[at % pacings.length]!(scenario, clientsMax),
+    ...pacings[at % pacings.length]!(withAnyVisits(scenario), clientsMax),
     ...(scenario.rounds && { rounds: shifted(scenario.rounds, at) }),
     timing: scenario.timing + at + 1,
     hasFinalReads: true,

@@ -12,8 +12,9 @@ import { restartAll } from '../../faults/restartAll.ts';
 export interface Current {
   readonly scenario: Scenario;
   readonly history: readonly Op[];
-  /** When it failed, if that was inside the cluster. */
+  /** When and where it failed, if that was inside the cluster. */
   readonly failedNs?: number | undefined;
+  readonly failedNode?: string | undefined;
 }
 
 export interface Constraints {

@@ -6,6 +6,7 @@ import type { Op } from '../../contract/event.ts';
 import { applies, newestRevision, oldestRevision } from '../../contract/revisions.ts';
 import type { Round } from '../../contract/round.ts';
 import type { ScheduleEntry } from '../../contract/schedule.ts';
+import { isThreadPause, type ThreadPauses } from '../../contract/threadPauses.ts';
 import { asTriggered } from '../../faults/triggered.ts';
 import type { Invocation } from '../../generator/generator.ts';
 import { exhausted } from '../../generator/leaves.ts';
@@ -23,7 +24,7 @@ import { limitedTo } from './randomRounds.ts';
 import { roundsProfile, syncsProfile } from './roundsProfile.ts';
 import type { SimProfile } from './simProfile.ts';
 import {
-  admitsSlowSyncs,
+  admitsDelays,
   isScripted,
   planTest,
   planTrial,
@@ -54,6 +55,8 @@ export interface Scenario {
   readonly hasFreeOutput?: boolean;
   /** Stalls of a program's disks during the rounds or lapses. */
   readonly slowSyncs?: SlowSyncs;
+  /** Pauses of its threads during them. */
+  readonly threadPauses?: ThreadPauses;
   /** They replace the schedule and the operations. */
   readonly rounds?: readonly Round[];
   /** So do these, in the profile `laggards`. */
@@ -114,6 +117,7 @@ export function recordSeed<Model extends System>(
       hasFinalReads: true,
       hasQuietNetwork: false,
       ...(plan.personality.slowSyncs && { slowSyncs: plan.personality.slowSyncs }),
+      ...(history.some(isThreadPause) && { threadPauses: {} }),
       ...(plan.script && { rounds: plan.script.rounds }),
       ...(plan.actions && { actions: plan.actions, operations: null }),
       ...(plan.lapses && { lapses: plan.lapses }),
@@ -137,7 +141,8 @@ export function planScenario<Model extends System>(
   const personality = {
     ...plan.personality,
     hasFreeOutput: scenario.hasFreeOutput === true,
-    slowSyncs: admitsSlowSyncs(plan) ? scenario.slowSyncs : undefined,
+    slowSyncs: admitsDelays(plan) ? scenario.slowSyncs : undefined,
+    threadPauses: admitsDelays(plan) ? scenario.threadPauses : undefined,
   };
   return { ...plan, personality, revision };
 }

@@ -23,6 +23,7 @@ import {
   type Reduction,
 } from './reductions.ts';
 import { fewerLapses, simplerLapses } from '../laggards/reductions.ts';
+import { fewerPausingPlaces, fewerThreadPauses } from './pauseReductions.ts';
 import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
 import { searchReductions } from './searchReductions.ts';
@@ -57,6 +58,7 @@ const timedReductions: readonly Reduction[] = [
 ];
 
 const roundReductions: readonly Reduction[] = [
+  fewerPausingPlaces,
   endAtFailure,
   noSlowSyncs,
   lessNoise,
@@ -65,12 +67,21 @@ const roundReductions: readonly Reduction[] = [
   simplerRounds,
 ];
 
-const lapseReductions: readonly Reduction[] = [noSlowSyncs, fewerLapses, fewerNodes, simplerLapses];
+const lapseReductions: readonly Reduction[] = [
+  fewerPausingPlaces,
+  noSlowSyncs,
+  fewerLapses,
+  fewerNodes,
+  simplerLapses,
+];
 
 /** How many other timings each candidate gets. A round is repeated while it makes progress. */
 const retriesByRound = [0, 2, 8, 24];
 /** The steps of a search have to fail when followed by hand, so a candidate that needs much luck is of no use. */
 const searchRetries = [0, 2];
+
+/** Single pauses of threads are removed last, with this share of the budget in addition. */
+const pausesBudgetShare = 0.25;
 
 export async function shrink(
   failing: Current,
@@ -78,13 +89,40 @@ export async function shrink(
   attempt: (scenario: Scenario) => Promise<Attempt>,
   budget: ShrinkBudget,
 ): Promise<Scenario> {
+  const { scenario } = failing;
+  const rounds = scenario.actions === undefined ? retriesByRound : searchRetries;
+  const small = await runStage(
+    { reductions: reductionsOf(scenario), rounds },
+    failing,
+    constraints,
+    attempt,
+    budget,
+  );
+  const extra = { attempts: pausesBudgetShare * budget.attempts, steps: pausesBudgetShare * budget.steps };
+  return (await runStage(lastStage, small, constraints, attempt, extra)).scenario;
+}
+
+interface Stage {
+  readonly reductions: readonly Reduction[];
+  /** The retries of each round. */
+  readonly rounds: readonly number[];
+}
+
+const lastStage: Stage = { reductions: [fewerThreadPauses], rounds: [0] };
+
+async function runStage(
+  { reductions, rounds }: Stage,
+  failing: Current,
+  constraints: Constraints,
+  attempt: (scenario: Scenario) => Promise<Attempt>,
+  budget: ShrinkBudget,
+): Promise<Current> {
   const current = { ...failing };
   let { attempts, steps } = budget;
   let lastTiming = 0;
   let fruitless = 0;
   /** The steps of each scenario that did not fail. */
   const passed = new Map<string, number>();
-  const reductions = reductionsOf(failing.scenario);
 
   /** Reductions offer some scenarios again. Those are charged to the budget as if they had been run. */
   async function attemptOnce(scenario: Scenario): Promise<Attempt> {
@@ -106,24 +144,24 @@ export async function shrink(
       attempts -= 1;
       steps -= result.steps;
       if (!result.hasFailed) continue;
-      Object.assign(current, { scenario, history: result.history, failedNs: result.failedNs });
+      const { history, failedNs, failedNode } = result;
+      Object.assign(current, { scenario, history, failedNs, failedNode });
       break;
     }
     return true;
   }
 
-  for (const retries of failing.scenario.actions === undefined ? retriesByRound : searchRetries)
+  for (const retries of rounds)
     for (let before = Infinity; sizeOf(current) < before;) {
       before = sizeOf(current);
       for (const reduce of reductions) {
         // Retries go to reductions that leave a reader less to follow, not to those that only shorten the run.
         const isCosmetic = reduce === shorterPauses || reduce === endEarlier || reduce === fewerClients;
         for (const candidate of reduce(current, constraints))
-          if (!(await consider(candidate, isCosmetic ? Math.min(retries, 2) : retries)))
-            return current.scenario;
+          if (!(await consider(candidate, isCosmetic ? Math.min(retries, 2) : retries))) return current;
       }
     }
-  return current.scenario;
+  return current;
 }
 
 /**

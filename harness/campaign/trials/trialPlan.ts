@@ -7,7 +7,7 @@ import { createPrng, type Prng } from '../../base/prng.ts';
 import { paceOf, stretchOf } from '../../contract/pace.ts';
 import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
-import { newestRevision } from '../../contract/revisions.ts';
+import { applies, newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import { planSearch } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
@@ -100,6 +100,8 @@ const roundSecondsMax = 60;
 /** The same for all the lapses of a seed. */
 const laggardsSecondsMax = 3600;
 const slowSyncs: SlowSyncs = { share: 0.08, longestMs: 3000 };
+/** The other seeds remain for the bugs that need several rounds to end at exactly the right message. */
+const threadPausesShare = 0.75;
 
 /** A shorter seed may end before its first fault. */
 const shortenedSecondsMin = 0.375;
@@ -111,7 +113,10 @@ export function profileOf({ profiles }: Campaign<System>, seed: number): SimProf
 }
 
 export function planTrial<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
-  return { ...planSeed(campaign, seed), revision: campaign.revision ?? newestRevision };
+  return {
+    ...withThreadPauses(planSeed(campaign, seed), campaign),
+    revision: campaign.revision ?? newestRevision,
+  };
 }
 
 function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
@@ -124,9 +129,24 @@ function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number)
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
 
-/** A slow sync stops a part of a node, so it needs the same claim as a pause. */
-export function admitsSlowSyncs(plan: TrialPlan): boolean {
+/** A slow sync or a paused thread stops a part of a node, so it needs the same claim as a pause. */
+export function admitsDelays(plan: TrialPlan): boolean {
   return isScripted(plan) && plan.model.survives(plan.config.options).includes('pauses');
+}
+
+function drawsDelays(plan: TrialPlan, { target, settings }: Campaign<System>): boolean {
+  if (target.isSimulatable || settings.faults !== undefined) return false;
+  // A test gets only the faults that it lists.
+  return target.onlyFaults?.includes('pause') !== false && admitsDelays(plan);
+}
+
+function withThreadPauses<Model extends System>(
+  plan: TrialPlan<Model>,
+  campaign: Campaign<Model>,
+): TrialPlan<Model> {
+  if (!applies('thread-pauses', campaign.revision) || !drawsDelays(plan, campaign)) return plan;
+  if (!plan.prng.fork('has-pauses').chance(threadPausesShare)) return plan;
+  return { ...plan, personality: { ...plan.personality, threadPauses: {} } };
 }
 
 function withSlowSyncs<Model extends System>(
@@ -135,10 +155,7 @@ function withSlowSyncs<Model extends System>(
 ): TrialPlan<Model> {
   const { seed } = plan.config;
   const { name, slowSyncsShare = 0 } = profileOf(campaign, seed);
-  if (campaign.target.isSimulatable || campaign.settings.faults !== undefined) return plan;
-  // A test gets only the faults that it lists.
-  if (campaign.target.onlyFaults?.includes('pause') === false) return plan;
-  if (!admitsSlowSyncs(plan) || !createPrng(`${name}/${seed}`).fork('syncs').chance(slowSyncsShare))
+  if (!drawsDelays(plan, campaign) || !createPrng(`${name}/${seed}`).fork('syncs').chance(slowSyncsShare))
     return plan;
   return { ...plan, personality: { ...plan.personality, slowSyncs } };
 }

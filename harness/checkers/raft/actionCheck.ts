@@ -25,6 +25,8 @@ export class ActionCheck {
   add(sample: Sample): void {
     for (const { index, command } of sample.applied ?? []) this.checkCommand(sample, index, command);
     for (const { term, candidate } of sample.votes ?? []) this.checkVote(sample, term, candidate);
+    this.checkMajority(sample);
+    this.checkSnapshot(sample);
   }
 
   private checkCommand(sample: Sample, index: number, command: string): void {
@@ -50,6 +52,22 @@ export class ActionCheck {
     if (first === candidate) return;
     const explanation = message('voted-twice', { node, candidate: first, term, otherCandidate: candidate });
     this.fail('one-vote-per-term', sample, explanation);
+  }
+
+  private checkMajority(sample: Sample): void {
+    const { node, led } = sample;
+    if (led === undefined) return;
+    this.checked.add('elected-by-majority');
+    if (2 * led.votes <= led.nodes)
+      this.fail('elected-by-majority', sample, message('led-without-majority', { node, ...led }));
+  }
+
+  private checkSnapshot(sample: Sample): void {
+    const { node, restored } = sample;
+    if (restored === undefined) return;
+    this.checked.add('monotonic-apply');
+    if (restored.index < restored.after)
+      this.fail('monotonic-apply', sample, message('restored-backwards', { node, ...restored }));
   }
 
   private fail(kind: InvariantName, { node, timeNs }: Sample, explanation: Phrase): void {

@@ -13,7 +13,9 @@ export const invariantNames = [
   'one-vote-per-term',
   'durable-log',
 ] as const;
-export type InvariantName = (typeof invariantNames)[number];
+/** Only what a node reports having done can show these (actionCheck.ts). */
+export const actionInvariantNames = ['elected-by-majority', 'monotonic-apply'] as const;
+export type InvariantName = (typeof invariantNames | typeof actionInvariantNames)[number];
 
 export interface Finding {
   readonly kind: InvariantName;

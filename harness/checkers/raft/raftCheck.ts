@@ -10,7 +10,7 @@ import { ActionCheck } from './actionCheck.ts';
 import { Alignments } from './alignments.ts';
 import { ElectionCheck } from './electionCheck.ts';
 import { NodeFacts, type Fact } from './facts.ts';
-import { invariantNames } from './finding.ts';
+import { actionInvariantNames, invariantNames } from './finding.ts';
 import { LogCheck } from './logCheck.ts';
 import { paperReadings, read, readingsOf, type Reading, type Shown } from './readings.ts';
 import { ShortLogCheck } from './shortLogCheck.ts';
@@ -126,7 +126,7 @@ export class RaftCheck {
     return {
       failures: failures.sort((one, other) => one.timeNs - other.timeNs),
       broken: new Set([...failures, ...logs.suspicions()].map(({ kind }) => kind)),
-      invariants: invariantNames.filter((name) => checked.includes(name)),
+      invariants: [...invariantNames, ...actionInvariantNames].filter((name) => checked.includes(name)),
       mayBeCompacted: doubtful.size > 0,
       commitWentBack: [...nodes.values()].some(({ commitWentBack }) => commitWentBack),
       reading,

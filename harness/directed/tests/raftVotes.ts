@@ -250,14 +250,14 @@ export const raftVoteTests: readonly DirectedTest[] = [
     ...raftTest,
     name: 'late-votes',
     mistake: message('mistake-late-votes'),
-    invariants: ['election-safety', 'leader-completeness'],
+    invariants: ['election-safety', 'elected-by-majority', 'leader-completeness'],
     steps: [...depose(), ...deliverVotesInPause('a'), ...deliverVotesLate('b'), read('x')],
   },
   {
     ...raftTest,
     name: 'late-votes-no-leader',
     mistake: message('mistake-late-votes-no-leader'),
-    invariants: ['election-safety', 'leader-completeness'],
+    invariants: ['election-safety', 'elected-by-majority', 'leader-completeness'],
     // Twice, because the order in which the candidate's threads run is left to chance.
     steps: [...depose(), ...deliverVotesAfterPreVote('a'), ...deliverVotesAfterPreVote('b'), read('x')],
   },

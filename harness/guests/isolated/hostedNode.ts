@@ -5,7 +5,7 @@ import { messageOf } from '../../contract/exit.ts';
 import { inEnglish } from '../../contract/messages/index.ts';
 import type { Message } from '../effects.ts';
 import { VirtualFiles } from '../files.ts';
-import { Unsupported, type Guest, type Machine } from '../machine.ts';
+import { Unsupported, type Guest, type Machine, type PauseAnswer, type PauseRequests } from '../machine.ts';
 import { peekInto, type FolderName } from '../nodeFolders.ts';
 import { PythonGuest } from '../python/pythonGuest.ts';
 import type { ForkedProcess } from '../python/pythonProcess.ts';
@@ -138,6 +138,7 @@ export class HostedNode {
       syncDelayUs: facts.hasSlowSyncs
         ? (isNew) => (incarnation.isAlive ? Number(line.ask('syncDelay', isNew)) : 0)
         : undefined,
+      pauses: facts.hasPauses ? pausesOver(line) : undefined,
       monotonicUs: () => this.nowUs,
       wallMs: () => this.wallMs,
       schedule: (delayUs, run) => {
@@ -180,6 +181,13 @@ function servePython(forked: ForkedProcess, [kind, detail]: Message): unknown {
   if (kind === 'onDisk') forked.onDisk(detail as Message);
   else if (kind === 'reportDeath') forked.reportDeath();
   return null;
+}
+
+function pausesOver(line: WorkerLine): PauseRequests {
+  return {
+    visit: (place, at) => line.ask('pauseAt', place, at) as PauseAnswer,
+    omit: (file) => line.emit('noPausesIn', file),
+  };
 }
 
 function end(incarnation: Incarnation): void {

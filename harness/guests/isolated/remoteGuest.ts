@@ -2,7 +2,7 @@
 import type { Crash } from '../../contract/crash.ts';
 import { seedOf } from '../../base/prng.ts';
 import { explanationMax, type EffectHandlers, type Message } from '../effects.ts';
-import { Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
+import { neverAgain, Unsupported, type Guest, type Machine, type OutputStream } from '../machine.ts';
 import type { Peek } from '../nodeFolders.ts';
 import { socketEffects } from '../socketBridge.ts';
 import type { WatchdogReport } from '../watchdog.ts';
@@ -47,6 +47,8 @@ export class RemoteGuest implements Guest {
       note: (note: SourceNote) => machine.note(note),
       fileCall: () => machine.losesPowerAtCall(),
       syncDelay: (isNew: boolean) => machine.syncDelayUs?.(isNew) ?? 0,
+      pauseAt: (place: string, at: string) => machine.pauses?.visit(place, at) ?? neverAgain,
+      noPausesIn: (file: string) => machine.pauses?.omit(file),
       calls: (count: number) => machine.countCalls(count),
       exit,
       crash: exit,
@@ -167,6 +169,7 @@ function factsOf(machine: Machine): MachineFacts {
     hasNewDisk: machine.hasNewDisk,
     ...{ preempts, losesPower, tracesLines, hasEndlessInput },
     hasSlowSyncs: machine.syncDelayUs !== undefined,
+    hasPauses: machine.pauses !== undefined,
     seed: seedOf(machine.prng),
     isRead: { stdout: machine.isRead('stdout'), stderr: machine.isRead('stderr') },
     sharedFolder: (sharedFolder && sharedFolders.get(sharedFolder)) ?? null,

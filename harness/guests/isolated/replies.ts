@@ -82,6 +82,8 @@ const hostEffects: EffectDetails = {
   ...commonEffects,
   schedule: [isId, Number.isFinite],
   calls: [isCount],
+  pauseAt: [isName, isName],
+  noPausesIn: [isName],
   crash: [isText, isCrash],
   exceeded: [isOneOf('endless-loop', 'out-of-memory'), isText],
 };

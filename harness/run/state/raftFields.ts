@@ -26,6 +26,8 @@ const expected: Readonly<Record<keyof RaftFieldNames, Phrase>> = {
   logFrom: message('an-integer'),
   applied: message('commands-by-index'),
   votes: message('a-list-of-votes'),
+  led: message('a-leadership'),
+  restored: message('a-restoration'),
 };
 
 /** `names` maps a field to its path in the state, such as `raft.currentTerm`. */
@@ -59,6 +61,8 @@ function actionsIn(state: Json, names: RaftFieldNames, problems: Phrase[]): Raft
     const name = names[field];
     if (name === undefined) return undefined;
     const given = fieldAt(state, name);
+    // A node need not have done either yet.
+    if ((field === 'led' || field === 'restored') && (given ?? null) === null) return undefined;
     const value = given === undefined ? undefined : reader(given);
     if (given === undefined) problems.push(message('state-lacks-field', { name }));
     else if (value === undefined)
@@ -67,7 +71,23 @@ function actionsIn(state: Json, names: RaftFieldNames, problems: Phrase[]): Raft
   };
   const applied = read('applied', appliedOf);
   const votes = read('votes', votesOf);
-  return { ...(applied && { applied }), ...(votes && { votes }) };
+  const led = read('led', (given) => integersOf(given, ['term', 'votes', 'nodes']));
+  const restored = read('restored', (given) => integersOf(given, ['index', 'after']));
+  return {
+    ...(applied && { applied }),
+    ...(votes && { votes }),
+    ...(led && { led }),
+    ...(restored && { restored }),
+  };
+}
+
+function integersOf<Name extends string>(
+  given: Json,
+  names: readonly Name[],
+): Record<Name, number> | undefined {
+  const fields = names.map((name) => [name, integerOf(fieldOf(given, name))] as const);
+  if (fields.some(([, value]) => value === undefined)) return undefined;
+  return Object.fromEntries(fields) as Record<Name, number>;
 }
 
 /** Commands must be strings, since equal objects can be written in several ways. */

@@ -65,7 +65,13 @@ func (rf *Raft) Copy(args *CopyArgs, _ *bool) {
 func (rf *Raft) adopt(log []string) {
 	rf.log = log
 	rf.persister.Save([]byte(strings.Join(log, "\n")), nil)
-	for ; rf.applied < len(log); rf.applied++ {
-		rf.applyCh <- ApplyMsg{CommandValid: true, Command: log[rf.applied], CommandIndex: rf.applied + 1}
+	from := rf.applied
+	rf.applied = len(log)
+	if os.Getenv("MISTAKE") == "races" {
+		rf.mu.Unlock()
+		defer rf.mu.Lock()
+	}
+	for i := from; i < len(log); i++ {
+		rf.applyCh <- ApplyMsg{CommandValid: true, Command: log[i], CommandIndex: i + 1}
 	}
 }

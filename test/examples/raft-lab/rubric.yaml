@@ -6,7 +6,7 @@ overlay: overlay
 build: [sh, -c, cd raftlab && CGO_ENABLED=0 GOWORK=off go run ./build]
 run: [./raftlab/node, '{index}', '{allAddresses}', '{host}:{port}', '{dataDir}']
 peerPort: 7000
-state: { path: /state, applied: applied, votes: votes }
+state: { path: /state, applied: applied, votes: votes, led: led, restored: restored }
 api: { values: string, leader: null, operations: { cas: null, delete: null, txn: null } }
 # A lab that never saves then loses the points for persistence. Otherwise it exits with a hint, which decides nothing.
 env: { RESTART_WITHOUT_SAVE: allowed }

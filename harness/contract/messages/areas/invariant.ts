@@ -40,6 +40,18 @@ export const invariantMessages = {
     es: ({ node, candidate, term, otherCandidate }) =>
       `${node} votó por ${candidate} en el término ${term}, y después votó por ${otherCandidate}`,
   }),
+  'led-without-majority': entry<Texts<'node' | 'term' | 'votes' | 'nodes'>>({
+    en: ({ node, term, votes, nodes }) =>
+      `${node} sent messages as the leader of term ${term}, but had at most ${votes} of ${nodes} votes in that term, counting its own`,
+    es: ({ node, term, votes, nodes }) =>
+      `${node} envió mensajes como líder del término ${term}, pero tenía como máximo ${votes} de ${nodes} votos en ese término, contando el suyo`,
+  }),
+  'restored-backwards': entry<Texts<'node' | 'index' | 'after'>>({
+    en: ({ node, index, after }) =>
+      `${node} had applied index ${after}, and then moved its service back to a snapshot of index ${index}`,
+    es: ({ node, index, after }) =>
+      `${node} había aplicado el índice ${after}, y después hizo retroceder su servicio a una instantánea del índice ${index}`,
+  }),
   'committed-past-log': entry<Texts<'node' | 'committed' | 'end'>>({
     en: ({ node, committed, end }) =>
       `${node} has committed entry ${committed}, but its log ends at index ${end}`,

@@ -144,6 +144,12 @@ export const simulatorMessages = {
     es: () =>
       'los hilos solo se alternaron en las llamadas al sistema, así que no se ve una carrera entre dos llamadas, como la de un mapa sin cerrojo: usa también jepsen o un detector de carreras',
   }),
+  'file-without-pauses': entry<Texts<'file'>>({
+    en: ({ file }) =>
+      `${file} was built as it is, since pauses could not be added to it: a race there is seldom seen`,
+    es: ({ file }) =>
+      `${file} se compiló tal cual, porque no se le pudieron añadir pausas: una carrera ahí rara vez se ve`,
+  }),
   'not-simulated': entry<Texts<'feature' | 'command'>>({
     en: ({ feature, command }) =>
       `sim does not support ${feature}. Test the program as real processes:\n  ${command}`,

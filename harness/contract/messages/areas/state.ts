@@ -107,6 +107,14 @@ export const stateMessages = {
     en: () => 'a list of objects with "term" and "candidate"',
     es: () => 'una lista de objetos con "term" y "candidate"',
   }),
+  'a-leadership': entry({
+    en: () => 'an object with the integers "term", "votes" and "nodes"',
+    es: () => 'un objeto con los enteros "term", "votes" y "nodes"',
+  }),
+  'a-restoration': entry({
+    en: () => 'an object with the integers "index" and "after"',
+    es: () => 'un objeto con los enteros "index" y "after"',
+  }),
   'a-log': entry({
     en: () => 'a list of terms, or of objects with a "term"',
     es: () => 'una lista de términos, o de objetos con "term"',

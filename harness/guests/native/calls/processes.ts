@@ -13,6 +13,8 @@ import { prepareImage } from '../x64/image.ts';
 import { childTidArgument } from '../x64/layouts.ts';
 import { Tracee } from '../x64/tracee.ts';
 import { absent, call, int, pointer, text, type Caller, type Calls, type Parameter } from './call.ts';
+import { pauseRequest } from './pauseRequests.ts';
+import { pauseOption } from '../kernel/freeCalls.ts';
 import { AT, locate } from './locations.ts';
 import { selects, signalNumber } from './signals.ts';
 
@@ -206,6 +208,7 @@ export const processCalls: Calls = {
   },
   prctl: call([int], (caller, option) => {
     if (Object.values<number>(harmlessOptions).includes(option)) return 'proceed';
+    if (option === pauseOption) return pauseRequest(caller);
     if (option !== PR_SET_PDEATHSIG) refuseCall('prctl', option);
     caller.process.orphanSignal = signalNumber(caller, 1);
     return 0;

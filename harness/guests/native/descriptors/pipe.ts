@@ -95,7 +95,7 @@ export class PipeWriter extends WritingEnd {
 
 /** A pipe to the simulator, which reads everything at once. */
 export class Output extends WritingEnd {
-  /** A write takes no virtual time (../kernel/freeOutput.ts). */
+  /** A write takes no virtual time (../kernel/freeCalls.ts). */
   isFree = false;
   private readonly consume: (bytes: Buffer) => void;
 

@@ -123,8 +123,8 @@ export class Thread {
   /** Since it last made progress: its calls, and those of them that found nothing to do. */
   idleCalls = 0;
   polls = 0;
-  /** Its calls on stdout and stderr since any other call. */
-  outputCalls = 0;
+  /** Its free calls since any other (freeCalls.ts). */
+  freeCalls = 0;
   /** It was stopped where it would not have waited. */
   isPreempted = false;
   hasEnded = false;

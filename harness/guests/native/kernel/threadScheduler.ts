@@ -3,7 +3,7 @@ import { has } from '../bytes.ts';
 import { CallFailure } from '../errors.ts';
 import { threadsMax } from '../../machine.ts';
 import { simulatorUsOf } from './clock.ts';
-import { takeFreeCall } from './freeOutput.ts';
+import { takeFreeCall } from './freeCalls.ts';
 import type { Kernel } from './kernel.ts';
 import { deliverableTo, hasPending, SA } from './signals.ts';
 import type { Outcome, Signal, Thread, Wait } from './tasks.ts';
@@ -108,8 +108,8 @@ export class ThreadScheduler {
 
   private enterCall(thread: Thread): Outcome {
     const { kernel } = this;
-    const { preempts, prng, hasFreeOutput } = kernel.machine;
-    if (hasFreeOutput === true && takeFreeCall(thread)) return attempt(this.perform, thread);
+    const { preempts, prng } = kernel.machine;
+    if (takeFreeCall(thread)) return attempt(this.perform, thread);
     kernel.clock.nowNs += callNs;
     thread.process.cpuNs += callNs;
     if (kernel.threads.length > threadsMax) kernel.machine.tooManyThreads();

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { nodeId } from '../../../../harness/base/ids.ts';
 import type { Json } from '../../../../harness/base/json.ts';
+import { RaftCheck } from '../../../../harness/checkers/raft/raftCheck.ts';
+import { inEnglish } from '../../../../harness/contract/messages/index.ts';
 import { hookRequests } from '../../../../harness/contract/memberHooks.ts';
 import type { ClusterAction, Command, WireOutcome } from '../../../../harness/contract/runtime.ts';
 import type { StateFindings } from '../../../../harness/contract/state.ts';
@@ -311,6 +313,30 @@ describe('applied commands and sent votes', () => {
         'state-machine-safety: n1 applied "b" at index 2, but n2 then applied "c" there',
         'one-vote-per-term: n1 voted for n2 in term 1, and then voted for n3',
       ],
+    );
+  });
+
+  it('prove a leader without a majority, and a snapshot that goes back', () => {
+    const verdictOn = (state: Json): string => {
+      const { problems = [], ...reading } = readRaft(state, { led: 'led', restored: 'restored' });
+      const check = new RaftCheck();
+      check.add({ ...reading, node: nodeId(1), life: 1, askedNs: 0, timeNs: 0, isAtomic: true });
+      const { failure, invariants } = check.verdict();
+      return [...invariants, ...problems.map(inEnglish), ...(failure ? [failure.explanation] : [])].join(
+        ': ',
+      );
+    };
+    assert.equal(verdictOn({ led: null }), '');
+    assert.match(verdictOn({ led: { term: 2, nodes: 3 } }), /^"led" is not an object with the integers/);
+    assert.equal(verdictOn({ led: { term: 7, votes: 3, nodes: 5 } }), 'elected-by-majority');
+    assert.match(
+      verdictOn({ led: { term: 7, votes: 2, nodes: 4 } }),
+      /^elected-by-majority: n1 .* term 7, but had at most 2 of 4 votes/,
+    );
+    assert.equal(verdictOn({ restored: { index: 9, after: 9 } }), 'monotonic-apply');
+    assert.match(
+      verdictOn({ restored: { index: 8, after: 9 } }),
+      /^monotonic-apply: n1 had applied index 9, .* snapshot of index 8$/,
     );
   });
 

@@ -64,6 +64,28 @@ func withoutTester(solution, tester []source) map[string]string {
 	return texts
 }
 
+// isConditional reports whether the service has to call CondInstallSnapshot. Many solutions keep
+// that method from an earlier year without using it, so their tester decides, if they have one.
+func isConditional(solution, tester []source) bool {
+	const method = "CondInstallSnapshot"
+	if len(tester) > 0 {
+		return mentions(tester, method) > 0
+	}
+	// A second mention is a call by the solution itself.
+	return mentions(solution, method) == 1
+}
+
+func mentions(files []source, name string) (count int) {
+	for _, file := range files {
+		for _, identifier := range identifiersIn(file.File) {
+			if identifier.Name == name {
+				count++
+			}
+		}
+	}
+	return count
+}
+
 // names is a set of imports and package-level names.
 type names map[string]bool
 

@@ -43,13 +43,17 @@ func (s *server) state() object {
 	if isLeader {
 		role = "leader"
 	}
-	return object{
+	state := object{
 		"role":    role,
 		"term":    term,
 		"commit":  s.store.lastIndex(),
 		"applied": s.store.recent(),
 		"votes":   s.votes.latest(),
 	}
+	if s.counter != nil {
+		state["led"], state["restored"] = s.counter.led(), s.restored.Load()
+	}
+	return state
 }
 
 func (s *server) submit(command string) (status string, response object) {

@@ -1,7 +1,7 @@
 // Package server is a key-value service on top of a lab's Raft. Reads go through the log too.
 //
-// It exits if Raft breaks the rules of applyCh. Ordeal checks everything else, from the responses
-// and from the state that the service reports.
+// It exits if applyCh delivers what it cannot apply. Ordeal checks everything else, from the
+// responses and from the state that the service reports.
 package server
 
 import (
@@ -15,23 +15,34 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
+	"raftlab/simulator"
 	"raftlab/storage"
 	"raftlab/transport"
 )
 
 const (
 	// In entries, as in the course's tester.
-	snapshotInterval = 10
-	startDelayMax    = 10 * time.Millisecond
+	courseSnapshotInterval = 10
+	startDelayMax          = 10 * time.Millisecond
 )
+
+// In entries, by node. With equal intervals, a follower that has passed a late snapshot always has
+// the same one, which hides a comparison with the wrong index.
+var snapshotIntervals = [...]int{3, courseSnapshotInterval, 7, 2, 11}
 
 // Raft is what the service needs of a solution.
 type Raft interface {
 	Start(command any) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
 	Snapshot(index int, snapshot []byte)
+}
+
+// A conditionalRaft installs a snapshot only when the service asks, as in the labs until 2022.
+type conditionalRaft interface {
+	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
 
 // ApplyMsg has the fields that the service reads from the lab's type of that name.
@@ -42,10 +53,19 @@ type ApplyMsg struct {
 	SnapshotValid bool
 	Snapshot      []byte
 	SnapshotIndex int
+	SnapshotTerm  int
+	// The solution expects a call of CondInstallSnapshot, if it has that method.
+	IsConditional bool
 }
 
 // Make starts a solution. receive waits for the next message on its applyCh.
 type Make func(peers []*transport.ClientEnd, me int, disk *storage.Persister) (raft Raft, receive func() ApplyMsg)
+
+// A restoration is a snapshot from applyCh, with the last index that had been applied before.
+type restoration struct {
+	Index int `json:"index"`
+	After int `json:"after"`
+}
 
 type server struct {
 	raft  Raft
@@ -53,7 +73,14 @@ type server struct {
 	store *store
 	votes *voteWatcher
 	// This file exists if Raft has applied an entry before saving anything.
-	unsavedMarker string
+	unsavedMarker    string
+	snapshotInterval int
+	// Nil under the simulator's first revision, in which the state has neither "led" nor "restored".
+	counter *voteCounter
+	// The first that moved the service backwards, or else the latest.
+	restored atomic.Pointer[restoration]
+	// Why the stored snapshot was not loaded.
+	loadError error
 }
 
 // Main runs a node, with the arguments that submission.json gives it.
@@ -79,10 +106,16 @@ func Main(makeRaft Make) {
 	network, err := transport.Listen(peerAddresses, me, votes)
 	exitOn(err)
 	s := &server{
-		disk:          disk,
-		store:         newStore(),
-		votes:         votes,
-		unsavedMarker: filepath.Join(folder, "unsaved"),
+		disk:             disk,
+		store:            newStore(),
+		votes:            votes,
+		unsavedMarker:    filepath.Join(folder, "unsaved"),
+		snapshotInterval: courseSnapshotInterval,
+	}
+	if !simulator.IsFirstRevision() {
+		s.snapshotInterval = snapshotIntervals[me%len(snapshotIntervals)]
+		s.counter = newVoteCounter(me, len(peerAddresses))
+		network.Watcher = s.counter
 	}
 	exitOn(s.load())
 
@@ -107,6 +140,8 @@ func (s *server) load() error {
 	// A solution that stores snapshots in a format of its own has to send them on applyCh.
 	if commands, err := decodeSnapshot(s.disk.ReadSnapshot()); err == nil {
 		s.store.restore(commands)
+	} else if s.disk.SnapshotSize() > 0 {
+		s.loadError = err
 	}
 	return nil
 }
@@ -114,11 +149,22 @@ func (s *server) load() error {
 func (s *server) apply(message ApplyMsg) error {
 	switch {
 	case message.SnapshotValid:
+		if s.isDeclined(message) {
+			return nil
+		}
 		return s.applySnapshot(message.SnapshotIndex, message.Snapshot)
 	case message.CommandValid:
 		return s.applyCommand(message.CommandIndex, message.Command)
 	}
 	return nil
+}
+
+func (s *server) isDeclined(message ApplyMsg) bool {
+	if !message.IsConditional || simulator.IsFirstRevision() {
+		return false
+	}
+	raft, canDecline := s.raft.(conditionalRaft)
+	return canDecline && !raft.CondInstallSnapshot(message.SnapshotTerm, message.SnapshotIndex, message.Snapshot)
 }
 
 func (s *server) applySnapshot(index int, snapshot []byte) error {
@@ -132,6 +178,9 @@ func (s *server) applySnapshot(index int, snapshot []byte) error {
 	if last := len(commands) - 1; last != index {
 		return fmt.Errorf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", last, index)
 	}
+	if shown := s.restored.Load(); shown == nil || shown.Index >= shown.After {
+		s.restored.Store(&restoration{index, s.store.lastIndex()})
+	}
 	s.store.restore(commands)
 	return nil
 }
@@ -141,7 +190,7 @@ func (s *server) applyCommand(index int, command any) error {
 	// The course accepts a repeated entry until the part on snapshots.
 	mayRepeat := s.disk.SnapshotSize() == 0
 	if index < 0 || index > next || (index < next && !mayRepeat) {
-		return fmt.Errorf("applyCh delivered index %d, but the next index is %d", index, next)
+		return s.wrongIndex(index, next)
 	}
 	if index == 1 && s.disk.RaftStateSize() == 0 {
 		if err := os.WriteFile(s.unsavedMarker, nil, 0o644); err != nil {
@@ -149,10 +198,18 @@ func (s *server) applyCommand(index int, command any) error {
 		}
 	}
 	s.store.apply(index, command)
-	if index == next && (index+1)%snapshotInterval == 0 {
+	if index == next && (index+1)%s.snapshotInterval == 0 {
 		s.raft.Snapshot(index, s.store.snapshot())
 	}
 	return nil
+}
+
+func (s *server) wrongIndex(index, next int) error {
+	err := fmt.Errorf("applyCh delivered index %d, but the next index is %d", index, next)
+	if s.loadError == nil || next > 1 {
+		return err
+	}
+	return fmt.Errorf("the service restarted empty, since it could not decode the stored snapshot: %v.\n%w", s.loadError, err)
 }
 
 func randomBits() uint64 {

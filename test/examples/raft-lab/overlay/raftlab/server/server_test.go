@@ -1,6 +1,8 @@
 package server
 
 import (
+	"encoding/gob"
+	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -15,7 +17,12 @@ func newServer(t *testing.T) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &server{disk: disk, store: newStore(), unsavedMarker: filepath.Join(folder, "unsaved")}
+	return &server{
+		disk:             disk,
+		store:            newStore(),
+		unsavedMarker:    filepath.Join(folder, "unsaved"),
+		snapshotInterval: courseSnapshotInterval,
+	}
 }
 
 const noError = "<nil>"
@@ -59,4 +66,47 @@ func TestRestartWithoutPersistence(t *testing.T) {
 	t.Setenv("RESTART_WITHOUT_SAVE", "")
 	s.disk.Save([]byte("state"), nil)
 	expect(t, s.load(), noError)
+}
+
+func snapshotAt(last int, command any) ApplyMsg {
+	store := newStore()
+	for index := 1; index <= last; index++ {
+		store.apply(index, command)
+	}
+	return ApplyMsg{SnapshotValid: true, Snapshot: store.snapshot(), SnapshotIndex: last}
+}
+
+// fakeRaft declines every snapshot, if it is asked.
+type fakeRaft struct{ Raft }
+
+func (fakeRaft) GetState() (int, bool)                     { return 1, false }
+func (fakeRaft) CondInstallSnapshot(int, int, []byte) bool { return false }
+
+func TestSnapshotThatGoesBackStaysInState(t *testing.T) {
+	s := newServer(t)
+	s.raft, s.votes, s.counter = fakeRaft{}, newVoteWatcher(0, s.disk), newVoteCounter(0, 3)
+	for _, index := range []int{3, 3, 2, 5} {
+		expect(t, s.apply(snapshotAt(index, "")), noError)
+	}
+	state, _ := json.Marshal(s.state())
+	expect(t, string(state), `"led":null,"restored":{"index":2,"after":3}`)
+}
+
+func TestDeclinedSnapshot(t *testing.T) {
+	s, message := newServer(t), snapshotAt(3, "")
+	s.raft, message.IsConditional = fakeRaft{}, true
+	expect(t, s.apply(message), noError)
+	expect(t, s.store.lastIndex(), "0")
+}
+
+func TestStoredSnapshotThatCannotBeDecoded(t *testing.T) {
+	type noOp struct{ Term int }
+	gob.RegisterName("known", noOp{})
+	unregistered := strings.ReplaceAll(string(snapshotAt(3, noOp{}).Snapshot), "known", "other")
+	for snapshot, why := range map[string]string{"wrapped": "its 7 bytes", unregistered: "a type in it needs labgob.Register"} {
+		s := newServer(t)
+		s.disk.Save([]byte("state"), []byte(snapshot))
+		expect(t, s.load(), noError)
+		expect(t, s.applyCommand(4, nil), "could not decode the stored snapshot: "+why)
+	}
 }

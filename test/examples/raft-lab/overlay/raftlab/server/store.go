@@ -99,7 +99,14 @@ func (s *store) snapshot() []byte {
 func decodeSnapshot(data []byte) (commands []any, err error) {
 	var index int
 	decoder := gob.NewDecoder(bytes.NewReader(data))
-	if decoder.Decode(&index) != nil || decoder.Decode(&commands) != nil || index < 0 || len(commands) != index+1 {
+	if err = decoder.Decode(&index); err == nil {
+		err = decoder.Decode(&commands)
+	}
+	// Package gob has no type for this error.
+	if err != nil && strings.Contains(err.Error(), "not registered") {
+		return nil, fmt.Errorf("a type in it needs labgob.Register in Make (%w)", err)
+	}
+	if err != nil || index < 0 || len(commands) != index+1 {
 		return nil, fmt.Errorf("its %d bytes are not what the service gave to Snapshot", len(data))
 	}
 	return commands, nil

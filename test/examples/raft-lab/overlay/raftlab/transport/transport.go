@@ -32,10 +32,19 @@ type Observer interface {
 	SendsReply(from int, method string, args, reply reflect.Value)
 }
 
+// A CallWatcher is an observer that needs to know which call a reply belongs to.
+type CallWatcher interface {
+	// If onReply is not nil, it is called once reply is filled in, and before Raft gets it.
+	SendsCall(to int, method string, args, reply reflect.Value) (onReply func())
+	ReceivesCall(method string)
+}
+
 // Network is one node's access to the others.
 type Network struct {
 	// Peers has an end for each node, including this one.
 	Peers []*ClientEnd
+	// Watcher may be set before the first call.
+	Watcher CallWatcher
 
 	me       int
 	observer Observer
@@ -48,6 +57,7 @@ type Network struct {
 type ClientEnd struct {
 	network *Network
 	address netip.AddrPort
+	index   int
 }
 
 // Listen binds addresses[me].
@@ -60,7 +70,7 @@ func Listen(addresses []string, me int, observer Observer) (*Network, error) {
 		if err != nil {
 			return nil, err
 		}
-		n.Peers = append(n.Peers, &ClientEnd{n, address})
+		n.Peers = append(n.Peers, &ClientEnd{n, address, len(n.Peers)})
 	}
 	var err error
 	n.socket, err = rawio.ListenUDP(n.Peers[me].address)
@@ -75,6 +85,10 @@ func (end *ClientEnd) Call(method string, args, reply any) bool {
 	defer end.network.pending.Delete(id)
 	name := method[strings.LastIndex(method, ".")+1:]
 	end.network.observer.SendsCall(name, reflect.ValueOf(args))
+	var onReply func()
+	if watcher := end.network.Watcher; watcher != nil {
+		onReply = watcher.SendsCall(end.index, name, reflect.ValueOf(args), reflect.ValueOf(reply))
+	}
 	end.send(packet{Type: name, ID: id}, args)
 
 	timeout := time.NewTimer(callTimeout)
@@ -85,6 +99,9 @@ func (end *ClientEnd) Call(method string, args, reply any) bool {
 			panic(fmt.Sprintf("the reply of %s cannot be decoded: %v", method, err))
 		}
 		end.network.observer.ReceivesReply(reflect.ValueOf(reply))
+		if onReply != nil {
+			onReply()
+		}
 		return true
 	case <-timeout.C:
 		return false
@@ -140,6 +157,9 @@ func (n *Network) handle(request packet, receiver any) {
 		panic(fmt.Sprintf("the arguments of %s cannot be decoded: %v", name, err))
 	}
 	n.observer.ReceivesCall(request.From, name, args.Elem())
+	if n.Watcher != nil {
+		n.Watcher.ReceivesCall(name)
+	}
 	method.Call([]reflect.Value{args.Elem(), reply})
 	n.observer.SendsReply(request.From, name, args.Elem(), reply)
 	n.Peers[request.From].send(packet{Type: name + "Reply", InReplyTo: request.ID}, reply.Interface())

@@ -1,6 +1,6 @@
 /**
  * Lets a stored failure survive an added log line. A system call usually advances the clock, counts towards a time slice and may
- * draw a random number, which changes the rest of the run.
+ * draw a random number, which changes the rest of the run. Requests for pauses are free too, so that only a pause changes it.
  */
 import { Output } from '../descriptors/pipe.ts';
 import { callNumbers } from '../x64/callNumbers.ts';
@@ -15,6 +15,9 @@ const outputCalls = new Set<number>([
   callNumbers.ioctl,
 ]);
 
+/** The option of `prctl` for ../calls/pauseRequests.ts. It spells "ORDL". */
+export const pauseOption = 0x4f52444c;
+
 /** In a row. Further calls count as usual, so that a loop which only prints still yields. */
 const freeCallsMax = 1000;
 
@@ -24,7 +27,8 @@ export function takeFreeCall(thread: Thread): boolean {
   const file = outputCalls.has(tracee.callNumber)
     ? process.descriptors.find(tracee.intArgument(0))
     : undefined;
-  const isOutput = file instanceof Output && file.isFree;
-  thread.outputCalls = isOutput ? thread.outputCalls + 1 : 0;
-  return isOutput && thread.outputCalls <= freeCallsMax;
+  const isPauseRequest = tracee.callNumber === callNumbers.prctl && tracee.intArgument(0) === pauseOption;
+  const isFree = isPauseRequest || (file instanceof Output && file.isFree);
+  thread.freeCalls = isFree ? thread.freeCalls + 1 : 0;
+  return isFree && thread.freeCalls <= freeCallsMax;
 }

@@ -1,0 +1,25 @@
+/** The requests by which a program offers places to pause (../../pausePoints.ts). They use an option of `prctl` that Linux lacks. */
+import { firstRevision, newestRevision } from '../../../contract/revisions.ts';
+import { neverAgain } from '../../machine.ts';
+import { ints } from '../bytes.ts';
+import { errno } from '../errors.ts';
+import { answer, int, pointer, text, type Caller } from './call.ts';
+
+const requests = { revision: 0, visit: 1, omit: 2 } as const;
+
+export function pauseRequest(caller: Caller): number {
+  const { pauses, revision = newestRevision } = caller.kernel.machine;
+  switch (int(caller, 1)) {
+    case requests.revision:
+      return Math.max(revision, firstRevision);
+    case requests.visit: {
+      const [place = '', at = place] = text(caller, 2).split('\n');
+      return answer(caller, pointer(caller, 3), ints(...(pauses?.visit(place, at) ?? neverAgain)));
+    }
+    case requests.omit:
+      pauses?.omit(text(caller, 2));
+      return 0;
+    default:
+      return -errno.EINVAL;
+  }
+}

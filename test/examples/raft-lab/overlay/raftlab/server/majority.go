@@ -1,0 +1,113 @@
+package server
+
+import (
+	"reflect"
+	"strings"
+	"sync"
+)
+
+// A leadership is a term in which this node has called as the leader. Votes includes its own.
+type leadership struct {
+	Term  int64 `json:"term"`
+	Votes int   `json:"votes"`
+	Nodes int   `json:"nodes"`
+}
+
+// A voteCounter counts the votes that this node has received. So a leader without a majority shows
+// at once, and not only if a rival wins the same term. It may count too many, such as pre-votes
+// that share a method with votes, but never too few.
+type voteCounter struct {
+	me, nodes int
+
+	mu sync.Mutex
+	// The peers that have granted a request, by the term of that request.
+	voters map[int64]map[int]bool
+	// The term of this process's first request, or 0. An earlier process may have won that term.
+	firstTerm int64
+	// Votes may travel in messages that the counter does not understand.
+	isInDoubt bool
+	// The first leadership without a majority, or else the latest.
+	shown *leadership
+}
+
+func newVoteCounter(me, nodes int) *voteCounter {
+	return &voteCounter{me: me, nodes: nodes, voters: map[int64]map[int]bool{}}
+}
+
+func (c *voteCounter) SendsCall(to int, method string, args, reply reflect.Value) (onReply func()) {
+	purpose, term := purposeOf(method), termIn(args)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case purpose == leading:
+		c.leads(term)
+	case purpose == electing && term != unknownTerm && fieldNamed(reply, "VoteGranted").Kind() == reflect.Bool:
+		if c.firstTerm == 0 {
+			c.firstTerm = term
+		}
+		return func() { c.receivesVote(to, term, fieldNamed(reply, "VoteGranted").Bool()) }
+	case purpose != preparing:
+		c.isInDoubt = true
+	}
+	return nil
+}
+
+func (c *voteCounter) ReceivesCall(method string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.isInDoubt = c.isInDoubt || purposeOf(method) == unknownPurpose
+}
+
+func (c *voteCounter) receivesVote(from int, term int64, isGranted bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !isGranted || from == c.me {
+		return
+	}
+	if c.voters[term] == nil {
+		c.voters[term] = map[int]bool{}
+	}
+	c.voters[term][from] = true
+}
+
+func (c *voteCounter) leads(term int64) {
+	isCounted := !c.isInDoubt && c.firstTerm > 0 && term > c.firstTerm && term != unknownTerm
+	if isCounted && (c.shown == nil || 2*c.shown.Votes > c.nodes) {
+		c.shown = &leadership{term, 1 + len(c.voters[term]), c.nodes}
+	}
+}
+
+func (c *voteCounter) led() *leadership {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.shown
+}
+
+// A purpose is what a remote method is for.
+type purpose int
+
+const (
+	unknownPurpose purpose = iota
+	// It precedes an election, and carries no vote.
+	preparing
+	electing
+	// Only a leader calls it.
+	leading
+)
+
+// purposeOf knows the names in the Raft paper and thesis, and variants such as HandleAppendEntries.
+func purposeOf(method string) purpose {
+	name := strings.ToLower(method)
+	for _, filler := range []string{"_", "request", "rpc", "handler", "handle"} {
+		name = strings.ReplaceAll(name, filler, "")
+	}
+	switch name {
+	case "prevote", "timeoutnow":
+		return preparing
+	case "vote":
+		return electing
+	case "appendentries", "appendentry", "installsnapshot":
+		return leading
+	}
+	return unknownPurpose
+}
