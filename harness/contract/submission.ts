@@ -22,6 +22,8 @@ export interface Manifest {
   readonly proto?: string;
   readonly durable?: boolean;
   readonly deduplicates?: boolean;
+  /** Whether the network may deliver a UDP datagram twice. */
+  readonly duplicates?: boolean;
   readonly readySeconds?: number;
   /** How long a client waits for one response. */
   readonly timeoutMs?: number;

@@ -136,6 +136,8 @@ export interface System {
   readonly rolesAt?: (nodes: number) => Readonly<Record<string, readonly NodeId[]>>;
   /** Whether a request with a `Request-Id` may be sent again without taking effect twice. */
   readonly deduplicates: boolean | ((options: OptionValues) => boolean);
+  /** Whether a campaign may deliver a UDP datagram between its nodes twice. */
+  readonly toleratesDuplicateDatagrams?: boolean;
   readonly options: readonly OptionSpec[];
   readonly bugs: readonly BugSpec[];
   readonly routes: readonly RouteAddress[];

@@ -25,6 +25,8 @@ export interface NetworkConditions {
   readonly duplicateRatio: number;
   /** If set, a duplicate sets out up to this much later than its original. */
   readonly duplicateLagMs?: number;
+  /** Replaces those two for a program's UDP datagrams. */
+  readonly datagramDuplicates?: Duplicates | undefined;
   /** Whether each link delivers in order, like a connection. Otherwise messages are delayed independently. */
   readonly ordered: boolean;
   /** Replaces `latency`. Messages are then delayed independently. */
@@ -40,11 +42,14 @@ export interface NetworkConditions {
   readonly learnsKinds?: true;
 }
 
+export type Duplicates = Pick<NetworkConditions, 'duplicateRatio' | 'duplicateLagMs'>;
+
 /** A quiet local network. */
 export const quietNetwork: NetworkConditions = {
   latency: { minUs: 100, meanUs: 300, tailRatio: 0 },
   lossRatio: 0,
   duplicateRatio: 0,
+  datagramDuplicates: undefined,
   ordered: true,
 };
 
@@ -80,6 +85,7 @@ export class Opaque {
   details: SocketDetails | undefined;
   /** Set if it was learnt from the bytes, since `decoded` says too little. */
   kind: string | undefined;
+  isDatagram = false;
 
   constructor(payload: Opaque['payload'], decoded: Json) {
     this.payload = payload;
@@ -174,20 +180,23 @@ export class SimNetwork {
     if (this.scheduler.nowUs >= this.quietFromUs) this.stabilize();
     // It must not arrive even if the link heals while it would be in flight.
     if (rule.mode === 'silent') return this.stop('dropped', packet);
-    const { lossRatio, duplicateRatio } = this.personality;
+    const { lossRatio, datagramDuplicates } = this.personality;
+    const { duplicateRatio, duplicateLagMs } =
+      datagramDuplicates !== undefined && content instanceof Opaque && content.isDatagram
+        ? datagramDuplicates
+        : this.personality;
     if (lossRatio > 0 && prng.chance(lossRatio)) return this.record('dropped', packet);
     if (rule.resetRatio > 0 && isMessage(content) && prng.chance(rule.resetRatio))
       return this.stop('dropped', packet);
     this.transmit(packet);
-    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.duplicate(packet);
+    if (duplicateRatio > 0 && prng.chance(duplicateRatio)) this.duplicate(packet, duplicateLagMs);
     if (rule.duplicateRatio > 0 && prng.chance(rule.duplicateRatio)) {
       this.onFault(from, to, 'duplicated', content);
       this.transmit(packet);
     }
   }
 
-  private duplicate(packet: Packet): void {
-    const { duplicateLagMs } = this.personality;
+  private duplicate(packet: Packet, duplicateLagMs: number | undefined): void {
     if (duplicateLagMs === undefined) return this.transmit(packet);
     this.scheduler.after(packet.link.prng.int(0, duplicateLagMs * 1000), () => this.transmit(packet));
   }

@@ -13,6 +13,7 @@ import { planSearch } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
 import type { HostFlaw } from '../../simulator/flaws.ts';
+import type { Duplicates } from '../../simulator/network.ts';
 import { quietPersonality, type Personality, type SlowSyncs } from '../../simulator/personality.ts';
 import type { CallLimit } from '../../simulator/simulation.ts';
 import { optionName } from '../../targets/modelOptions.ts';
@@ -259,6 +260,9 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     quietFromMs: timeLimitSeconds * 1000 + quietAfterMs,
     ...(latency !== undefined && { travel: networkNamed(latency) }),
     ...(plan.config.schedule.some(isTrap) && { hasTraps: true as const }),
+    ...(target.model.toleratesDuplicateDatagrams === true && {
+      datagramDuplicates: randomDuplicates(prng.fork('duplicates')),
+    }),
     ...(simProfile.learnsKinds && { learnsKinds: true as const }),
   };
   const isMixed = settings.faults === undefined && settings.entries === undefined;
@@ -330,6 +334,11 @@ function forPrograms(personality: Personality, prng: Prng): Personality {
     wallSkewMs: 0,
     preempts: prng.chance(preemptingShare),
   };
+}
+
+/** A quarter of the seeds have none. A copy follows at once, after a few requests, or after an election or a restart. */
+function randomDuplicates(prng: Prng): Duplicates {
+  return { duplicateRatio: prng.pick([0, 0.05, 0.1, 0.2]), duplicateLagMs: prng.pick([1, 100, 1500]) };
 }
 
 /** Random values, as `name=value`, for the options that a reference model allows to vary and that nothing else sets. */

@@ -374,6 +374,7 @@ export class SocketNetwork {
     const packet = (): Packet => {
       const decoded = this.decodes ? undecoded(bytes) : null;
       const sent = new Packet(bytes, decoded);
+      sent.isDatagram = true;
       if (this.learnsKindOf(decoded))
         sent.kind = this.binaryKinds.datagram.kindOf(`${from.node}>${to}`, bytes);
       if (this.binaries) sent.details = { binary: this.binaries.keep(bytes, decoded) };
@@ -382,7 +383,9 @@ export class SocketNetwork {
     this.transmit(from.node, to, bytes, this.siteOf(from.node), packet, () => {
       const host = this.hosts.get(to);
       const receive = this.handlerIn(host?.receivers, from, to, remote);
-      if (receive !== undefined) host?.step(() => host.receivers.get(remote.port)?.handler(bytes, source));
+      // A program may change the buffer, which a duplicate must not show.
+      if (receive !== undefined)
+        host?.step(() => host.receivers.get(remote.port)?.handler(Buffer.from(bytes), source));
     });
   }
 

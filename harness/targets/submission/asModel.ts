@@ -68,6 +68,7 @@ export function modelOf(manifest: Manifest, base: System): System {
     bugs: [],
     concurrencyDefault: manifest.random?.concurrency,
     deduplicates: manifest.deduplicates === true,
+    toleratesDuplicateDatagrams: manifest.duplicates === true,
     claim: (options) =>
       atPace(limitedClaim(claimOf(manifest, base, options), manifest.random), manifest.pace),
     survives: (options) =>
