@@ -4,7 +4,8 @@ import re
 import gdb
 
 # Rust's and Go's. By the time that the process exits, the stack of the panic is gone.
-PANIC_FUNCTIONS = ['rust_panic', 'runtime.fatalpanic']
+# Which name of Rust's resolves depends on the versions of gdb and Rust.
+PANIC_FUNCTIONS = [['std::panicking::rust_panic', 'rust_panic'], ['runtime.fatalpanic']]
 
 # Python is not shown a dprintf, so this reads `info breakpoints`. It finds the first address of each.
 ENABLED_ROW = re.compile(r'^(\d+) +(?:breakpoint|dprintf) +\w+ +y +(?:<MULTIPLE>.*?^\1\.1 +\S+ +)?(0x\w+)',
@@ -41,8 +42,10 @@ def exists(location: str) -> bool:
 
 
 def break_at_panics() -> None:
-    for name in filter(exists, PANIC_FUNCTIONS):
-        gdb.Breakpoint(name)
+    for names in PANIC_FUNCTIONS:
+        name = next(filter(exists, names), None)
+        if name is not None:
+            gdb.Breakpoint(name)
 
 
 def is_mapped(address: str) -> bool:
