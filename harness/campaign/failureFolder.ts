@@ -17,6 +17,7 @@ import type { StorageLimits } from '../contract/trace.ts';
 import { writeDataFolder } from './dataFolder.ts';
 import { listingOf } from './listing/listing.ts';
 import { usualLimits } from './storageLimits.ts';
+import { violationOf } from './violation.ts';
 
 export interface Storage {
   /** The parent of the run folder. */
@@ -50,7 +51,6 @@ export async function writeRunFolder(
   writer.close();
   writeLines(paths.messages, run.messages);
   folder.writeStates(run.states);
-  writeAtomically(paths.events, listingOf(run, limits.listingBytes));
   for (const [node, copy] of Object.entries(run.data ?? {})) writeDataFolder(join(paths.nodes, node), copy);
   const stored = scenarioFileFor(run, options, paths.folder);
   writeAtomically(scenarioPath(paths.folder), `${JSON.stringify(stored, null, 2)}\n`);
@@ -58,6 +58,8 @@ export async function writeRunFolder(
   if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);
 
   const judged = run.results ?? resultsOf(plan, run);
+  const violation = violationOf(judged, history);
+  writeAtomically(paths.events, listingOf({ ...run, violation }, limits.listingBytes));
   const results = withCoded({
     ...judged,
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),

@@ -185,6 +185,8 @@ export interface StateSample {
   readonly life: number;
   /** The state is from a moment between this time and the report's. */
   readonly askedNs: number;
+  /** The report's time on the simulator's own clock, which also runs during the start-up. */
+  readonly simulatedUs?: number;
   readonly outcome: WireOutcome;
   /** The runtime saw to it that no update was under way. Otherwise the fields may be from different moments. */
   readonly isAtomic: boolean;

@@ -32,6 +32,8 @@ export const stateCall: WireRequest = { method: 'GET', path: 'state()' };
 
 /** The part of a run that receives samples. */
 export interface SampledStates {
+  /** For each state of the findings, the `simulatedUs` of its sample. */
+  readonly simulatedTimesUs: readonly number[];
   readonly source: StateSource;
   nodes(): readonly NodeId[];
   /** Call it when the run has ended. */

@@ -31,9 +31,18 @@ export interface SimTrace {
   readonly states: readonly NodeState[];
   /** Only for a user's program. */
   readonly source?: SourceTrace;
+  readonly startUp?: StartUpTimes;
   /** By node: its data folder at the end of the run. Only for a user's program. */
   readonly data?: Readonly<Record<string, DataCopy>>;
 }
+
+/** Nanoseconds, at most 0, by the index of an entry in its list. */
+export type EarlyTimes = Readonly<Record<number, number>>;
+
+/** The history's clock stays at 0 until the cluster is ready. These say how long before that an entry's event happened. */
+export type StartUpTimes = Readonly<
+  Record<'arrivals' | 'sendings' | 'logs' | 'states' | 'interruptions', EarlyTimes>
+>;
 
 export interface NodeLog {
   readonly timeNs: number;

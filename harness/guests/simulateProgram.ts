@@ -273,7 +273,7 @@ function withNotes(result: Simulated, executed: Executed, pausePoints: PausePoin
 function withSamples(result: Simulated, { run, trace }: RunSetup): Simulated {
   if (run.states === undefined || result.history.length === 0) return result;
   const { states, failure, ...sampled } = run.states.findings();
-  trace?.sampled(states);
+  trace?.sampled(states, run.states.simulatedTimesUs);
   // It may be what caused a stall.
   const first = run.stall === undefined ? (result.failure ?? failure) : (failure ?? result.failure);
   return { ...result, failure: first, sampled };

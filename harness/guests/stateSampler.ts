@@ -159,7 +159,10 @@ export class StateSampler {
       sampled.sampledUs = simulation.scheduler.nowUs;
       if (isSparing) this.noteAnswer(sampled, life, outcome);
       if (process.life === life && !process.isMidUpdate)
-        simulation.report({ kind: 'state', sample: { node, life, askedNs, outcome, isAtomic } });
+        simulation.report({
+          kind: 'state',
+          sample: { node, life, askedNs, simulatedUs: sampled.sampledUs, outcome, isAtomic },
+        });
     });
   };
 }

@@ -19,6 +19,7 @@ const errorsMax = 10_000;
 
 export class SourceRecorder {
   private readonly nowNs: () => number;
+  private readonly timeOfInterruption: (index: number) => number;
   private readonly sites: SendSite[] = [];
   /** Indexes into `sites`, by their JSON. */
   private readonly indexes = new Map<string, number>();
@@ -31,7 +32,8 @@ export class SourceRecorder {
   private readonly interruptedThreads = new Map<string, number>();
   private excerpts: readonly Excerpt[] = [];
 
-  constructor(nowNs: () => number) {
+  constructor(nowNs: () => number, timeOfInterruption: (index: number) => number = nowNs) {
+    this.timeOfInterruption = timeOfInterruption;
     this.nowNs = nowNs;
   }
 
@@ -82,7 +84,7 @@ export class SourceRecorder {
     this.interruptedThreads.delete(key);
     if (places.length === 0 || this.interruptions.length === traceEntriesMax) return;
     this.interruptedThreads.set(key, this.interruptions.length);
-    this.interruptions.push({ node, timeNs: this.nowNs(), places });
+    this.interruptions.push({ node, timeNs: this.timeOfInterruption(this.interruptions.length), places });
   }
 
   resumed(node: string, thread: number, meanwhile: Meanwhile): void {

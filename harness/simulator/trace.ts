@@ -10,6 +10,7 @@ import {
   type NodeLog,
   type NodeState,
   type SimTrace,
+  type StartUpTimes,
   type StorageLimits,
 } from '../contract/trace.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -18,7 +19,10 @@ import { SourceRecorder } from './sourceTrace.ts';
 const encoder = new TextEncoder();
 
 export class Trace {
-  readonly source: SourceRecorder = new SourceRecorder(() => this.sinceNs());
+  readonly source: SourceRecorder = new SourceRecorder(
+    () => this.sinceNs(),
+    (index) => this.timeOf('interruptions', index),
+  );
   /** Without them, neither data folders nor the bytes of messages are kept. */
   readonly limits: StorageLimits | undefined;
   private data: SimTrace['data'];
@@ -29,6 +33,9 @@ export class Trace {
   private readonly loggedBytes = new Map<string, number>();
   private readonly describe: Descriptions | undefined;
   private sinceNs = (_atUs?: number): number => 0;
+  private nowUs = (): number => 0;
+  /** The entries of the start-up, with their times on the scheduler's clock. */
+  private readonly early: (readonly [list: keyof StartUpTimes, index: number, atUs: number])[] = [];
 
   constructor(describe?: Descriptions, limits?: StorageLimits) {
     this.limits = limits;
@@ -37,12 +44,26 @@ export class Trace {
 
   attach(scheduler: Scheduler, clock: { timeNsOf(atUs: number): number }): void {
     this.sinceNs = (atUs = scheduler.nowUs) => clock.timeNsOf(atUs);
+    this.nowUs = () => scheduler.nowUs;
+  }
+
+  /** How long the cluster took to become ready, or has taken so far. */
+  get startUpNs(): number {
+    return this.nowUs() * 1000 - this.sinceNs();
   }
 
   recorded(): SimTrace {
     const source = this.source.recorded();
     const { messages, logs, states, data } = this;
-    return { messages, logs, states, ...(source && { source }), ...(data && { data }) };
+    const startUp: Record<keyof StartUpTimes, Record<number, number>> = {
+      arrivals: {},
+      sendings: {},
+      logs: {},
+      states: {},
+      interruptions: {},
+    };
+    for (const [list, index, atUs] of this.early) startUp[list][index] = atUs * 1000 - this.startUpNs;
+    return { messages, logs, states, startUp, ...(source && { source }), ...(data && { data }) };
   }
 
   /** `sentUs` is on the scheduler's clock. */
@@ -58,10 +79,10 @@ export class Trace {
     const message = jsonOf(content);
     const label = this.describe?.message?.(message);
     this.messages.push({
-      timeNs: this.sinceNs(),
+      timeNs: this.timeOf('arrivals', this.messages.length),
       from,
       to,
-      sentNs: this.sinceNs(sentUs),
+      sentNs: this.timeOf('sendings', this.messages.length, sentUs),
       fate,
       // Reports search the text from `message` on for values.
       ...details,
@@ -78,7 +99,7 @@ export class Trace {
     const summary = this.describe?.status(status);
     const raft = this.describe?.raft?.(state);
     this.states.push({
-      timeNs: this.sinceNs(),
+      timeNs: this.timeOf('states', this.states.length),
       node,
       state,
       ...(summary && { summary }),
@@ -86,8 +107,9 @@ export class Trace {
     });
   }
 
-  /** The states of a user's program, which are already bounded. */
-  sampled(states: readonly NodeState[]): void {
+  /** The states of a user's program, which are already bounded. `timesUs` are theirs on the scheduler's clock. */
+  sampled(states: readonly NodeState[], timesUs: readonly number[] = []): void {
+    for (const [at, atUs] of timesUs.entries()) this.timeOf('states', this.states.length + at, atUs);
     for (const state of states) this.states.push(state);
   }
 
@@ -107,12 +129,19 @@ export class Trace {
         ? text
         : new TextDecoder().decode(bytes.subarray(0, left)) + truncationNotice(outputBytesMax);
     this.logs.push({
-      timeNs: this.sinceNs(),
+      timeNs: this.timeOf('logs', this.logs.length),
       node,
       stream,
       text: kept,
       messagesBefore: this.messages.length,
     });
+  }
+
+  /** An entry's time on the history's clock. If that is still 0, the true time is kept too. */
+  private timeOf(list: keyof StartUpTimes, index: number, atUs = this.nowUs()): number {
+    const timeNs = this.sinceNs(atUs);
+    if (timeNs === 0) this.early.push([list, index, atUs]);
+    return timeNs;
   }
 }
 

@@ -8,11 +8,20 @@ import { decodeFaultEvent, type FaultEvent } from '../../contract/faultEvent.ts'
 import type { BinaryContent, MessageRecord } from '../../contract/messageRecord.ts';
 import type { Recorded } from '../../contract/recorded.ts';
 import type { Interruption } from '../../contract/source.ts';
-import { traceEntriesMax, type NodeLog, type NodeState, type SimTrace } from '../../contract/trace.ts';
+import {
+  traceEntriesMax,
+  type EarlyTimes,
+  type NodeLog,
+  type NodeState,
+  type SimTrace,
+} from '../../contract/trace.ts';
+import type { Violation } from '../violation.ts';
 import { overtakenAmong } from './overtaken.ts';
 
 export type ListedRun = Pick<Recorded, 'history' | 'failure'> &
-  Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source'>;
+  Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source' | 'startUp'> & {
+    readonly violation?: Violation | undefined;
+  };
 
 type MessageKind = 'message' | 'overtaken' | 'held' | 'lost';
 
@@ -37,7 +46,7 @@ export interface ListedEvent {
   readonly content?: string;
 }
 
-/** An event with its position among the messages. Times cannot tell that: a step takes none, and all are 0 while the nodes start. */
+/** An event with its position among the messages. Times cannot tell that, since a step takes none. */
 interface Ranked extends ListedEvent {
   readonly rank: number;
 }
@@ -56,8 +65,11 @@ const shownBytesMax = 128;
 
 /** In order of time. */
 export function eventsOf(run: ListedRun): readonly ListedEvent[] {
-  const { messages, logs, states, history, failure } = run;
-  const interruptions = run.source?.interruptions ?? [];
+  const { history, startUp } = run;
+  const messages = retimed(retimed(run.messages, startUp?.arrivals), startUp?.sendings, 'sentNs');
+  const logs = retimed(run.logs, startUp?.logs);
+  const states = retimed(run.states, startUp?.states);
+  const interruptions = retimed(run.source?.interruptions ?? [], startUp?.interruptions);
   const traced = [...outputEvents(logs), ...messageEvents(messages)].sort((a, b) => a.rank - b.rank);
   const events = [
     ...traced,
@@ -65,13 +77,27 @@ export function eventsOf(run: ListedRun): readonly ListedEvent[] {
     ...stateEvents(states),
     ...history.map(historyEvent),
     ...limitNotes({ messages, states, interruptions, 'writes to stdout and stderr': logs }),
+    ...failureEvents(run),
   ];
-  if (failure !== null) {
-    const { timeNs, node, kind, explanation } = failure;
-    for (const text of `${kind}: ${explanation}`.split('\n'))
-      events.push({ timeNs, kind: 'failure', place: node, text });
-  }
   return events.sort((a, b) => a.timeNs - b.timeNs);
+}
+
+function retimed<Entry extends { readonly timeNs: number }>(
+  entries: readonly Entry[],
+  times: EarlyTimes = {},
+  field: keyof Entry = 'timeNs',
+): readonly Entry[] {
+  return entries.map((entry, at) => (at in times ? { ...entry, [field]: times[at] } : entry));
+}
+
+function* failureEvents({ failure, violation, history }: ListedRun): Iterable<ListedEvent> {
+  const linesOf = (timeNs: number, place: string, whole: string): readonly ListedEvent[] =>
+    whole.split('\n').map((text) => ({ timeNs, kind: 'failure', place, text }));
+  if (failure !== null)
+    yield* linesOf(failure.timeNs, failure.node, `${failure.kind}: ${failure.explanation}`);
+  if (violation === undefined) return;
+  const { checker, explanation, event } = violation;
+  yield* linesOf((event ?? history.at(-1))?.timeNs ?? 0, event?.node ?? '', `${checker}: ${explanation}`);
 }
 
 function* messageEvents(messages: readonly MessageRecord[]): Iterable<Ranked> {

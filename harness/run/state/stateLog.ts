@@ -13,6 +13,7 @@ const depthMax = 8;
 
 interface Kept {
   readonly state: NodeState;
+  readonly simulatedUs: number | undefined;
   readonly size: number;
   /** The node's role or term changed here, which a timeline needs. */
   readonly isTurn: boolean;
@@ -28,8 +29,20 @@ export class StateLog {
     return this.kept.map(({ state }) => state);
   }
 
+  /** The `simulatedUs` of each state's sample. Empty on real processes. */
+  get simulatedTimesUs(): readonly number[] {
+    return this.kept.flatMap(({ simulatedUs }) => simulatedUs ?? []);
+  }
+
   /** `life` changes with each restart of the node. */
-  add(timeNs: number, node: string, life: number, whole: Json, wholeRaft: RaftState | undefined): void {
+  add(
+    timeNs: number,
+    node: string,
+    life: number,
+    whole: Json,
+    wholeRaft: RaftState | undefined,
+    simulatedUs?: number,
+  ): void {
     const raft = wholeRaft && withShortLog(wholeRaft);
     const summary = raft && raftSummary(raft);
     const content = { state: abridged(whole), ...(summary && { summary, raft }) };
@@ -40,7 +53,7 @@ export class StateLog {
     this.latest.set(node, { text, turn });
     const state = { timeNs, node, ...content };
     const size = JSON.stringify(state).length + 1;
-    this.kept.push({ state, size, isTurn: before?.turn !== turn });
+    this.kept.push({ state, simulatedUs, size, isTurn: before?.turn !== turn });
     this.size += size;
     if (this.size <= stateLimits.all) return;
     this.thin(({ isTurn }) => !isTurn);

@@ -63,14 +63,14 @@ export class StateWatch implements SampledStates {
     this.onView = onView;
   }
 
-  add({ outcome, ...sample }: StateSample, timeNs: number): void {
+  add({ outcome, simulatedUs, ...sample }: StateSample, timeNs: number): void {
     const state = this.stateIn(outcome);
     if (state === undefined) return;
     const { node, life } = sample;
     if ((this.lives.get(node) ?? life) !== life) this.onEnded();
     this.lives.set(node, life);
     const reading = this.source.raft?.read(state);
-    this.log.add(timeNs, node, life, state, reading?.raft);
+    this.log.add(timeNs, node, life, state, reading?.raft, simulatedUs);
     this.onView?.(node, {
       ...viewOf(state, reading?.raft),
       isLearner: reading?.isLearner,
@@ -83,6 +83,10 @@ export class StateWatch implements SampledStates {
     this.progress.onSample(node, reading.raft, sample.askedNs);
     this.latest.set(node, reading.raft);
     this.onRaft(node, reading.raft);
+  }
+
+  get simulatedTimesUs(): readonly number[] {
+    return this.log.simulatedTimesUs;
   }
 
   /** The leader whose term and commit index this follower has reached. */

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import type { ListedRun } from '../../../harness/campaign/listing/events.ts';
 import { listingOf } from '../../../harness/campaign/listing/listing.ts';
+import { nodeId } from '../../../harness/base/ids.ts';
+import { violationOf } from '../../../harness/campaign/violation.ts';
+import type { Op } from '../../../harness/contract/event.ts';
+import type { Results } from '../../../harness/contract/results.ts';
+import { Scheduler } from '../../../harness/simulator/scheduler.ts';
 import type { MessageRecord } from '../../../harness/contract/messageRecord.ts';
 import { traceEntriesMax, type NodeLog, type NodeState } from '../../../harness/contract/trace.ts';
 import { Trace } from '../../../harness/simulator/trace.ts';
@@ -37,6 +42,43 @@ describe('the listing of a simulated run', () => {
   it('cuts it as a diagram does', () => {
     const content = { type: 'put', data: 'QUJD'.repeat(20), term: 2 };
     assert.equal(labelOf({ content }, undefined), 'put data: "QUJDQUJD…", term: 2');
+  });
+
+  it('has a line for a violation, where its last operation ends', () => {
+    const read = { process: 0, f: 'read', value: null, node: nodeId(2) };
+    const history: Op[] = [
+      { ...read, index: 0, timeNs: 1e9, type: 'invoke' },
+      { ...read, index: 1, timeNs: 2e9, type: 'ok' },
+      { ...read, index: 2, timeNs: 3e9, type: 'invoke' },
+    ];
+    const failuresWith = (ops: readonly number[]): readonly string[] => {
+      const regular = { valid: false, anomalies: [{ ops, explanation: 'too old' }] };
+      const violation = violationOf({ checkers: { regular } } as unknown as Results, history);
+      return listed({ history, violation }).filter((line) => line.includes('failure'));
+    };
+    assert.deepEqual(failuresWith([0]), ['2 failure n2 regular: too old']);
+    assert.deepEqual(failuresWith([]), ['3 failure - regular: too old']);
+  });
+
+  it('counts the times of the start-up back from its end', () => {
+    const trace = new Trace();
+    const scheduler = new Scheduler();
+    trace.attach(scheduler, { timeNsOf: (atUs) => Math.max(0, atUs - 5e6) * 1000 });
+    scheduler.after(1e6, () => trace.log('n1', 'stdout', 'up'));
+    scheduler.after(2e6, () => trace.source.interrupted('n1', 1, [{ file: 'a.py', line: 7, name: 'vote' }]));
+    scheduler.after(4e6, () => trace.message('arrived', 'n1', 'n2', 3e6, { type: 'early' }));
+    scheduler.after(6e6, () => trace.message('arrived', 'n1', 'n2', 4e6, { type: 'late' }));
+    while (scheduler.step());
+    trace.sampled([leading(0, 1, 'elected')], [3e6]);
+    trace.source.quote(() => [{ file: 'a.py', lines: [] }]);
+    assert.deepEqual(listed(trace.recorded()), [
+      '-4 stdout n1 up',
+      '-3 switch n1 a thread is interrupted at a.py:7 (vote)',
+      '-2 role n1 elected',
+      '-1 message n1>n2 [sent -2] early',
+      '1 message n1>n2 [sent -1] late',
+    ]);
+    assert.equal(trace.recorded().messages[0]!.timeNs, 0);
   });
 
   it('merges every kind of event by time', () => {
