@@ -26,11 +26,16 @@ export interface SourcedMessage {
   readonly site: number;
 }
 
+/** One execution of a statement: the node's monotonic time, and how many statements its process had run. */
+export type StatementMoment = readonly [atUs: number, count: number];
+
 export interface SourcedResponse {
   readonly node: string;
   /** When the client received it. */
   readonly timeNs: number;
   readonly site: number;
+  /** The last statement of the handler behind it, if that is known. */
+  readonly handler?: StatementMoment;
 }
 
 export interface SourcedError {

@@ -1,13 +1,16 @@
 /** The interface between `sim --debug` and the debugger of a language. Virtual time stands still while a debugger blocks the worker. */
 import type { NodeId } from '../base/ids.ts';
 import type { Phrase } from '../contract/messages/index.ts';
+import type { StatementMoment } from '../contract/source.ts';
 
 /** What a debugger may ask of the replay. */
 export interface DebugSession {
   readonly node: NodeId;
   /** The descriptors of the user's stdin, stdout and stderr, which need not be a terminal. */
   readonly stdio: readonly [number, number, number];
-  /** The time on the report's clock, such as `1.234567 s`. It is 0 until all nodes are ready. */
+  /** The last statement before the response that shows the violation, if this node gives it and the statement is known. */
+  readonly failingHandler: StatementMoment | undefined;
+  /** The time on the report's clock, such as `1.234567 s`. It is negative until all nodes are ready. */
   time(): string;
   /** In the user's language. */
   translate(phrase: Phrase): string;
@@ -17,6 +20,8 @@ export interface DebugSession {
   say(phrase: Phrase): void;
   /** For a debugger that stops its node just before a crash. If the run ends with this step, `atFailure` is not called. */
   stoppedAtCrash(): void;
+  /** For a debugger that stops at `failingHandler`. Tells the user of the failure, and `atFailure` is not called. */
+  stoppedInHandler(): void;
   /** The user has left. The run ends after the current step. */
   quit(): void;
 }
@@ -27,6 +32,8 @@ export interface NodeDebugger {
   atFailure(): void;
   /** The user has pressed Ctrl-C, which a child process hears by itself. Called between two steps. */
   interrupt?(): void;
+  /** The run has taken its last step, and the processes that are still running will be removed. */
+  atEnd?(): void;
   /** The run is over, however it ended, and so are its processes. */
   close?(): Promise<void> | void;
 }

@@ -10,6 +10,7 @@ import type {
   SourcedMessage,
   SourcedResponse,
   SourceTrace,
+  StatementMoment,
 } from '../contract/source.ts';
 import { traceEntriesMax } from '../contract/trace.ts';
 
@@ -30,6 +31,8 @@ export class SourceRecorder {
   private readonly interruptions: Interruption[] = [];
   /** By node and thread: the index of its latest interruption. */
   private readonly interruptedThreads = new Map<string, number>();
+  /** By node and site: its latest response. */
+  private readonly handlers = new Map<string, { timeNs: number; last: StatementMoment | undefined }>();
   private excerpts: readonly Excerpt[] = [];
 
   constructor(nowNs: () => number, timeOfInterruption: (index: number) => number = nowNs) {
@@ -68,10 +71,25 @@ export class SourceRecorder {
       this.messages.push({ from, to, sentNs: this.nowNs(), message, site });
   }
 
+  /** For the node's current site. Two handlers that respond from one site at one instant cannot be told apart. */
+  handled(node: string, last: StatementMoment | undefined): void {
+    const key = `${node} ${this.siteOf(node)}`;
+    const timeNs = this.nowNs();
+    const before = this.handlers.get(key);
+    const isInDoubt = before?.timeNs === timeNs && before.last?.[1] !== last?.[1];
+    this.handlers.set(key, { timeNs, last: isInDoubt ? undefined : last });
+  }
+
+  /** For a response that leaves the node now. */
+  handlerOf(node: string, site: number | undefined): StatementMoment | undefined {
+    const latest = this.handlers.get(`${node} ${site}`);
+    return latest?.timeNs === this.nowNs() ? latest.last : undefined;
+  }
+
   /** A client receives a response, or a part of one. */
-  responded(node: string, site: number | undefined): void {
+  responded(node: string, site: number | undefined, handler?: StatementMoment): void {
     if (site !== undefined && this.responses.length < traceEntriesMax)
-      this.responses.push({ node, timeNs: this.nowNs(), site });
+      this.responses.push({ node, timeNs: this.nowNs(), site, ...(handler && { handler }) });
   }
 
   error(error: Omit<SourcedError, 'timeNs'>): void {

@@ -3,14 +3,15 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Language } from '../../contract/language.ts';
 import { phrase, phraseOf } from '../../contract/messages/index.ts';
 import type { Results } from '../../contract/results.ts';
+import type { SourcedResponse, StatementMoment } from '../../contract/source.ts';
 import { sendNote } from '../../engine/workerPool.ts';
 import type { ExpectedFailure } from './debuggedRun.ts';
-import { decidingVerdicts } from '../../results/standing.ts';
 import type { Simulated } from '../../simulator/simulation.ts';
 import { Trace } from '../../simulator/trace.ts';
 import type { SimSubject } from '../subject.ts';
 import { planScenario, type Scenario } from '../trials/scenario.ts';
 import { judgeTrial, trialOf, type Trial } from '../trials/trial.ts';
+import { violationOf } from '../violation.ts';
 
 export interface DebugWork {
   readonly kind: 'debug';
@@ -30,7 +31,9 @@ export interface Debugged {
 export async function debugScenario(subject: SimSubject, work: DebugWork): Promise<Debugged> {
   const { scenario, node, language } = work;
   const plan = planScenario(subject.campaign, scenario);
-  const simulated = await subject.simulate(plan, new Trace());
+  const trace = new Trace();
+  const simulated = await subject.simulate(plan, trace);
+  const responses = trace.source.recorded()?.responses.filter((one) => one.node === node) ?? [];
   const results = judgeTrial(plan, simulated);
   const trial = trialOf(plan, simulated, results);
   const failure =
@@ -39,22 +42,37 @@ export async function debugScenario(subject: SimSubject, work: DebugWork): Promi
       : {
           explanation: phrase`${trial.kind}: ${phraseOf(trial, trial.explanation)}`,
           hasHappened: momentOf(results, simulated),
+          handler: handlerOf(results, simulated, responses),
         };
   sendNote('debugging');
-  const hash = await subject.debug!(planScenario(subject.campaign, scenario), { node, language, failure });
+  const hash = await subject.debug!(planScenario(subject.campaign, scenario), {
+    node,
+    language,
+    failure,
+    startUpNs: trace.startUpNs,
+  });
   return { trial, hash };
 }
 
-/** An anomaly happens when the last operation of its proof ends. */
 function momentOf(results: Results, { history, timeNs }: Simulated): ExpectedFailure['hasHappened'] {
   const { internalFailure } = results;
   // A crash ends the run, and other steps may precede it at the same time.
   if (internalFailure?.timeNs === timeNs) return () => false;
   if (internalFailure !== undefined) return ({ nowNs }) => nowNs >= internalFailure.timeNs;
-  const [, { anomalies }] = decidingVerdicts(results).find(([, { valid }]) => valid === false)!;
-  const last = anomalies[0]?.ops.at(-1);
-  if (last === undefined) return () => false;
-  const { process } = history[last]!;
-  const completion = history.slice(last).find((op) => op.process === process && op.type !== 'invoke');
-  return (simulation) => simulation.history.length > (completion?.index ?? last);
+  const event = violationOf(results, history)?.event;
+  return (simulation) => event !== undefined && simulation.history.length > event.index;
+}
+
+/** The handler of the violation's last operation. It is known only if exactly one response arrived as that ended. */
+function handlerOf(
+  results: Results,
+  { history }: Simulated,
+  responses: readonly SourcedResponse[],
+): StatementMoment | undefined {
+  const event = violationOf(results, history)?.event;
+  if (results.internalFailure !== undefined || event === undefined || event.type === 'info') return undefined;
+  const [only, other] = responses.filter(
+    ({ node, timeNs }) => node === event.node && timeNs === event.timeNs,
+  );
+  return other === undefined ? only?.handler : undefined;
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/ids.ts';
 import { UsageError } from '../../contract/exit.ts';
 import type { Language } from '../../contract/language.ts';
 import { message, phraseIn, type Phrase } from '../../contract/messages/index.ts';
+import type { StatementMoment } from '../../contract/source.ts';
 import { userStdio, writeToUser } from '../../guests/userStdio.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import type { DebugSession, NodeDebugger, NodeObserver } from '../../guests/debugging.ts';
@@ -16,6 +17,7 @@ import { legible } from '../../../reports/data/text.ts';
 /** How the same run fails without a debugger. */
 export interface ExpectedFailure {
   readonly explanation: Phrase;
+  readonly handler?: StatementMoment | undefined;
   /** Asked after each step. If it never holds, the moment is the end of the run. */
   hasHappened(simulation: Pick<Simulation, 'history' | 'nowNs'>): boolean;
 }
@@ -24,6 +26,8 @@ export interface DebugRequest {
   readonly node: NodeId;
   readonly language: Language;
   readonly failure: ExpectedFailure | undefined;
+  /** How long the cluster took to become ready without a debugger. */
+  readonly startUpNs?: number;
 }
 
 type DebuggedLaunch = Pick<NodeLaunch, 'node' | 'language' | 'script' | 'args'>;
@@ -34,16 +38,22 @@ export class DebuggedRun implements DebugSession, NodeObserver {
   debugger: NodeDebugger | undefined;
   hasQuit = false;
   private readonly language: Language;
+  private readonly startUpNs: number;
   /** Undefined once it has happened. */
   private failure: ExpectedFailure | undefined;
   private simulation: Simulation | undefined;
   private hasStoppedAtCrash = false;
   private isInterrupted = false;
 
-  constructor({ node, language, failure }: DebugRequest) {
+  constructor({ node, language, failure, startUpNs = 0 }: DebugRequest) {
+    this.startUpNs = startUpNs;
     this.node = node;
     this.language = language;
     this.failure = failure;
+  }
+
+  get failingHandler(): StatementMoment | undefined {
+    return this.failure?.handler;
   }
 
   /** Starts the node's debugger. Throws UsageError if it has none. */
@@ -68,13 +78,13 @@ export class DebuggedRun implements DebugSession, NodeObserver {
     const goesOn = takeStep() && !simulation.isOver;
     if (this.hasQuit) return false;
     if (this.failure !== undefined && (!goesOn || this.failure.hasHappened(simulation))) {
-      this.say(message('debug.failure', { explanation: this.failure.explanation }));
-      this.failure = undefined;
+      this.announceFailure();
       if (goesOn || !this.hasStoppedAtCrash) this.debugger?.atFailure();
     } else if (this.isInterrupted) {
       this.isInterrupted = false;
       this.debugger?.interrupt?.();
     }
+    if (!goesOn) this.debugger?.atEnd?.();
     return goesOn && !this.hasQuit;
   }
 
@@ -96,7 +106,9 @@ export class DebuggedRun implements DebugSession, NodeObserver {
   }
 
   time(): string {
-    return `${((this.simulation?.nowNs ?? 0) / 1e9).toFixed(6)} s`;
+    const { nowNs = 0, scheduler } = this.simulation ?? {};
+    const timeNs = nowNs > 0 ? nowNs : Math.min(0, (scheduler?.nowUs ?? 0) * 1000 - this.startUpNs);
+    return `${(timeNs / 1e9).toFixed(6)} s`;
   }
 
   translate(phrase: Phrase): string {
@@ -111,8 +123,19 @@ export class DebuggedRun implements DebugSession, NodeObserver {
     this.hasStoppedAtCrash = true;
   }
 
+  stoppedInHandler(): void {
+    this.announceFailure();
+    this.say(message('debug.in-handler', { node: this.node }));
+  }
+
   quit(): void {
     this.hasQuit = true;
+  }
+
+  private announceFailure(): void {
+    if (this.failure !== undefined)
+      this.say(message('debug.failure', { explanation: this.failure.explanation }));
+    this.failure = undefined;
   }
 
   private readonly onInterrupt = (): void => {

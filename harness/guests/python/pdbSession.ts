@@ -34,6 +34,8 @@ export class PdbSession implements NodeDebugger {
       pdbSave: (saved: unknown) => void (this.saved = saved),
       pdbPrompt: () => `(Pdb ${node} ${session.time()}) `,
       pdbTime: () => session.time(),
+      pdbFailingHandler: () => session.failingHandler,
+      pdbAtFailingHandler: () => session.stoppedInHandler(),
       pdbRead: () => this.read(),
       pdbWrite: (text: string) => session.write(text),
       pdbBusy: (seconds: number) => session.say(message('debug.busy', { node, seconds: String(seconds) })),

@@ -346,9 +346,11 @@ export class SocketNetwork {
       return sent;
     };
     const { site } = connection[sender];
+    const handler = this.parts.trace?.source.handlerOf(source, site);
     if (sender === 'server') connection.stage = 'answered';
     this.transmit(source, target, bytes, site, packet, () => {
-      if (site !== undefined && this.isClient(target)) this.parts.trace?.source.responded(source, site);
+      if (site !== undefined && this.isClient(target))
+        this.parts.trace?.source.responded(source, site, handler);
       if (bytes !== null && connection.stage === 'new') this.onFirstRequest(connection);
       receiver.receive(segment, number);
     });

@@ -37,6 +37,8 @@ export class Executed {
         return this.addUncaught(note[1], note[2], note[3]);
       case 'site':
         return this.recorder?.enter(node, { calls: this.placesOf(note[1]), before: this.placesOf(note[2]) });
+      case 'handler':
+        return this.recorder?.handled(node, note[1] ?? undefined);
       case 'interrupted':
         return this.recorder?.interrupted(node, note[1], this.placesOf(note[2]));
       case 'meanwhile':

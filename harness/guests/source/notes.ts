@@ -1,5 +1,5 @@
 /** What a guest says about the code that it runs. Notes never affect a run, and the program can forge them. */
-import type { Meanwhile } from '../../contract/source.ts';
+import type { Meanwhile, StatementMoment } from '../../contract/source.ts';
 
 /** The path is absolute. */
 export type Frame = readonly [path: string, line: number, name: string];
@@ -7,6 +7,8 @@ export type Frame = readonly [path: string, line: number, name: string];
 /** The fields are explained in contract/source.ts. A file's `statements` come before its `ran`. */
 export type SourceNote =
   | readonly ['site', calls: readonly Frame[], before: readonly Frame[]]
+  /** Follows the site of a response. */
+  | readonly ['handler', last: StatementMoment | null]
   | readonly ['caught' | 'crashed', error: string, frames: readonly Frame[]]
   /** `elsewhere` is the line of a library or a compiled program, such as `raft.log:12`, or empty. */
   | readonly ['uncaught', error: string, frames: readonly Frame[], elsewhere: string]
@@ -25,6 +27,8 @@ export function isSourceNote(note: unknown): note is SourceNote {
   switch (kind) {
     case 'site':
       return areFrames(first) && areFrames(second);
+    case 'handler':
+      return first === null || (Array.isArray(first) && first.length === 2 && first.every(Number.isFinite));
     case 'caught':
     case 'crashed':
       return isName(first) && areFrames(second);

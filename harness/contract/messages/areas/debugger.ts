@@ -69,6 +69,12 @@ export const debuggerMessages = {
     en: ({ explanation }) => `The run fails here. ${explanation}`,
     es: ({ explanation }) => `La ejecución falla aquí. ${explanation}`,
   }),
+  'debug.in-handler': entry<Texts<'node'>>({
+    en: ({ node }) =>
+      `${node} is about to give the response that shows it. "w" lists the calls, and "u" selects the caller.`,
+    es: ({ node }) =>
+      `${node} va a dar la respuesta que lo muestra. "w" lista las llamadas y "u" selecciona la anterior.`,
+  }),
   'debug.pdb-hint': entry({
     en: () =>
       'This is pdb. "b FILE:LINE" sets a breakpoint, "c" continues to it or to the failure, "h" lists the commands, and "q" quits.',

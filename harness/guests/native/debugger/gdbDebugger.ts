@@ -31,6 +31,7 @@ export class GdbDebugger implements NodeDebugger, TaskObserver {
   private lastThread: Thread | undefined;
   private stub: Stub | undefined;
   private gdbExit: Promise<unknown> | undefined;
+  private hasOutlivedRun = false;
 
   /** Throws UsageError. gdb itself starts with the program. */
   constructor(session: DebugSession) {
@@ -90,9 +91,14 @@ export class GdbDebugger implements NodeDebugger, TaskObserver {
     else if (this.shown !== undefined) this.session.say(message('gdb.down', { node: this.session.node }));
   }
 
+  atEnd(): void {
+    this.hasOutlivedRun = (this.shown?.threads.length ?? 0) > 0;
+  }
+
   async close(): Promise<void> {
     if (this.shown === undefined) this.session.say(message('gdb.no-program', { node: this.session.node }));
-    this.stub?.reportExit(this.shown!.first.process.status ?? signals.SIGKILL);
+    // The signal with which Ordeal clears up after a run would look like a crash.
+    this.stub?.reportExit(this.hasOutlivedRun ? 0 : (this.shown!.first.process.status ?? signals.SIGKILL));
     await this.gdbExit;
   }
 

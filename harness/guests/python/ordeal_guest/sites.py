@@ -17,6 +17,8 @@ from . import host, kernel, patching, statements
 from .patching import replace, when_imported
 
 Frame = Tuple[str, int, str]
+# The time, and how many statements this life has run.
+Moment = Tuple[int, int]
 
 FRAMES_MAX = 10
 # Beyond these functions of asyncio and socketserver, a stack only says who started the server.
@@ -28,6 +30,9 @@ _IS_FUNCTION = 1
 
 is_on = False
 _has_messages_on_stdout = False
+_statement_count = 0
+# The debugger's: what to call with the frame, before the statement of this moment runs.
+stops: dict[Moment, Callable[[FrameType], None]] = {}
 
 
 class _Trail:
@@ -42,17 +47,19 @@ class _Trail:
     def clear(self) -> None:
         # The line of each function's last statement, the latest last.
         self.lines: dict[CodeType, int] = {}
+        # When each of those ran.
+        self.moments: dict[CodeType, Moment] = {}
         self.gaps = statements.gaps()
         # Once it has responded: when, and from which functions.
         self.responded_us: int | None = None
         self.responders: list[CodeType] = []
 
-    def ran(self, code: CodeType, line: int) -> None:
+    def ran(self, code: CodeType, line: int, moment: Moment) -> None:
         has_moved_on = self.responded_us is not None and code not in self.responders
         if has_moved_on or self.gaps != statements.gaps():
             self.clear()
         self.lines.pop(code, None)
-        self.lines[code] = line
+        self.lines[code], self.moments[code] = line, moment
 
     def respond(self, responders: list[CodeType]) -> list[Frame]:
         """Returns where the other functions ended. One response may take several writes."""
@@ -61,6 +68,12 @@ class _Trail:
             self.clear()
         self.responded_us, self.responders = kernel.now_us, responders
         return frames_of(one for one in reversed(self.lines.items()) if one[0] not in responders)
+
+    def last_of_handler(self) -> Moment | None:
+        """The statement behind the response. A file that only sends what another made is a framework."""
+        senders = {code.co_filename for code in self.responders}
+        makers = [code for code in reversed(self.lines) if code.co_filename not in senders]
+        return next((self.moments[code] for code in makers + self.responders if code in self.moments), None)
 
 
 _trails: contextvars.ContextVar[_Trail] = contextvars.ContextVar("trail")
@@ -116,6 +129,7 @@ def note_response() -> None:
     if is_on:
         responders = [code for code, _ in _stack()]
         host.emit("note", ["site", calls() if responders else [], _trail().respond(responders)])
+        host.emit("note", ["handler", _trail().last_of_handler()])
 
 
 def note_output(stream: str) -> None:
@@ -191,11 +205,17 @@ def _new_trail() -> _Trail:
 
 
 def _on_statement(frame: FrameType) -> None:
-    code = frame.f_code
+    global _statement_count
+    if kernel.is_frozen:
+        return
+    _statement_count += 1
+    code, moment = frame.f_code, (kernel.now_us, _statement_count)
+    if moment in stops:
+        stops.pop(moment)(frame)
     if _run_meanwhile:
         _note_running((code.co_filename, frame.f_lineno))
     if code.co_flags & _IS_FUNCTION and not code.co_name.endswith("__") and code.co_name not in _LOGGERS:
-        _trail().ran(code, frame.f_lineno)
+        _trail().ran(code, frame.f_lineno, moment)
 
 
 def _run_on(trail: _Trail, run: Callable[..., Any], /, *args: object, **options: object) -> Any:

@@ -60,14 +60,14 @@ describe('sim --debug', () => {
     return path;
   }
 
-  function storeProgram(source: string): string {
+  function storeProgram(source: string, changes?: object): string {
     const run = [pythonWith(), 'node.py', '{port}'];
     writeFileSync(join(folder(), 'node.py'), source);
     writeFileSync(
       join(folder(), 'submission.json'),
       JSON.stringify({ name: 'forgetful', model: 'quorum', run }),
     );
-    return storeScenario({ submission: folder() });
+    return storeScenario({ submission: folder() }, changes);
   }
 
   /** The variable marks its processes. */
@@ -150,7 +150,7 @@ describe('sim --debug', () => {
         ['b node.py:36', 'commands', 'silent', 'p "stored", sent["key"]', 'c'],
         ['c', 'n', 'threads', 'p __import__("time").sleep(1)'],
         ['c', 'b', 's', 'r', 'n'],
-        ['c', 'p values', 'threads 3', 'p ticks > 0', 'c'],
+        ['c', 'p values', 'threads 4', 'p ticks > 0', 'c'],
       ];
       const result = await finish(start(storeProgram(forgetful)), commands.flat());
       assertInOrder(result, [
@@ -191,6 +191,27 @@ describe('sim --debug', () => {
         /The run fails here. crash/,
         sameHash,
       ]);
+    });
+
+    it('stops at a time, and in the handler of the stale read', async () => {
+      const commands = ['tbreak node.py:21, ordeal_time() > 0.5', 'c', 'c', 'u', 'p value, self.path', 'c'];
+      assertInOrder(await finish(start(storeProgram(forgetful)), commands), [
+        /\(Pdb n1 -0\.\d+ s\) tbreak/,
+        /node.py\(21\)tick.*\n.*\n\(Pdb n1 0\.5[0-4]/,
+        /The run fails here. regular.*\n.*n1 is about to give the response/,
+        /node.py\(31\)do_GET/,
+        /\(None, '.*k0/,
+        sameHash,
+      ]);
+    });
+
+    it('stops between two steps if another node gave the stale read', async () => {
+      const [write, read] = scenario.operations;
+      const operations = [write, { ...read, thread: 1 }];
+      const path = storeProgram(forgetful, { nodes: 2, concurrency: 2, schedule: [], operations });
+      const result = await finish(start(path), ['c', 'p "k0" in values', 'threads 3', 'p ticks > 0', 'c']);
+      assertInOrder(result, [/fails here.* read of k0 at n2/, /values\nTrue/, /p ticks > 0\nTrue/, sameHash]);
+      assert.doesNotMatch(result.stdout, /about to give/);
     });
 
     it('survives Ctrl-C at a prompt, and quits at the end of its input', async () => {

@@ -117,6 +117,14 @@ describe('a replay under gdb', () => {
     assert.match(end, /You left the debugger/);
   });
 
+  it('counts the start-up down to 0, and shows the end of the run as a normal exit', async function () {
+    await converse(this, 'main.c', { run: ['./main', '{port}'], model: 'raft' }, [
+      ['print $time()', /= -0\.\d+/],
+      ['continue', /The run fails here/],
+      ['continue', /exited normally/],
+    ]);
+  });
+
   it('follows Rust into a thread, across a restart, and to its panic', async function () {
     const end = await converse(this, 'main.rs', { run: ['./main', '{port}'] }, [
       ['break main::warm_up'],

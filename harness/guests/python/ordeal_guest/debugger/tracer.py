@@ -1,6 +1,7 @@
 """Decides when to stop. bdb's own tracing knows one thread, and would step into the simulator."""
 from __future__ import annotations
 
+import builtins
 import contextlib
 import dis
 import inspect
@@ -9,7 +10,7 @@ import traceback
 from types import FrameType
 from typing import Any, Iterator
 
-from .. import breakpoints, host, kernel, tracebacks, uncaught, watchdog
+from .. import breakpoints, host, kernel, sites, tracebacks, uncaught, watchdog
 from . import console, stacks
 from .prompt import Goal, Prompt
 
@@ -32,6 +33,10 @@ class Tracer:
         breakpoints.listeners.append(self._on_breakpoint_call)
         uncaught.listeners.append(self._on_uncaught)
         host.handlers["inspect"] = self._on_inspect
+        moment = host.ask("pdbFailingHandler")
+        if moment is not None:
+            sites.stops[moment[0], moment[1]] = self._on_failing_handler
+        vars(builtins)["ordeal_time"] = _report_seconds
         kernel.before_strand_runs.append(self._follow_strand)
         self._follow_strand()
 
@@ -110,6 +115,11 @@ class Tracer:
                 host.emit("pdbUncaught", tracebacks.describe(error), is_fatal)
                 self._stop_outside(stack)
 
+    def _on_failing_handler(self, frame: FrameType) -> None:
+        with self._in_control():
+            host.emit("pdbAtFailingHandler")
+            self._stop_in(frame)
+
     def _on_inspect(self) -> None:
         """Every thread waits. Shows one that is in the module that ran last, or else that module."""
         variables, path = self._module
@@ -142,6 +152,11 @@ class Tracer:
         goal = self._prompt.goal
         if goal is not None and goal.frame is not None:
             goal.frame.f_trace = self._on_event
+
+
+def _report_seconds() -> float:
+    """The time on the report's clock, for the condition of a breakpoint."""
+    return float(host.ask("pdbTime").split()[0])
 
 
 def _is_at(goal: Goal, frame: FrameType) -> bool:
