@@ -42,6 +42,10 @@ function simulate(lab: string, mistake = '') {
   return runCommand(['sim', lab, '--manifest', manifestFile, '--rules', rules, ...run]);
 }
 
+/** The stand-in elects nobody, so only a single node gets through rounds. */
+const pausingSeed =
+  `--manifest ${manifestFile} --nodes 1 --profile rounds@2 --seed 1 --seeds 1 --jobs 1`.split(' ');
+
 describe('the example for Raft labs', function () {
   this.timeout(300_000);
   const folder = temporaryFolder();
@@ -76,6 +80,43 @@ describe('the example for Raft labs', function () {
     const line = 1 + lab2024['raft/raft.go'].split('\n').findIndex((text) => text.includes('panic('));
     const { stdout, stderr } = await simulate(folder(), 'panics');
     assert(stdout.includes(`at src/raft/raft.go:${line} `), stdout + stderr);
+  });
+
+  it('shrinks a race to its line, and finds that line again after an edit', async function () {
+    needsGo(this);
+    const [lab, out] = ['lab', 'runs'].map((name) => join(folder(), name));
+    const racy = lab2026['raft1/raft.go'].replace('os.Getenv("MISTAKE") == "races"', 'true');
+    write(lab, { ...lab2026, 'raft1/raft.go': racy });
+    const { stdout, stderr } = await runCommand(['sim', lab, ...pausingSeed, '--out', out]);
+    const pauses = [...stdout.matchAll(/a thread of n1 pauses at raft1\/raft\.go:(\d+) for \d+ ms/g)];
+    assert.equal(pauses.length, 1, stdout + stderr);
+    const [sentence, line] = pauses[0];
+    assert.match(racy.split('\n')[Number(line) - 1], /^\t\trf\.(mu\.Unlock|applyCh <-)/);
+    const stored = (name: string): string => readFileSync(join(out, 'latest', name), 'utf8');
+    assert.ok(stored('report.html').includes(sentence));
+    assert.ok(stored('events.txt').includes(`thread-pause node=n1 at="raft1/raft.go:${line}"`));
+
+    write(lab, {
+      'raft1/raft.go': racy.replace('func Make', 'func (rf *Raft) added() { rf.mu.Lock() }\n$&'),
+    });
+    const replayed = await runCommand(['sim', '--replay', join(out, 'latest'), '--exact', '--out', out]);
+    assert.match(replayed.stdout, new RegExp(`pauses at raft1/raft.go:${Number(line) + 1} `));
+  });
+
+  it('builds a file as it is if pauses break it, and pauses the others, in the sandbox too', async function () {
+    needsGo(this);
+    needsSandbox(this);
+    const clashing = 'package raft\nfunc (rf *Raft) odd(raftlabPlaces0 int) { rf.mu.Lock() }';
+    write(folder(), { ...lab2024, 'raft/odd.go': clashing });
+    const rules = JSON.stringify({ overlay: `${example}/overlay`, env: { MISTAKE: 'races' } });
+    const flags = ['--rules', rules, '--sandbox', '--no-store'];
+    const { stdout, stderr } = await runCommand(['sim', folder(), ...pausingSeed, ...flags]);
+    assert.deepEqual(
+      stdout.match(/\S+ was built as it is/g),
+      ['raft/odd.go was built as it is'],
+      stdout + stderr,
+    );
+    assert.match(stdout, /applyCh delivered index/);
   });
 
   it('says which layouts it expects', async function () {

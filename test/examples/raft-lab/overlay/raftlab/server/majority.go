@@ -34,7 +34,7 @@ func newVoteCounter(me, nodes int) *voteCounter {
 	return &voteCounter{me: me, nodes: nodes, voters: map[int64]map[int]bool{}}
 }
 
-func (c *voteCounter) SendsCall(to int, method string, args, reply reflect.Value) (onReply func()) {
+func (c *voteCounter) Calls(to int, method string, args, reply reflect.Value) (onReply func()) {
 	purpose, term := purposeOf(method), termIn(args)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -52,7 +52,7 @@ func (c *voteCounter) SendsCall(to int, method string, args, reply reflect.Value
 	return nil
 }
 
-func (c *voteCounter) ReceivesCall(method string) {
+func (c *voteCounter) IsCalled(method string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.isInDoubt = c.isInDoubt || purposeOf(method) == unknownPurpose

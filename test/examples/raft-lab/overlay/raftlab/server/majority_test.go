@@ -15,7 +15,7 @@ func TestMajority(t *testing.T) {
 	type step = func(*voteCounter)
 	calls := func(to int, method string, args, reply any) step {
 		return func(c *voteCounter) {
-			if onReply := c.SendsCall(to, method, reflect.ValueOf(args), reflect.ValueOf(reply)); onReply != nil {
+			if onReply := c.Calls(to, method, reflect.ValueOf(args), reflect.ValueOf(reply)); onReply != nil {
 				onReply()
 			}
 		}
@@ -23,7 +23,7 @@ func TestMajority(t *testing.T) {
 	yes, no, inTerm2 := reply{true}, reply{false}, request{Term: 2}
 	wins := func(term int) step { return calls(1, "RequestVote", request{Term: term}, yes) }
 	leads := func(term int) step { return calls(1, "AppendEntries", request{Term: term}, no) }
-	receives := func(method string) step { return func(c *voteCounter) { c.ReceivesCall(method) } }
+	receives := func(method string) step { return func(c *voteCounter) { c.IsCalled(method) } }
 	const elected, unelected, unjudged = "&{2 2 3}", "&{2 1 3}", "<nil>"
 
 	for name, test := range map[string]struct {

@@ -50,8 +50,8 @@ func (s *server) state() object {
 		"applied": s.store.recent(),
 		"votes":   s.votes.latest(),
 	}
-	if s.counter != nil {
-		state["led"], state["restored"] = s.counter.led(), s.restored.Load()
+	if s.extras != nil {
+		state["led"], state["restored"] = s.extras.counter.led(), s.extras.restored.Load()
 	}
 	return state
 }

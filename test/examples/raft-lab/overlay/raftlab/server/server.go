@@ -15,7 +15,6 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"raftlab/simulator"
@@ -28,10 +27,6 @@ const (
 	courseSnapshotInterval = 10
 	startDelayMax          = 10 * time.Millisecond
 )
-
-// In entries, by node. With equal intervals, a follower that has passed a late snapshot always has
-// the same one, which hides a comparison with the wrong index.
-var snapshotIntervals = [...]int{3, courseSnapshotInterval, 7, 2, 11}
 
 // Raft is what the service needs of a solution.
 type Raft interface {
@@ -61,26 +56,15 @@ type ApplyMsg struct {
 // Make starts a solution. receive waits for the next message on its applyCh.
 type Make func(peers []*transport.ClientEnd, me int, disk *storage.Persister) (raft Raft, receive func() ApplyMsg)
 
-// A restoration is a snapshot from applyCh, with the last index that had been applied before.
-type restoration struct {
-	Index int `json:"index"`
-	After int `json:"after"`
-}
-
 type server struct {
 	raft  Raft
 	disk  *storage.Persister
 	store *store
 	votes *voteWatcher
 	// This file exists if Raft has applied an entry before saving anything.
-	unsavedMarker    string
-	snapshotInterval int
-	// Nil under the simulator's first revision, in which the state has neither "led" nor "restored".
-	counter *voteCounter
-	// The first that moved the service backwards, or else the latest.
-	restored atomic.Pointer[restoration]
-	// Why the stored snapshot was not loaded.
-	loadError error
+	unsavedMarker string
+	// Nil under the simulator's first revision.
+	extras *extras
 }
 
 // Main runs a node, with the arguments that submission.json gives it.
@@ -103,24 +87,29 @@ func Main(makeRaft Make) {
 	disk, err := storage.Open(folder)
 	exitOn(err)
 	votes := newVoteWatcher(me, disk)
-	network, err := transport.Listen(peerAddresses, me, votes)
+	var observer transport.Observer = votes
+	var added *extras
+	if !simulator.IsFirstRevision() {
+		added = newExtras(me, len(peerAddresses))
+		observer = bothWatchers{votes, added.counter}
+	}
+	network, err := transport.Listen(peerAddresses, me, observer)
 	exitOn(err)
 	s := &server{
-		disk:             disk,
-		store:            newStore(),
-		votes:            votes,
-		unsavedMarker:    filepath.Join(folder, "unsaved"),
-		snapshotInterval: courseSnapshotInterval,
-	}
-	if !simulator.IsFirstRevision() {
-		s.snapshotInterval = snapshotIntervals[me%len(snapshotIntervals)]
-		s.counter = newVoteCounter(me, len(peerAddresses))
-		network.Watcher = s.counter
+		disk:          disk,
+		store:         newStore(),
+		votes:         votes,
+		unsavedMarker: filepath.Join(folder, "unsaved"),
+		extras:        added,
 	}
 	exitOn(s.load())
 
 	var receive func() ApplyMsg
 	s.raft, receive = makeRaft(append([]*transport.ClientEnd{}, network.Peers...), me, disk)
+	if s.lacksSnapshot() {
+		// Make may have registered the types in it.
+		s.loadSnapshot()
+	}
 	go network.Serve(s.raft)
 	go func() {
 		for {
@@ -137,13 +126,19 @@ func (s *server) load() error {
 		return errors.New("this node was restarted, but its Raft had applied entries and never called Save.\n" +
 			`If you have not written persistence (part C) yet, add --rules '{"durable":false}'`)
 	}
-	// A solution that stores snapshots in a format of its own has to send them on applyCh.
+	s.loadSnapshot()
+	return nil
+}
+
+// loadSnapshot may fail. A solution that stores snapshots in a format of its own has to send them on applyCh.
+func (s *server) loadSnapshot() {
 	if commands, err := decodeSnapshot(s.disk.ReadSnapshot()); err == nil {
 		s.store.restore(commands)
-	} else if s.disk.SnapshotSize() > 0 {
-		s.loadError = err
 	}
-	return nil
+}
+
+func (s *server) lacksSnapshot() bool {
+	return s.disk.SnapshotSize() > 0 && s.store.lastIndex() == 0
 }
 
 func (s *server) apply(message ApplyMsg) error {
@@ -178,8 +173,8 @@ func (s *server) applySnapshot(index int, snapshot []byte) error {
 	if last := len(commands) - 1; last != index {
 		return fmt.Errorf("applyCh delivered the snapshot of index %d with SnapshotIndex %d", last, index)
 	}
-	if shown := s.restored.Load(); shown == nil || shown.Index >= shown.After {
-		s.restored.Store(&restoration{index, s.store.lastIndex()})
+	if s.extras != nil {
+		s.extras.restores(index, s.store.lastIndex())
 	}
 	s.store.restore(commands)
 	return nil
@@ -198,7 +193,7 @@ func (s *server) applyCommand(index int, command any) error {
 		}
 	}
 	s.store.apply(index, command)
-	if index == next && (index+1)%s.snapshotInterval == 0 {
+	if index == next && (index+1)%s.snapshotInterval() == 0 {
 		s.raft.Snapshot(index, s.store.snapshot())
 	}
 	return nil
@@ -206,10 +201,17 @@ func (s *server) applyCommand(index int, command any) error {
 
 func (s *server) wrongIndex(index, next int) error {
 	err := fmt.Errorf("applyCh delivered index %d, but the next index is %d", index, next)
-	if s.loadError == nil || next > 1 {
-		return err
+	if _, why := decodeSnapshot(s.disk.ReadSnapshot()); why != nil && s.lacksSnapshot() {
+		return fmt.Errorf("the service restarted empty, since it could not decode the stored snapshot: %v.\n%w", why, err)
 	}
-	return fmt.Errorf("the service restarted empty, since it could not decode the stored snapshot: %v.\n%w", s.loadError, err)
+	return err
+}
+
+func (s *server) snapshotInterval() int {
+	if s.extras == nil {
+		return courseSnapshotInterval
+	}
+	return s.extras.snapshotInterval
 }
 
 func randomBits() uint64 {

@@ -17,12 +17,7 @@ func newServer(t *testing.T) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &server{
-		disk:             disk,
-		store:            newStore(),
-		unsavedMarker:    filepath.Join(folder, "unsaved"),
-		snapshotInterval: courseSnapshotInterval,
-	}
+	return &server{disk: disk, store: newStore(), unsavedMarker: filepath.Join(folder, "unsaved")}
 }
 
 const noError = "<nil>"
@@ -84,12 +79,20 @@ func (fakeRaft) CondInstallSnapshot(int, int, []byte) bool { return false }
 
 func TestSnapshotThatGoesBackStaysInState(t *testing.T) {
 	s := newServer(t)
-	s.raft, s.votes, s.counter = fakeRaft{}, newVoteWatcher(0, s.disk), newVoteCounter(0, 3)
+	s.raft, s.votes, s.extras = fakeRaft{}, newVoteWatcher(0, s.disk), newExtras(0, 3)
 	for _, index := range []int{3, 3, 2, 5} {
 		expect(t, s.apply(snapshotAt(index, "")), noError)
 	}
 	state, _ := json.Marshal(s.state())
 	expect(t, string(state), `"led":null,"restored":{"index":2,"after":3}`)
+}
+
+func TestNodesSnapshotAtDifferentIndexes(t *testing.T) {
+	intervals := map[int]bool{}
+	for me := 0; me < 5; me++ {
+		intervals[(&server{extras: newExtras(me, 5)}).snapshotInterval()] = true
+	}
+	expect(t, len(intervals), "5")
 }
 
 func TestDeclinedSnapshot(t *testing.T) {

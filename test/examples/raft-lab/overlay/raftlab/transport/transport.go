@@ -32,19 +32,17 @@ type Observer interface {
 	SendsReply(from int, method string, args, reply reflect.Value)
 }
 
-// A CallWatcher is an observer that needs to know which call a reply belongs to.
+// An Observer is also a CallWatcher if it needs to know which call a reply belongs to.
 type CallWatcher interface {
 	// If onReply is not nil, it is called once reply is filled in, and before Raft gets it.
-	SendsCall(to int, method string, args, reply reflect.Value) (onReply func())
-	ReceivesCall(method string)
+	Calls(to int, method string, args, reply reflect.Value) (onReply func())
+	IsCalled(method string)
 }
 
 // Network is one node's access to the others.
 type Network struct {
 	// Peers has an end for each node, including this one.
 	Peers []*ClientEnd
-	// Watcher may be set before the first call.
-	Watcher CallWatcher
 
 	me       int
 	observer Observer
@@ -86,8 +84,8 @@ func (end *ClientEnd) Call(method string, args, reply any) bool {
 	name := method[strings.LastIndex(method, ".")+1:]
 	end.network.observer.SendsCall(name, reflect.ValueOf(args))
 	var onReply func()
-	if watcher := end.network.Watcher; watcher != nil {
-		onReply = watcher.SendsCall(end.index, name, reflect.ValueOf(args), reflect.ValueOf(reply))
+	if watcher, ok := end.network.observer.(CallWatcher); ok {
+		onReply = watcher.Calls(end.index, name, reflect.ValueOf(args), reflect.ValueOf(reply))
 	}
 	end.send(packet{Type: name, ID: id}, args)
 
@@ -157,8 +155,8 @@ func (n *Network) handle(request packet, receiver any) {
 		panic(fmt.Sprintf("the arguments of %s cannot be decoded: %v", name, err))
 	}
 	n.observer.ReceivesCall(request.From, name, args.Elem())
-	if n.Watcher != nil {
-		n.Watcher.ReceivesCall(name)
+	if watcher, ok := n.observer.(CallWatcher); ok {
+		watcher.IsCalled(name)
 	}
 	method.Call([]reflect.Value{args.Elem(), reply})
 	n.observer.SendsReply(request.From, name, args.Elem(), reply)
