@@ -17,7 +17,7 @@ import type { StorageLimits } from '../contract/trace.ts';
 import { writeDataFolder } from './dataFolder.ts';
 import { listingOf } from './listing/listing.ts';
 import { usualLimits } from './storageLimits.ts';
-import { violationOf } from './violation.ts';
+import { violationsOf } from './violation.ts';
 
 export interface Storage {
   /** The parent of the run folder. */
@@ -58,8 +58,8 @@ export async function writeRunFolder(
   if (entries) writeAtomically(originalSchedulePath(paths.folder), `${JSON.stringify(entries, null, 2)}\n`);
 
   const judged = run.results ?? resultsOf(plan, run);
-  const violation = violationOf(judged, history);
-  writeAtomically(paths.events, listingOf({ ...run, violation }, limits.listingBytes));
+  const violations = violationsOf(judged, history);
+  writeAtomically(paths.events, listingOf({ ...run, violations }, limits.listingBytes));
   const results = withCoded({
     ...judged,
     ...(plan.session && { warnings: sessionWarnings(plan, judged, history) }),

@@ -10,13 +10,20 @@ export interface Violation {
   readonly event: Op | undefined;
 }
 
-/** The first anomaly of the first checker that rejects the history. */
-export function violationOf(results: Results, history: readonly Op[]): Violation | undefined {
-  const [checker, verdict] = decidingVerdicts(results).find(([, { valid }]) => valid === false) ?? [];
-  const anomaly = verdict?.anomalies[0];
-  if (checker === undefined || anomaly === undefined) return undefined;
-  const rest = history.slice(anomaly.ops.at(-1) ?? history.length);
-  const event =
-    rest.find(({ process, type }) => process === rest[0]!.process && type !== 'invoke') ?? rest[0];
-  return { checker, explanation: anomaly.explanation, event };
+/** The first anomaly of each checker that rejects the history. */
+export function violationsOf(results: Results, history: readonly Op[]): readonly Violation[] {
+  return decidingVerdicts(results).flatMap(([checker, { valid, anomalies }]) => {
+    const [first] = anomalies;
+    if (valid !== false || first === undefined) return [];
+    return [{ checker, explanation: first.explanation, event: endOf(first.ops.at(-1), history) }];
+  });
+}
+
+/** The event itself, if its operation never ends. */
+function endOf(index: number | undefined, history: readonly Op[]): Op | undefined {
+  if (index === undefined) return undefined;
+  const event = history[index];
+  return (
+    history.slice(index).find(({ process, type }) => process === event?.process && type !== 'invoke') ?? event
+  );
 }

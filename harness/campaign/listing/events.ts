@@ -20,7 +20,7 @@ import { overtakenAmong } from './overtaken.ts';
 
 export type ListedRun = Pick<Recorded, 'history' | 'failure'> &
   Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source' | 'startUp'> & {
-    readonly violation?: Violation | undefined;
+    readonly violations?: readonly Violation[];
   };
 
 type MessageKind = 'message' | 'overtaken' | 'held' | 'lost';
@@ -90,14 +90,13 @@ function retimed<Entry extends { readonly timeNs: number }>(
   return entries.map((entry, at) => (at in times ? { ...entry, [field]: times[at] } : entry));
 }
 
-function* failureEvents({ failure, violation, history }: ListedRun): Iterable<ListedEvent> {
+function* failureEvents({ failure, violations = [], history }: ListedRun): Iterable<ListedEvent> {
   const linesOf = (timeNs: number, place: string, whole: string): readonly ListedEvent[] =>
     whole.split('\n').map((text) => ({ timeNs, kind: 'failure', place, text }));
   if (failure !== null)
     yield* linesOf(failure.timeNs, failure.node, `${failure.kind}: ${failure.explanation}`);
-  if (violation === undefined) return;
-  const { checker, explanation, event } = violation;
-  yield* linesOf((event ?? history.at(-1))?.timeNs ?? 0, event?.node ?? '', `${checker}: ${explanation}`);
+  for (const { checker, explanation, event } of violations)
+    yield* linesOf((event ?? history.at(-1))?.timeNs ?? 0, event?.node ?? '', `${checker}: ${explanation}`);
 }
 
 function* messageEvents(messages: readonly MessageRecord[]): Iterable<Ranked> {

@@ -11,7 +11,7 @@ import { Trace } from '../../simulator/trace.ts';
 import type { SimSubject } from '../subject.ts';
 import { planScenario, type Scenario } from '../trials/scenario.ts';
 import { judgeTrial, trialOf, type Trial } from '../trials/trial.ts';
-import { violationOf } from '../violation.ts';
+import { violationsOf } from '../violation.ts';
 
 export interface DebugWork {
   readonly kind: 'debug';
@@ -59,7 +59,7 @@ function momentOf(results: Results, { history, timeNs }: Simulated): ExpectedFai
   // A crash ends the run, and other steps may precede it at the same time.
   if (internalFailure?.timeNs === timeNs) return () => false;
   if (internalFailure !== undefined) return ({ nowNs }) => nowNs >= internalFailure.timeNs;
-  const event = violationOf(results, history)?.event;
+  const event = violationsOf(results, history)[0]?.event;
   return (simulation) => event !== undefined && simulation.history.length > event.index;
 }
 
@@ -69,7 +69,7 @@ function handlerOf(
   { history }: Simulated,
   responses: readonly SourcedResponse[],
 ): StatementMoment | undefined {
-  const event = violationOf(results, history)?.event;
+  const event = violationsOf(results, history)[0]?.event;
   if (results.internalFailure !== undefined || event === undefined || event.type === 'info') return undefined;
   const [only, other] = responses.filter(
     ({ node, timeNs }) => node === event.node && timeNs === event.timeNs,

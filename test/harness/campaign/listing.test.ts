@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { ListedRun } from '../../../harness/campaign/listing/events.ts';
 import { listingOf } from '../../../harness/campaign/listing/listing.ts';
 import { nodeId } from '../../../harness/base/ids.ts';
-import { violationOf } from '../../../harness/campaign/violation.ts';
+import { violationsOf } from '../../../harness/campaign/violation.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import type { Results } from '../../../harness/contract/results.ts';
 import { Scheduler } from '../../../harness/simulator/scheduler.ts';
@@ -53,8 +53,8 @@ describe('the listing of a simulated run', () => {
     ];
     const failuresWith = (ops: readonly number[]): readonly string[] => {
       const regular = { valid: false, anomalies: [{ ops, explanation: 'too old' }] };
-      const violation = violationOf({ checkers: { regular } } as unknown as Results, history);
-      return listed({ history, violation }).filter((line) => line.includes('failure'));
+      const violations = violationsOf({ checkers: { regular } } as unknown as Results, history);
+      return listed({ history, violations }).filter((line) => line.includes('failure'));
     };
     assert.deepEqual(failuresWith([0]), ['2 failure n2 regular: too old']);
     assert.deepEqual(failuresWith([]), ['3 failure - regular: too old']);
