@@ -21,16 +21,7 @@ interface TracedRun extends SimTrace {
 }
 
 /** Three responses are often a write and two reads that disagree. */
-const linesMax = {
-  sent: 2,
-  handled: 2,
-  caught: 2,
-  responded: 3,
-  last: 3,
-  crashed: 1,
-  'same-assignment': 3,
-  'other-lines': 2,
-};
+const linesMax = { sent: 2, handled: 2, interrupted: 2, caught: 2, responded: 3, last: 3, crashed: 1 };
 
 /** The latest of each kind. Among messages, those that were lost come first, and then those with the value in question. */
 export function keyLinesOf(run: TracedRun, results: Results, language: Language = 'en'): readonly KeyLine[] {
@@ -51,12 +42,11 @@ export function keyLinesOf(run: TracedRun, results: Results, language: Language 
     latest('sent', ({ kind }) => kind === 'telling'),
     latest('sent'),
   ].find((lines) => lines.length > 0);
-  const others = (['handled', 'caught', 'responded', 'last', 'crashed'] as const).flatMap((kind) =>
-    latest(kind),
+  const others = (['handled', 'interrupted', 'caught', 'responded', 'last', 'crashed'] as const).flatMap(
+    (kind) => latest(kind),
   );
   const wrong = latest('responded', ({ emphasis }) => emphasis === 'wrong');
-  const interrupted = [latest('same-assignment'), latest('other-lines')].find((lines) => lines.length > 0);
-  const chosen = new Set([...(sent ?? []), ...(interrupted ?? []), ...others, ...wrong]);
+  const chosen = new Set([...(sent ?? []), ...others, ...wrong]);
   return all
     .filter(({ line }) => chosen.has(line))
     .map(({ line: { what, calls, before } }) => ({ what, calls, before }));

@@ -11,7 +11,7 @@ import { sourceWords } from './words.ts';
 const placesShown = 3;
 const stepsShown = 6;
 /** These happened between their step and the next. */
-const laterKinds: ReadonlySet<StepLine['kind']> = new Set(['caught', 'same-assignment', 'other-lines']);
+const laterKinds: ReadonlySet<StepLine['kind']> = new Set(['caught', 'interrupted']);
 
 export function captionOf(lines: readonly StepLine[], language: Language): JSX.Element {
   return (

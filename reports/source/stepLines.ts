@@ -5,7 +5,6 @@ import type { InternalFailure } from '../../harness/contract/results.ts';
 import type {
   Interruption,
   KeyLine,
-  Meanwhile,
   SourcedError,
   SourcedMessage,
   SourceTrace,
@@ -14,14 +13,14 @@ import { atSteps, type Step } from '../messages/story.ts';
 import { sourceWords, type SourceWords } from './words.ts';
 
 export interface StepLine extends KeyLine {
-  /** `last` is what a node sent last before the cluster failed inside. An interruption goes by what ran meanwhile. */
-  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | SourcedError['kind'] | Meanwhile;
+  /** `last` is what a node sent last before the cluster failed inside. */
+  readonly kind: 'sent' | 'handled' | 'responded' | 'last' | 'interrupted' | SourcedError['kind'];
 }
 
 /** An adapter may take a few turns of its event loop to complete an operation. */
 const clientLagNs = 2e6;
 const errorsPerStepMax = 3;
-const interruptionsPerStepMax = 3;
+const interruptionsPerStepMax = 2;
 
 export function linesOfSteps(
   source: SourceTrace,
@@ -31,16 +30,15 @@ export function linesOfSteps(
 ): readonly (readonly StepLine[])[] {
   const words = sourceWords[language];
   const errors = atSteps(source.errors, steps);
-  const interruptions = atSteps(source.interruptions ?? [], steps);
+  const interruptions = interruptionLines(source, steps, words);
   return steps.map((step, at) => {
     const own = errors.filter((one) => one.step === at).map(({ recorded }) => errorLine(recorded, words));
     const ofErrors = distinct(own).slice(-errorsPerStepMax);
-    const interrupted = interruptions.filter((one) => one.step === at).map(({ recorded }) => recorded);
     if (step.kind !== 'failure' || failure === undefined)
       return [
         ...arrowLines(source, step, words),
         ...handlerLines(source, step, steps, words),
-        ...interruptionLines(interrupted, words),
+        ...interruptions[at]!,
         ...ofErrors,
       ];
     return ofErrors.some(({ kind }) => kind === 'crashed')
@@ -63,17 +61,24 @@ function errorLine({ kind, node, error, places }: SourcedError, words: SourceWor
   };
 }
 
-/** Those during which another thread ran the same assignment, or else those during which one ran at all. */
-function interruptionLines(interruptions: readonly Interruption[], words: SourceWords): readonly StepLine[] {
-  const linesOf = (kind: Meanwhile): readonly StepLine[] =>
-    interruptions
-      .filter(({ meanwhile }) => meanwhile === kind)
-      .map(({ node, places }) => {
-        const what = `${node} ${words.interrupted} (${words.meanwhile[kind]})`;
-        return { kind, what, calls: places, before: [] };
-      });
-  const same = distinct(linesOf('same-assignment'));
-  return (same.length > 0 ? same : distinct(linesOf('other-lines'))).slice(-interruptionsPerStepMax);
+/** For each step. Only those during which another thread ran the same assignment, or, if there are none, ran at all. */
+function interruptionLines(
+  { interruptions = [] }: SourceTrace,
+  steps: readonly Step[],
+  words: SourceWords,
+): readonly (readonly StepLine[])[] {
+  const inStory = atSteps(interruptions, steps).filter(({ step }) => step >= 0);
+  const hasSame = inStory.some(({ recorded }) => recorded.meanwhile === 'same-assignment');
+  const meanwhile = hasSame ? 'same-assignment' : 'other-lines';
+  const shown = inStory.filter(({ recorded }) => recorded.meanwhile === meanwhile);
+  const lineOf = ({ node, places }: Interruption): StepLine => {
+    const what = `${node} ${words.interrupted} (${words.meanwhile[meanwhile]})`;
+    return { kind: 'interrupted', what, calls: places, before: [] };
+  };
+  return steps.map((_, at) => {
+    const own = shown.filter(({ step }) => step === at).map(({ recorded }) => lineOf(recorded));
+    return distinct(own).slice(-interruptionsPerStepMax);
+  });
 }
 
 function responseLines(
