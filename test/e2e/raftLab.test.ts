@@ -90,7 +90,7 @@ describe('the example for Raft labs', function () {
     const { stdout, stderr } = await runCommand(['sim', lab, ...pausingSeed, '--out', out]);
     const pauses = [...stdout.matchAll(/a thread of n1 pauses at raft1\/raft\.go:(\d+) for \d+ ms/g)];
     assert.equal(pauses.length, 1, stdout + stderr);
-    const [sentence, line] = pauses[0];
+    const [sentence, line]: readonly string[] = pauses[0];
     assert.match(racy.split('\n')[Number(line) - 1], /^\t\trf\.(mu\.Unlock|applyCh <-)/);
     const stored = (name: string): string => readFileSync(join(out, 'latest', name), 'utf8');
     assert.ok(stored('report.html').includes(sentence));

@@ -6,8 +6,7 @@ import "sync/atomic"
 // the same one, which hides a comparison with the wrong index.
 var snapshotIntervals = [...]int{3, courseSnapshotInterval, 7, 2, 11}
 
-// extras are what the server lacks under the simulator's first revision. They are kept apart,
-// because even a larger allocation changes the hashes of that revision's runs.
+// extras are what the server lacks under the simulator's first revision.
 type extras struct {
 	snapshotInterval int
 	counter          *voteCounter
