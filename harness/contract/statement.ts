@@ -19,6 +19,17 @@ export interface Conditions {
   readonly delayMaxMs?: number;
   readonly levels?: readonly RequestLevel[];
   readonly options?: readonly OptionValues[];
+  readonly sizes?: Sizes;
+}
+
+/** The greatest sizes of a run. */
+export interface Sizes {
+  readonly updates: number;
+  readonly backlog: number;
+  readonly keys?: number;
+  readonly keyLength?: number;
+  readonly value?: number;
+  readonly quietSeconds?: number;
 }
 
 export type RuleName =

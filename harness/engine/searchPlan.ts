@@ -1,6 +1,5 @@
 /** `--test search`: plans a run that its seed draws from the conditions of the program's statement. */
 import { nodeId } from '../base/ids.ts';
-import { createPrng } from '../base/prng.ts';
 import type { Cluster } from '../checkers/promises/facts.ts';
 import { promiseChecker } from '../checkers/promises/index.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -62,7 +61,7 @@ export function planSearch<Model extends System>(
   const { entrances } = rosterOf(plan.model, plan.config.options, plan.config.nodes);
   const nodes = cluster.members.map((_, at) => at + 1);
   const proxy = cluster.members.includes(entrances[0]!) ? undefined : nodes.length + 1;
-  const actions = stored ?? drawRun(statement, { nodes, proxy }, createPrng(`search/${seed}`));
+  const actions = stored ?? drawRun(statement, { nodes, proxy }, seed);
   return {
     ...plan,
     actions,

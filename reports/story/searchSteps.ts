@@ -1,4 +1,4 @@
-/** The steps of a run that broke a promise, with their times. The run has been shrunk, so all of them are listed. */
+/** The steps of a run that broke a promise, with their times. The run has been shrunk, so only long series of updates are summarized. */
 import { fieldsOf } from '../../harness/base/json.ts';
 import { describeEnd } from '../../harness/checkers/expectations.ts';
 import { recordedFaults, type RecordedFault } from '../../harness/checkers/promises/faultTimeline.ts';
@@ -15,6 +15,7 @@ import { visible, visibleJson } from '../data/text.ts';
 import type { FindMessages, Transit } from '../messages/transit.ts';
 import { callsDuring, type Call } from './calls.ts';
 import { ownNamesOf, withOwnNames } from './names.ts';
+import { requestGroups } from './requestGroups.ts';
 
 interface TimedStep {
   readonly atMs: number;
@@ -44,21 +45,29 @@ export function explainSearch(
   return {
     headline: phraseIn(message('promise.headline'), language),
     what: withOwnNames(`${what}.`, ownNamesOf(config)),
-    rows: searchRows(history, calls, config, language),
+    rows: searchRows(history, anomaly, calls, config, language),
   };
 }
 
 function searchRows(
   history: readonly Op[],
+  anomaly: Anomaly,
   calls: readonly Call[],
   config: RunConfig,
   language: Language,
 ): readonly Row[] {
-  const requests = requestsIn(history);
+  const faults = recordedFaults(history).flatMap(faultSteps);
+  const groups = requestGroups(
+    requestsIn(history),
+    faults.map(({ index }) => index),
+    anomaly.ops,
+  );
   const endIndex = history.findLast(({ process }) => process !== 'nemesis')?.index ?? 0;
   const events = [
-    ...requests.slice(-requestsMax).map(requestStep),
-    ...recordedFaults(history).flatMap(faultSteps),
+    ...groups
+      .slice(-requestsMax)
+      .map((group) => (group.length === 1 ? requestStep(group[0]!) : seriesStep(group))),
+    ...faults,
   ]
     .filter(({ index }) => index <= endIndex)
     .sort((one, other) => one.index - other.index);
@@ -71,8 +80,11 @@ function searchRows(
     `${seconds.format(atMs / 1000)} s${index !== undefined && index === culprit ? ' ✗' : ''}`,
     text,
   ]);
-  if (requests.length > requestsMax)
-    rows.unshift(['…', message('function.more-steps', { count: requests.length - requestsMax })]);
+  if (groups.length > requestsMax)
+    rows.unshift([
+      '…',
+      message('function.more-steps', { count: groups.slice(0, -requestsMax).flat().length }),
+    ]);
   if (calls.length > callsMax)
     rows.unshift(['…', message('promise.more-calls', { count: calls.length - callsMax })]);
   const drawn = new Set(config.submission?.manifest.statement?.options?.flatMap((each) => Object.keys(each)));
@@ -95,6 +107,16 @@ function requestStep(request: Request): Required<TimedStep> {
     ms: Math.round(end - start),
   });
   return { atMs: start, index: operation.invocation.index, text };
+}
+
+function seriesStep(updates: readonly Request[]): Required<TimedStep> {
+  const text = message('promise.more-updates', {
+    count: updates.length,
+    keys: new Set(updates.map(({ key }) => key)).size,
+    nodes: [...new Set(updates.map(({ node }) => node))].sort().join(', '),
+    acknowledged: updates.filter(({ isOk }) => isOk).length,
+  });
+  return { ...requestStep(updates[0]!), text };
 }
 
 function callStep({ sent, response, start, end }: Call): TimedStep {

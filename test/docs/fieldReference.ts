@@ -30,6 +30,7 @@ export function fieldReference(): string {
     section('### An item', item),
     section('### random', item.properties!['random']!),
     section('### conditions', rubric.definitions!['conditions']!),
+    section('### sizes', rubric.definitions!['conditions']!.properties!['sizes']!),
     section('### A promise', rubric.definitions!['promise']!),
   ].join('');
 }

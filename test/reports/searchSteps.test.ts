@@ -40,6 +40,26 @@ describe('the steps of a broken promise', () => {
     assert.equal(steps[0], 'n1 → n2: HTTP 200; it arrived after 300 ms');
   });
 
+  it('show a long series of updates as one, apart from its first and those that prove the failure', () => {
+    const series = Array.from({ length: 200 }, (_, index): Op => {
+      const type = index % 2 === 0 ? 'invoke' : 'ok';
+      return { ...add, index, type: index === 9 ? 'info' : type, timeNs: index * 1e6 };
+    });
+    const stepsFor = (ops: number[]) =>
+      explainSearch({ ...anomaly, ops }, series, config, 'en').rows.map(({ text }) => text);
+    const [single] = stepsWith();
+    assert.deepEqual(stepsFor([60, 61]), [
+      single,
+      '29 more updates of one key at n2; acknowledged: 28',
+      single,
+      '69 more updates of one key at n2; acknowledged: 69',
+    ]);
+    assert.deepEqual(stepsFor([...series.keys()]), [
+      single,
+      '99 more updates of one key at n2; acknowledged: 98',
+    ]);
+  });
+
   it('say that a message did not arrive', () => {
     assert.match(stepsWith({ ...sync('n2', 'n1', 200, 202), fate: 'dropped' })[1]!, /it was stopped/);
   });

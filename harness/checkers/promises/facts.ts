@@ -34,6 +34,8 @@ export class Facts {
   readonly data: NonNullable<Conditions['data']>;
   private readonly options: OptionValues;
   /** By key. */
+  private readonly updates = new Map<string, readonly Request[]>();
+  /** By key. */
   private readonly orders = new Map<string, WriteOrder>();
 
   constructor(history: readonly Op[], { data = 'register' }: Conditions, { members, options }: Cluster) {
@@ -65,7 +67,12 @@ export class Facts {
 
   /** Those of its key, whatever their outcome. */
   updatesOf({ key }: Request): readonly Request[] {
-    return this.requests.filter((each) => each.kind === 'update' && each.key === key);
+    let updates = this.updates.get(key);
+    if (updates === undefined) {
+      updates = this.requests.filter((each) => each.kind === 'update' && each.key === key);
+      this.updates.set(key, updates);
+    }
+    return updates;
   }
 
   /** The updates of its key that were acknowledged before it was sent. */

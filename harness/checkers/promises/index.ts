@@ -1,6 +1,6 @@
 /**
  * Checks a statement's promises on every request of a history. The recorded faults say when each applies. The rules are
- * written as they are stated, at a cost of up to O(requests³) for a key. A run of a search has a few dozen for each.
+ * written as they are stated, at a cost of up to O(requests³) for a key. Most keys of a search have a few, and none has a thousand.
  */
 import type { Op } from '../../contract/event.ts';
 import { message, withCoded } from '../../contract/messages/index.ts';

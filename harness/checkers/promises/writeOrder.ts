@@ -42,10 +42,14 @@ export function causalOrder(requests: readonly Request[]): WriteOrder {
       const hasRival = rivals.some((each) => each !== earlier && order.get(earlier)?.has(each) !== true);
       return !hasRival || clockFault('later', [later.clock ?? null, earlier.clock ?? null]) === undefined;
     };
-    const known = rivals.filter(
-      (earlier) => earlier.isOk && (earlier.value === sent?.value || wasHeld(earlier)),
-    );
-    order.set(later, new Set(known.flatMap((earlier) => [earlier, ...(order.get(earlier) ?? [])])));
+    const replaced = new Set<Request>();
+    // The latest usually replaces most others, which then need no test.
+    for (const earlier of rivals.toReversed()) {
+      if (replaced.has(earlier) || !earlier.isOk) continue;
+      if (earlier.value !== sent?.value && !wasHeld(earlier)) continue;
+      for (const each of [earlier, ...(order.get(earlier) ?? [])]) replaced.add(each);
+    }
+    order.set(later, replaced);
   }
   return order;
 }

@@ -4,10 +4,11 @@
  * Nodes go by number, and a proxy comes after them. Behind a proxy, node 1 is the last known leader.
  */
 import type { RequestDetails } from '../../checkers/promises/record.ts';
+import { tickMs } from '../../checkers/promises/writeOrder.ts';
 import type { Boundary } from '../../contract/breakpoint.ts';
 import type { Start } from '../directedTest.ts';
 
-export type SearchAction = (Send | SetFaults | Pause) & {
+export type SearchAction = (Send | Series | SetFaults | Pause) & {
   /** It is skipped if, before the last such wait, the reads had shown every update at every node. */
   readonly ifOutdated?: true;
 };
@@ -22,8 +23,16 @@ export interface Send extends Omit<RequestDetails, 'clock'> {
   readonly by?: number;
   /** It is awaited, and repeated until it succeeds. A write then also shows who leads. */
   readonly retries?: true;
+  /** It is sent just after the next message reaches its node, or else after this time. */
+  readonly awaitsMessageMs?: number;
   /** The faults change at this message of its node. */
   readonly interrupt?: SetFaults & { readonly after: Boundary };
+}
+
+/** Many requests, which shrinking can remove as one. They go in groups of `overlap`, each once the one before has ended. */
+export interface Series {
+  readonly series: readonly Send[];
+  readonly overlap: number;
 }
 
 /** Replaces the faults. The new ones start before the old ones end, so that nothing is repaired in between. */
@@ -43,5 +52,16 @@ export interface Pause {
   readonly wait: number | 'answers';
 }
 
-/** Drawn values are below this. Each retry of a write adds it, so that no value is written twice. */
+/** Drawn values are below this, except in a series. Each retry of a write adds it, so that no value is written twice. */
 export const valueLimit = 1000;
+
+/** Makes a key long. Keys differ without it too. */
+export const keyPadding = 'X';
+
+/** A steady stream of requests could starve one of them at a lock, which groups cannot. */
+export function actionsOfSeries({ series, overlap }: Series): readonly (Send | Pause)[] {
+  return series.flatMap((request, at): (Send | Pause)[] => {
+    const endsGroup = (at + 1) % overlap === 0 || at === series.length - 1;
+    return endsGroup ? [request, { wait: 'answers' }, { wait: tickMs + 1 }] : [request];
+  });
+}

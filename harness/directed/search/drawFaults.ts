@@ -17,10 +17,36 @@ export interface Outage {
 
 type Mode = NonNullable<DrawnFault['mode']>;
 
+/** The faults that take a node away. */
+export type Absence = (node: number) => readonly DrawnFault[];
+
 export const delayMaxMsDefault = 300;
+const hourMs = 3_600_000;
 
 export function isolation(node: number, mode: Mode): DrawnFault {
   return { start: 'partition', nodes: [node], mode };
+}
+
+export function drawSkew({ nodes }: Layout, prng: Prng): DrawnFault {
+  return { start: 'clock', nodes: [prng.pick(nodes)], offsetMs: prng.pick([hourMs, -hourMs]) };
+}
+
+/** One of the ways in which a node misses updates while all others can serve. It has no faults if the conditions allow none. */
+export function drawAbsence({ faults = [] }: Conditions, { nodes, proxy }: Layout, prng: Prng): Absence {
+  const mode = prng.pick(['drop', 'drop', 'reset', 'reset', 'hold'] as const);
+  const allBut = (node: number): number[] => nodes.filter((other) => other !== node);
+  const isolated: Absence = (node) => [isolation(node, mode)];
+  const deaf: Absence = (node) => [{ start: 'partition', from: allBut(node), to: [node], mode }];
+  const mute: Absence = (node) => [{ start: 'partition', from: [node], to: allBut(node), mode }];
+  const absences: Readonly<Partial<Record<SearchFault, readonly Absence[]>>> = {
+    partition: [isolated, isolated, (node) => [...deaf(node), ...mute(node)]],
+    // A node that can send but not hear may depose every leader.
+    'one-way': proxy === undefined ? [deaf] : [],
+    pause: [(node) => [{ start: 'pause', nodes: [node] }]],
+    kill: [(node) => [{ start: 'kill', nodes: [node] }]],
+  };
+  const allowed = faults.flatMap((name) => absences[name] ?? []);
+  return allowed.length === 0 ? () => [] : prng.pick(allowed);
 }
 
 /** One of the outages that concern `node`. Those that occur twice in a list are twice as likely. */

@@ -129,8 +129,8 @@ export class Clients {
     if (layout.proxy === undefined) for (const node of layout.nodes) yield this.read(key, node);
   }
 
-  /** Reads each node's own copy. Where a read might show another's, that takes a cut. */
-  *look(keys: readonly string[], isOfLog: boolean): Actions {
+  /** Reads each node's own copy. Where a read might show another's, that takes a cut. One node may be asked for `more` keys. */
+  *look(keys: readonly string[], isOfLog: boolean, more?: { at: number; keys: readonly string[] }): Actions {
     const { nodes, proxy } = this.layout;
     const isolateAllBut = (node: number): SearchAction => ({
       faults: nodes.filter((other) => other !== node).map((other) => isolation(other, 'reset')),
@@ -143,10 +143,13 @@ export class Clients {
     };
     if (mayCut && hasLevelOne) yield isolateAllBut(1);
     for (const at of nodes) {
-      const reads = keys.map((key): Send => ({ send: 'read', key, at, ...details }));
+      const readOf = (key: string): Send => ({ send: 'read', key, at, ...details });
+      const reads = keys.map(readOf);
       if (mayCut && proxy !== undefined)
         yield* [isolateAllBut(at), { ...reads.shift()!, retries: true as const }];
       yield* [...reads, answers];
+      if (more?.at === at && more.keys.length > 0)
+        yield { series: more.keys.map(readOf), overlap: this.statement.overlap ?? 1 };
     }
   }
 
@@ -162,7 +165,7 @@ export class Clients {
     return { send: 'write', key, value: this.values.shift()!, at, ...client, ...this.level() };
   }
 
-  private read(key: string, at: number): Send {
+  read(key: string, at: number): Send {
     return {
       send: 'read',
       key,

@@ -16,10 +16,19 @@ import type { OperationStep, Start, Step, Stop } from '../directedTest.ts';
 import { Patience } from '../patience.ts';
 import { Script } from '../script.ts';
 import { Situation } from '../situation.ts';
-import { valueLimit, type DrawnFault, type SearchAction, type Send } from './actions.ts';
+import {
+  actionsOfSeries,
+  valueLimit,
+  type DrawnFault,
+  type SearchAction,
+  type Send,
+  type Series,
+} from './actions.ts';
 
 /** The promises are checked before each wait this long. A look at all copies has none, so it is judged as a whole. */
 const checkedWaitMs = 500;
+/** Time for a node to act on a message. */
+const reactionMs = 10;
 
 export class SearchDirector implements Director {
   readonly readsAll = true;
@@ -36,7 +45,7 @@ export class SearchDirector implements Director {
   private skew: DrawnFault | undefined;
   private played = 0;
   private script: Script | undefined;
-  /** The last node that the proxy heard from, while it is observed. */
+  /** The sender of the last message to the process that is observed. */
   private lastHeard: NodeId | undefined;
   /** The details of requests, until they can be recorded. */
   private readonly details: NemesisEvent['value'][] = [];
@@ -107,6 +116,7 @@ export class SearchDirector implements Director {
       this.played++;
       if (ifOutdated && !isOutdated) continue;
       if ('send' in action) yield* action.retries ? this.retry(action) : this.send(action);
+      else if ('series' in action) yield* this.sendAll(action);
       else yield* this.play('faults' in action ? this.changesTo(action.faults) : [action]);
       if (isLongWait) waitedMs = this.run.port.nowNs / 1e6;
     }
@@ -128,11 +138,22 @@ export class SearchDirector implements Director {
 
   private *send(action: Send): Waits {
     const { port, clients } = this.run;
-    const { send, key, value = null, at, by = at, interrupt, retries: _, ...details } = action;
+    const {
+      send,
+      key,
+      value = null,
+      at,
+      by = at,
+      interrupt,
+      awaitsMessageMs,
+      retries: _,
+      ...details
+    } = action;
     const { overlap = 1, patience } = this.statement;
     const node = this.numbered[at - 1]!;
     if (this.isAway(this.proxy ?? node))
       return yield* this.play(interrupt ? this.changesTo(interrupt.faults) : []);
+    if (awaitsMessageMs !== undefined) yield* this.awaitMessage(node, awaitsMessageMs);
     yield* waitUntil(port, () => clients.busy < overlap);
     // A script counts the messages of its node 1.
     const order = [...new Set([node, ...this.numbered])];
@@ -153,6 +174,21 @@ export class SearchDirector implements Director {
     yield* this.play([step], order);
     const { index } = this.history.findLast(({ type }) => type === 'invoke')!;
     if (Object.keys(details).length > 0) this.record(searchEvents.request, { op: index, ...details });
+  }
+
+  private *sendAll(series: Series): Waits {
+    for (const action of actionsOfSeries(series))
+      yield* 'send' in action ? this.send(action) : this.play([action]);
+  }
+
+  private *awaitMessage(node: NodeId, limitMs: number): Waits {
+    const { port } = this.run;
+    this.lastHeard = undefined;
+    port.setBreakpoint({ node, after: null });
+    yield* waitUntil(port, () => this.lastHeard !== undefined, port.inMs(limitMs));
+    port.clearBreakpoint();
+    this.lastHeard = undefined;
+    yield* this.play([{ wait: reactionMs }]);
   }
 
   /** The last node to respond to the proxy before it acknowledges a write is taken for the leader. That only aims faults. */

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { createPrng } from '../../../harness/base/prng.ts';
 import type { Conditions } from '../../../harness/contract/statement.ts';
 import type { DrawnFault, SearchAction } from '../../../harness/directed/search/actions.ts';
 import { drawRun } from '../../../harness/directed/search/drawRun.ts';
+
+const sizes = { updates: 200, backlog: 100, value: 1e9 };
 
 function faultsOf(action: SearchAction): readonly DrawnFault[] {
   if ('send' in action) return action.interrupt?.faults ?? [];
@@ -21,9 +22,11 @@ function kindsIn(faults: readonly DrawnFault[]): readonly string[] {
 for (const proxy of [undefined, 4])
   describe(`generated runs ${proxy === undefined ? 'without' : 'with'} a proxy`, () => {
     const runsOf = (conditions: Conditions) => {
-      const statement = { overlap: 5, deadlines: [12], patience: 8, promises: [], ...conditions };
+      const statement = { overlap: 5, deadlines: [12], patience: 8, promises: [], sizes, ...conditions };
       return Array.from({ length: 20 }, (_, seed) =>
-        drawRun(statement, { nodes: [1, 2, 3], proxy }, createPrng(`${seed}`)),
+        drawRun(statement, { nodes: [1, 2, 3], proxy }, seed).flatMap((action): readonly SearchAction[] =>
+          'series' in action ? action.series : [action],
+        ),
       );
     };
     const requestsOf = (conditions: Conditions) =>

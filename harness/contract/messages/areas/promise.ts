@@ -126,6 +126,12 @@ export const promiseMessages = {
     en: ({ request, client, end, ms }) => `client ${client}: ${request} ${end} after ${ms} ms`,
     es: ({ request, client, end, ms }) => `cliente ${client}: ${request} ${end} tras ${ms} ms`,
   }),
+  'promise.more-updates': entry<Texts<'nodes'> & { count: number; keys: number; acknowledged: number }>({
+    en: ({ count, keys, nodes, acknowledged }) =>
+      `${count} more updates of ${keys === 1 ? 'one key' : `${keys} keys`} at ${nodes}; acknowledged: ${acknowledged}`,
+    es: ({ count, keys, nodes, acknowledged }) =>
+      `${count} actualizaciones más de ${keys === 1 ? 'una clave' : `${keys} claves`} en ${nodes}; confirmadas: ${acknowledged}`,
+  }),
   'promise.call': entry<Texts<'from' | 'to' | 'sent'> & { response: string | null; ms: number | null }>({
     en: ({ from, to, sent, response, ms }) => {
       const subject = response === null ? 'it' : `its response, ${response},`;

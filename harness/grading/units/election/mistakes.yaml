@@ -272,7 +272,7 @@
     en: sends a node that is behind one entry with each heartbeat
     es: envía a un nodo atrasado una sola entrada con cada heartbeat
   must: [catches-up]
-  may: [keeps]
+  may: [keeps, takes-over]
   edits:
     - replace: entries=node.log[start:],
       with: entries=node.log[start:start + 1],

@@ -10,11 +10,12 @@ runtime: auto
 packages: { pip: [grpcio, grpcio-tools] }
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 16
+  runs: 20
   overlap: 5
   faults: [partition, one-way, slow, pause, kill]
   killedMax: 2
   delayMaxMs: 2500
+  sizes: { updates: 150, backlog: 120, keys: 150, keyLength: 40, value: 1000000000, quietSeconds: 30 }
 items:
   - id: starts
     title:

@@ -7,10 +7,11 @@ durable: false
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 16
+  runs: 19
   data: counter
   overlap: 5
   faults: [partition, one-way, slow]
+  sizes: { updates: 300, backlog: 160, value: 1000000, quietSeconds: 40 }
 items:
   - id: starts
     title:

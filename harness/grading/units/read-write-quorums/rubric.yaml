@@ -7,9 +7,10 @@ durable: false
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 14
+  runs: 18
   overlap: 5
   faults: [partition, one-way, slow, pause]
+  sizes: { updates: 130, backlog: 120, keys: 130, keyLength: 40, value: 1000000000, quietSeconds: 70 }
 items:
   - id: starts
     title:

@@ -9,11 +9,12 @@ pace: { convergenceSeconds: 5 }
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 14
+  runs: 18
   data: log
   overlap: 5
   faults: [partition, one-way, slow, pause, kill]
   options: [{ failover: none, reads: any }]
+  sizes: { updates: 130, backlog: 120, keys: 130, keyLength: 40, value: 1000000000, quietSeconds: 30 }
 items:
   - id: starts
     title:

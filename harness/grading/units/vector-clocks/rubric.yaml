@@ -7,10 +7,11 @@ durable: false
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 16
+  runs: 19
   data: causal
   overlap: 5
   faults: [partition, one-way, slow, clock]
+  sizes: { updates: 200, backlog: 160, keys: 150, keyLength: 40, value: 1000000000, quietSeconds: 40 }
 items:
   - id: starts
     title:

@@ -1,10 +1,11 @@
 /** A broken promise, from the grading to the commands that show it again. */
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textIn, type Rubric } from '../../../../harness/contract/grading.ts';
+import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
-import { replace } from '../../../../harness/grading/catalogue/edits.ts';
+import { below, replace, type Edit } from '../../../../harness/grading/catalogue/edits.ts';
 import { unitSources, writeUnitProgram } from '../../../../harness/grading/catalogue/unitPrograms.ts';
 import { builtInUnitFolder } from '../../../../harness/grading/units/index.ts';
 import { runCommand } from '../../../command.ts';
@@ -60,6 +61,56 @@ describe('the search of a counter that shares nothing', () => {
       assert.equal(code, 1, stdout + stderr);
       assert.match(stdout, expected);
     }
+  });
+});
+
+describe('the runs with sizes', () => {
+  const folder = temporaryFolder();
+  const unit = builtInUnitFolder('g-counter');
+
+  /** Returns the output of one seed that fails. */
+  async function failure(name: string, edits: readonly Edit[], rule: string, seed: number): Promise<string> {
+    const sources = edits.reduce((edited, edit) => edit(edited), unitSources(unit, 'solution'));
+    const statement = {
+      data: 'counter',
+      faults: ['slow'],
+      sizes: { updates: 100, backlog: 80 },
+      deadlines: [3],
+      patience: 8,
+      promises: [{ rule, seconds: 3, item: 'a' }],
+    };
+    const out = join(folder(), `${name}-runs`);
+    const { code, stdout, stderr } = await runCommand([
+      ...['sim', writeUnitProgram(unit, { name, sources }, folder()), '--test', 'search', '--no-shrink'],
+      ...['--rules', JSON.stringify({ statement }), '--seed', `${seed}`, '--jobs', '1', '--out', out],
+    ]);
+    assert.equal(code, 1, stdout + stderr);
+    const scenario = readdirSync(out, { recursive: true, encoding: 'utf8' }).find((path) =>
+      path.endsWith('scenario.json'),
+    )!;
+    assert.deepEqual(schemaProblems('scenario', JSON.parse(readFileSync(join(out, scenario), 'utf8'))), []);
+    return stdout;
+  }
+
+  it('find a counter that goes back until the next message', async function () {
+    needs(this, missingProgram('python3'));
+    const pushes = below(
+      'counts[args.id] +=',
+      'for peer in peers:',
+      '    threading.Thread(target=sync_with, args=(peer,)).start()',
+    );
+    const trusts = replace(
+      'max(counts[node], count)',
+      'count if node == request.body["id"] else counts[node]',
+    );
+    const signs = replace('{"values": snapshot}', '{"values": snapshot, "id": args.id}');
+    assert.match(await failure('late', [pushes, trusts, signs], 'monotonic', 1), /had\s+already\s+shown/);
+  });
+
+  it('find a counter that stops sharing large counts', async function () {
+    needs(this, missingProgram('python3'));
+    const caps = replace('max(counts[node], count)', 'max(counts[node], min(count, 63))');
+    assert.match(await failure('large', [caps], 'delivered', 17), /\d\d more updates of one key/);
   });
 });
 

@@ -1,6 +1,7 @@
 /** CI grades a sample of the units' programs, and the long run all of them. */
 import assert from 'node:assert/strict';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
+import { createPrng, type Prng } from '../../../../harness/base/prng.ts';
 import { textIn, type Rubric, type SubmissionGrade } from '../../../../harness/contract/grading.ts';
 import { gradeFolders } from '../../../../harness/grading/calibration/gradeStyles.ts';
 import { compareLosses } from '../../../../harness/grading/calibration/misattributions.ts';
@@ -18,6 +19,7 @@ import { withTemporaryFolder } from '../../../../harness/runtime/temporaryFolder
 import { itLong } from '../../../depth.ts';
 import { needs } from '../../../programs.ts';
 import { missingPython, pythonWith } from '../../guests/python/running.ts';
+import { slowSolution } from './slowStyles.ts';
 
 /** A mistake that loses one item also shows that the solution earns the others. */
 const sample: readonly string[] = ['storage-node counts-itself'];
@@ -30,10 +32,24 @@ const itemSample: Readonly<Record<string, string>> = {
   election: 'only-leader-reads',
 };
 
-/** All promises, after only the first item's test. */
-function oneSearchRun(rubric: Rubric): Rubric {
+/** All promises, after only the first item's test. The second run has sizes. */
+function twoSearchRuns(rubric: Rubric): Rubric {
   const items = rubric.items.map((item) => ({ ...item, tests: rubric.items[0]!.tests! }));
-  return { ...rubric, runtime: 'sim', conditions: { ...rubric.conditions, runs: 1 }, items };
+  return { ...rubric, runtime: 'sim', conditions: { ...rubric.conditions, runs: 2 }, items };
+}
+
+/** A whole search with other seeds, under random conditions that are within the unit's. */
+function randomSearch(rubric: Rubric, prng: Prng): Rubric {
+  const { faults = [], overlap = 1, delayMaxMs = 300, sizes } = rubric.conditions!;
+  const conditions = {
+    ...rubric.conditions,
+    // Some promises need these two.
+    faults: faults.filter((name) => ['partition', 'kill'].includes(name) || prng.chance(0.7)),
+    overlap: prng.int(1, overlap + 1),
+    delayMaxMs: prng.int(50, delayMaxMs + 1),
+    sizes: { ...sizes!, backlog: prng.int(20, sizes!.backlog + 1) },
+  };
+  return { ...twoSearchRuns(rubric), conditions, seeds: { public: [prng.int(1, 1000)] } };
 }
 
 function onlyItem(rubric: Rubric, id: string): Rubric {
@@ -125,13 +141,27 @@ for (const unit of unitNames)
       assert.deepEqual(new Set(lost), new Set(ids.slice(1)));
     });
 
-    it('has a solution that keeps its promises in a generated run', async function () {
+    it('has a solution that keeps its promises in generated runs', async function () {
       usePythonFor(unit, this);
       const solution = programs.find(({ name }) => name === 'solution')!;
-      const { score, items } = await gradeInHandout(unit, solution, oneSearchRun);
+      const { score, items } = await gradeInHandout(unit, solution, twoSearchRuns);
       const search = items.flatMap(({ trials }) => trials).find(({ name }) => name === 'search');
       assert.deepEqual([score, search?.outcome], [100, 'held'], JSON.stringify(search));
     });
+
+    for (const seed of [undefined, 1, 2, 3])
+      itLong(
+        `gives a slow solution full marks${seed ? `, under random conditions ${seed}` : ''}`,
+        async function () {
+          usePythonFor(unit, this);
+          const { score, items } = await gradeInHandout(unit, slowSolution(unit), (rubric) =>
+            seed === undefined ? rubric : randomSearch(rubric, createPrng(`${unit}/${seed}`)),
+          );
+          const search = items.flatMap(({ trials }) => trials).find(({ name }) => name === 'search');
+          const reasons = items.map(({ why = '' }) => textIn(why, 'en')).join('\n');
+          assert.deepEqual([score, search?.outcome], [100, 'held'], reasons);
+        },
+      );
 
     if (unit in itemSample)
       it(`${itemSample[unit]}: fails its own item`, async function () {
