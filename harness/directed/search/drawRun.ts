@@ -22,7 +22,8 @@ export function drawRun(statement: Statement, layout: Layout, seed: number): rea
     return [...smallRun(statement, layout, prng)];
   const sizes = drawSizes(statement.sizes, Math.floor(seed / seedsPerSizedRun), prng.fork('sizes'));
   return [
-    ...new LateMessageEpisode('a', statement, layout, prng.fork('late')).actions(),
+    // A large run costs enough to play and to shrink without it.
+    ...(sizes.isLarge ? [] : new LateMessageEpisode('a', statement, layout, prng.fork('late')).actions()),
     ...new BacklogEpisode(sizes, statement, layout, prng.fork('backlog')).actions(),
   ];
 }

@@ -4,6 +4,8 @@ import type { Sizes } from '../../contract/statement.ts';
 
 /** The updates, keys and backlog are those of the run's series, without its single requests. */
 export interface DrawnSizes extends Required<Sizes> {
+  /** It has one of the two longest backlogs. */
+  readonly isLarge: boolean;
   /** Nodes are killed only after the catch-up. A kill may lengthen a deadline, or clear a queue that has gone wrong. */
   readonly killsLast: boolean;
 }
@@ -35,8 +37,9 @@ export function onLogScale(share: number, min: number, max: number): number {
 export function drawSizes(stated: Sizes, turn: number, prng: Prng): DrawnSizes {
   const { keys = stated.updates, keyLength = 1, value = 1, quietSeconds = 1 } = stated;
   const row = ranks.at(turn % ranks.length)!;
+  const offset = prng.next();
   const draw = (name: keyof Sizes, min: number, max: number): number =>
-    onLogScale(Math.min(1, (row[name] + prng.next()) / (ranks.length - 1)), min, max);
+    onLogScale(Math.min(1, (row[name] + offset) / (ranks.length - 1)), min, max);
   const updatesMax = stated.updates - singles.updates;
   const backlog = draw('backlog', least.updates, Math.min(updatesMax, stated.backlog - singles.backlog));
   const updates = Math.max(backlog, draw('updates', least.updates, updatesMax));
@@ -47,6 +50,7 @@ export function drawSizes(stated: Sizes, turn: number, prng: Prng): DrawnSizes {
     keyLength: draw('keyLength', 1, keyLength),
     value: draw('value', 1, value),
     quietSeconds: draw('quietSeconds', least.quietSeconds, quietSeconds),
+    isLarge: row.backlog >= ranks.length - 2,
     killsLast: row.backlog === ranks.length - 1 || prng.chance(0.3),
   };
 }

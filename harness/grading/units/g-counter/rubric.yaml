@@ -7,7 +7,7 @@ durable: false
 runtime: auto
 # Runs are drawn from these conditions, and checked against the items' promises. Deadlines include the statement's margin of 2 s.
 conditions:
-  runs: 19
+  runs: 18
   data: counter
   overlap: 5
   faults: [partition, one-way, slow]

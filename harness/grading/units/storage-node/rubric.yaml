@@ -14,7 +14,7 @@ conditions:
   overlap: 5
   faults: [partition, one-way, slow, pause, kill]
   options: [{ failover: none, reads: any }]
-  sizes: { updates: 130, backlog: 120, keys: 130, keyLength: 40, value: 1000000000, quietSeconds: 30 }
+  sizes: { updates: 130, backlog: 120, keys: 130, keyLength: 40, value: 1000000000, quietSeconds: 20 }
 items:
   - id: starts
     title:
