@@ -13,11 +13,14 @@ export function* fewerPausingPlaces(current: Current): Iterable<Scenario> {
   const { threadPauses, ...unpaused } = scenario;
   if (threadPauses === undefined) return;
   const suspects = [...new Set(bySuspicion(current).map(({ place }) => place))].slice(0, suspectsMax);
-  yield unpaused;
-  for (const places of [...suspects.map((place) => [place]), suspects]) {
-    const isFewer = places.length < (threadPauses.places?.length ?? Infinity);
-    if (isFewer && current.scenario === scenario) yield { ...scenario, threadPauses: { places } };
-  }
+  const fewer = [...suspects.map((place) => [place]), suspects]
+    .filter((places) => places.length < (threadPauses.places?.length ?? Infinity))
+    .map((places) => ({ ...scenario, threadPauses: { places } }));
+  const candidates: readonly Scenario[] = [unpaused, ...fewer];
+  // A slow sync may open the same race, but only a pause names its line.
+  const withFastSyncs = candidates.flatMap(({ slowSyncs, ...rest }) => (slowSyncs ? [rest] : []));
+  for (const candidate of [...withFastSyncs, ...candidates])
+    if (current.scenario === scenario) yield candidate;
 }
 
 export function* fewerThreadPauses(current: Current): Iterable<Scenario> {

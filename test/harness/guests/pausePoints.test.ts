@@ -106,12 +106,18 @@ describe('a scenario with pauses of threads', function () {
 
   for (const needed of [[], ['b'], ['a', 'c']])
     it(`shrinks to one pause at each of the ${needed.length} places that its failure needs`, async () => {
-      const attempt = ({ threadPauses }: Scenario): Promise<Attempt> => {
+      const attempt = ({ threadPauses, slowSyncs }: Scenario): Promise<Attempt> => {
         const pauses = threadPauses ? pausesOf({ a: 50, b: 50, c: 50 }, threadPauses) : [];
-        const hasFailed = needed.every((name) => pauses.some(({ place }) => place === name));
+        // Slow syncs would do too, but they name no line.
+        const hasFailed =
+          slowSyncs !== undefined || needed.every((name) => pauses.some(({ place }) => place === name));
         return Promise.resolve({ hasFailed, history: historyOf(pauses), steps: 1 });
       };
-      const scenario = { ...recordSeed(await campaignOf('rounds@2'), 1).scenarioOf([]), threadPauses: {} };
+      const scenario = {
+        ...recordSeed(await campaignOf('rounds@2'), 1).scenarioOf([]),
+        threadPauses: {},
+        slowSyncs: { share: 1, longestMs: 500 },
+      };
       const constraints = { sizes: [], entrances: () => [], isRoaming: false };
       const failing = { scenario, ...(await attempt(scenario)) };
       const small = await shrink(failing, constraints, attempt, { attempts: 200, steps: 200 });
