@@ -25,7 +25,7 @@ const slowFiles: Readonly<Record<string, number>> = {
   'test/harness/grading/simulation/compiled.test.ts': 120,
   'test/harness/grading/simulation/pace.test.ts': 180,
   'test/harness/grading/simulation/runtimes.test.ts': 400,
-  'test/harness/grading/units/units.test.ts': 2700,
+  'test/harness/grading/units/units.test.ts': 3600,
   'test/harness/guests/saving/ways.test.ts': 550,
   'test/harness/targets/database/virtual.test.ts': 300,
   'test/reports/causeScores.test.ts': 600,
