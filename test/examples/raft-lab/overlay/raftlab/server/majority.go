@@ -20,7 +20,7 @@ type voteCounter struct {
 	me, nodes int
 
 	mu sync.Mutex
-	// The peers that have granted a request, by the term of that request.
+	// The peers that have granted a request, by the term of their vote.
 	voters map[int64]map[int]bool
 	// The term of this process's first request, or 0. An earlier process may have won that term.
 	firstTerm int64
@@ -35,6 +35,7 @@ func newVoteCounter(me, nodes int) *voteCounter {
 }
 
 func (c *voteCounter) Calls(to int, method string, args, reply reflect.Value) (onReply func()) {
+	args, reply = dereferenced(args), dereferenced(reply)
 	purpose, term := purposeOf(method), termIn(args)
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -45,7 +46,7 @@ func (c *voteCounter) Calls(to int, method string, args, reply reflect.Value) (o
 		if c.firstTerm == 0 {
 			c.firstTerm = term
 		}
-		return func() { c.receivesVote(to, term, fieldNamed(reply, "VoteGranted").Bool()) }
+		return func() { c.receivesVote(to, term, reply) }
 	case purpose != preparing:
 		c.isInDoubt = true
 	}
@@ -58,12 +59,20 @@ func (c *voteCounter) IsCalled(method string) {
 	c.isInDoubt = c.isInDoubt || purposeOf(method) == unknownPurpose
 }
 
-func (c *voteCounter) receivesVote(from int, term int64, isGranted bool) {
+func (c *voteCounter) receivesVote(from int, requested int64, reply reflect.Value) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !isGranted || from == c.me {
+	if !fieldNamed(reply, "VoteGranted").Bool() || from == c.me {
 		return
 	}
+	c.add(from, requested)
+	// A voter may answer a late request with its vote in a later term.
+	if replied := termIn(reply); replied > requested {
+		c.add(from, replied)
+	}
+}
+
+func (c *voteCounter) add(from int, term int64) {
 	if c.voters[term] == nil {
 		c.voters[term] = map[int]bool{}
 	}
@@ -81,6 +90,14 @@ func (c *voteCounter) led() *leadership {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.shown
+}
+
+// dereferenced follows any number of pointers, as gob does.
+func dereferenced(value reflect.Value) reflect.Value {
+	for value.Kind() == reflect.Pointer {
+		value = value.Elem()
+	}
+	return value
 }
 
 // A purpose is what a remote method is for.

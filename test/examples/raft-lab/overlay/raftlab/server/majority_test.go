@@ -12,6 +12,10 @@ func TestMajority(t *testing.T) {
 		IsPre bool
 	}
 	type reply struct{ VoteGranted bool }
+	type datedReply struct {
+		Term        int
+		VoteGranted bool
+	}
 	type step = func(*voteCounter)
 	calls := func(to int, method string, args, reply any) step {
 		return func(c *voteCounter) {
@@ -21,6 +25,7 @@ func TestMajority(t *testing.T) {
 		}
 	}
 	yes, no, inTerm2 := reply{true}, reply{false}, request{Term: 2}
+	pointer := &yes
 	wins := func(term int) step { return calls(1, "RequestVote", request{Term: term}, yes) }
 	leads := func(term int) step { return calls(1, "AppendEntries", request{Term: term}, no) }
 	receives := func(method string) step { return func(c *voteCounter) { c.IsCalled(method) } }
@@ -36,6 +41,8 @@ func TestMajority(t *testing.T) {
 		"a pre-vote as a flag":    {[]step{calls(2, "RequestVote", request{2, true}, no), wins(2), leads(2)}, elected},
 		"a transfer":              {[]step{receives("TimeoutNow"), wins(2), leads(2)}, elected},
 		"a longer name":           {[]step{calls(1, "HandleRequestVote", inTerm2, yes), leads(2)}, elected},
+		"a pointer to a pointer":  {[]step{calls(1, "RequestVote", inTerm2, &pointer), leads(2)}, elected},
+		"a vote in a later term":  {[]step{calls(1, "RequestVote", request{Term: 1}, datedReply{2, true}), leads(2)}, elected},
 		"an earlier term's vote":  {[]step{leads(2)}, unelected},
 		"a refusal":               {[]step{calls(1, "RequestVote", inTerm2, no), leads(2)}, unelected},
 		"its own vote twice":      {[]step{calls(0, "RequestVote", inTerm2, yes), leads(2)}, unelected},
