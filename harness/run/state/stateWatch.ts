@@ -208,7 +208,7 @@ function viewOf(state: JsonObject, raft: RaftState = {}): NodeView {
 }
 
 function remarksOn(
-  { mayBeCompacted, commitWentBack, failure, invariants, reading }: RaftVerdict,
+  { mayBeCompacted, commitWentBack, failure, failures, invariants, reading }: RaftVerdict,
   name: Phrase,
 ): Phrase[] {
   const remarks: Phrase[] = [];
@@ -216,7 +216,9 @@ function remarksOn(
     remarks.push(
       message(invariants.includes('log-matching') ? 'some-logs-compacted' : 'log-compacted', { name }),
     );
-  if (commitWentBack) remarks.push(message('commit-decreased', { name }));
+  // The remark calls harmless what that failure reports.
+  if (commitWentBack && failures.every(({ kind }) => kind !== 'monotonic-apply'))
+    remarks.push(message('commit-decreased', { name }));
   if (failure !== null && (reading.commitOffset !== 0 || reading.logOffset !== 0))
     remarks.push(
       message('own-numbering', { name, commitOffset: reading.commitOffset, logOffset: reading.logOffset }),

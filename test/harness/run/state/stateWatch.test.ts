@@ -85,6 +85,16 @@ describe('the samples of a declared route', () => {
     assert.match(given.join(), /^a commit index from GET \/state decreased/);
   });
 
+  it('do not call that fall harmless if a snapshot has moved the service back', () => {
+    const ahead = ok(led(1, [1]));
+    const back = ok({ role: 'leader', term: 1, commit: 0, log: [1], restored: { index: 0, after: 1 } });
+    const samples = [ahead, ok(led(1, [1], 'follower')), back];
+    const findings = findingsOf(samples, watchOf(true, { restored: 'restored' }));
+    assert.equal(findings.failure?.kind, 'monotonic-apply');
+    assert.doesNotMatch(findings.warnings.join(), /harmless/);
+    assert.match(findingsOf(samples).warnings.join(), /harmless/);
+  });
+
   it('name lost entries before a snapshot as the reason for a short log', () => {
     const { warnings: given } = after(led(8, [1]), led(9, [1]));
     assert.match(
