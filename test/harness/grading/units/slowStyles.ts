@@ -7,6 +7,8 @@ const singleThreaded = [
   replace('import ThreadingTCPServer', 'import TCPServer'),
   replace('(ThreadingTCPServer)', '(TCPServer)'),
   replace('HTTP/1.1', 'HTTP/1.0'),
+  // A peer may be cut off halfway through its request, and the statements limit the wait for it.
+  replace('disable_nagle_algorithm = True', 'disable_nagle_algorithm = True\n    timeout = 1'),
 ];
 
 const every = (seconds: number): Edit => replace('web.every(2,', `web.every(${seconds},`);
