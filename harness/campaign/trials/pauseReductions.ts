@@ -8,11 +8,21 @@ import type { Scenario } from './scenario.ts';
 
 const suspectsMax = 4;
 
+/** Keeps the likeliest place, or else the few likeliest, and no slow sync. */
+export function* likeliestPausingPlaces(current: Current): Iterable<Scenario> {
+  const { scenario } = current;
+  const { slowSyncs: _, ...withFastSyncs } = scenario;
+  const suspects = suspectsOf(current);
+  if (suspects.length < 2 || scenario.threadPauses?.places !== undefined) return;
+  for (const places of [suspects.slice(0, 1), suspects])
+    if (current.scenario === scenario) yield { ...withFastSyncs, threadPauses: { places } };
+}
+
 export function* fewerPausingPlaces(current: Current): Iterable<Scenario> {
   const { scenario } = current;
   const { threadPauses, ...unpaused } = scenario;
   if (threadPauses === undefined) return;
-  const suspects = [...new Set(bySuspicion(current).map(({ place }) => place))].slice(0, suspectsMax);
+  const suspects = suspectsOf(current);
   const fewer = [...suspects.map((place) => [place]), suspects]
     .filter((places) => places.length < (threadPauses.places?.length ?? Infinity))
     .map((places) => ({ ...scenario, threadPauses: { places } }));
@@ -40,6 +50,10 @@ export function withAnyVisits(scenario: Scenario): Scenario {
   if (scenario.threadPauses === undefined) return scenario;
   const { only: _, ...threadPauses } = scenario.threadPauses;
   return { ...scenario, threadPauses };
+}
+
+function suspectsOf(current: Current): readonly string[] {
+  return [...new Set(bySuspicion(current).map(({ place }) => place))].slice(0, suspectsMax);
 }
 
 /** The pauses before the failure: first those of the node that failed, and among them, first those that ended last. */

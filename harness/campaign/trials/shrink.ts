@@ -23,7 +23,7 @@ import {
   type Reduction,
 } from './reductions.ts';
 import { fewerLapses, simplerLapses } from '../laggards/reductions.ts';
-import { fewerPausingPlaces, fewerThreadPauses } from './pauseReductions.ts';
+import { fewerPausingPlaces, fewerThreadPauses, likeliestPausingPlaces } from './pauseReductions.ts';
 import { endAtFailure, fewerRounds, simplerRounds } from './roundReductions.ts';
 import type { Scenario } from './scenario.ts';
 import { searchReductions } from './searchReductions.ts';
@@ -91,9 +91,10 @@ export async function shrink(
 ): Promise<Scenario> {
   const { scenario } = failing;
   const rounds = scenario.actions === undefined ? retriesByRound : searchRetries;
+  const located = await runStage(firstStage, failing, constraints, attempt, budget);
   const small = await runStage(
     { reductions: reductionsOf(scenario), rounds },
-    failing,
+    located,
     constraints,
     attempt,
     budget,
@@ -108,6 +109,11 @@ interface Stage {
   readonly rounds: readonly number[];
 }
 
+/**
+ * Without most of its pauses a run takes another course, so the race needs several timings to open again. It has the most chances
+ * while all rounds are still there, and a program's budget seldom lasts until the next stage tries other timings.
+ */
+const firstStage: Stage = { reductions: [likeliestPausingPlaces], rounds: [7] };
 const lastStage: Stage = { reductions: [fewerThreadPauses], rounds: [0] };
 
 async function runStage(

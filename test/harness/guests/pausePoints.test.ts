@@ -104,6 +104,20 @@ describe('a scenario with pauses of threads', function () {
     assert.deepEqual([planned([]), planned(historyOf(pausesOf({ a: 50 })))], [undefined, {}]);
   });
 
+  it('shrinks to one place on a small budget, even if that place alone needs another timing', async () => {
+    const attempt = ({ threadPauses, timing }: Scenario): Promise<Attempt> => {
+      const pauses = threadPauses ? pausesOf({ a: 50, b: 50, c: 50 }, threadPauses) : [];
+      const needed = timing < 3 ? ['a', 'b', 'c'] : ['c'];
+      const hasFailed = needed.every((name) => pauses.some(({ place }) => place === name));
+      return Promise.resolve({ hasFailed, history: historyOf(pauses), steps: 1 });
+    };
+    const scenario = { ...recordSeed(await campaignOf('rounds@2'), 1).scenarioOf([]), threadPauses: {} };
+    const constraints = { sizes: [], entrances: () => [], isRoaming: false };
+    const failing = { scenario, ...(await attempt(scenario)) };
+    const small = await shrink(failing, constraints, attempt, { attempts: 10, steps: 10 });
+    assert.deepEqual(small.threadPauses?.places, ['c']);
+  });
+
   for (const needed of [[], ['b'], ['a', 'c']])
     it(`shrinks to one pause at each of the ${needed.length} places that its failure needs`, async () => {
       const attempt = ({ threadPauses, slowSyncs }: Scenario): Promise<Attempt> => {
