@@ -29,7 +29,8 @@ import { upgradeHash } from './rubrics/identity.ts';
 import { loadRubric, rubricFolder } from './rubrics/select.ts';
 import { stageTeacherFiles, type TeacherFiles } from './rubrics/teacherFiles.ts';
 import { carriedOver, retainedGrades, sortedByName } from './scoring/gradebook.ts';
-import { reconcile, shareOf } from './scoring/reconcile.ts';
+import { reconcile } from './scoring/reconcile.ts';
+import { shareOf } from './scoring/shards.ts';
 import {
   assignRubrics,
   executesOwnFile,

@@ -15,7 +15,8 @@ import {
 } from './exports/gradeFolder.ts';
 import type { GradeOptions } from './grade.ts';
 import { mergeGradebooks } from './scoring/gradebook.ts';
-import { reconcileMerged, requireAllShards } from './scoring/reconcile.ts';
+import { reconcileMerged } from './scoring/reconcile.ts';
+import { requireAllShards } from './scoring/shards.ts';
 
 export interface MergeOptions
   extends RosterOptions, Pick<GradeOptions, 'decisions' | 'language' | 'out' | 'onProgress'> {

@@ -24,7 +24,7 @@ import { explainMismatch } from './rubrics/omissions.ts';
 import { loadRubric } from './rubrics/select.ts';
 import { stageTeacherFiles } from './rubrics/teacherFiles.ts';
 import { Scheduler } from './scheduler.ts';
-import { restartTest } from './scoring/owners.ts';
+import { restartTest } from './scoring/restarts.ts';
 import { Simulator } from './simulation/simulator.ts';
 import { programFolder } from './submissions/program.ts';
 import { atPace, paceFrom, paceTrialOf } from './trials/pacing.ts';

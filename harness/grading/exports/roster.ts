@@ -6,7 +6,8 @@ import Papa from 'papaparse';
 import { UsageError } from '../../contract/exit.ts';
 import { message } from '../../contract/messages/index.ts';
 import { numberIn, type Row } from './cells.ts';
-import { headerIn, namesUnder, withoutTotals } from './rosterRows.ts';
+import { headerIn, namesUnder } from './rosterHeader.ts';
+import { withoutTotals } from './rosterTotals.ts';
 
 export interface ClassRoster {
   /** Rows above the header. */

@@ -7,8 +7,8 @@ import { decidingTrial, type ItemGrade, type RubricItem } from '../../contract/g
 import { message } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
 import { inHundredths, pointsLostIn, withPointsLeft } from './itemGrade.ts';
-import { restartTest } from './owners.ts';
 import { trialNamesOf, type Marking, type Paper, type TrialId, type TrialRecord } from './paper.ts';
+import { restartTest } from './restarts.ts';
 import { gradesIfRestHold, supposedRecord, type Marker } from './supposed.ts';
 
 /** A trial that is supposed to have failed. */
@@ -16,7 +16,7 @@ interface Failure extends TrialId {
   readonly isRandom: boolean;
 }
 
-/** `grades` are what `marker` gives for `records`, in the rubric's order. */
+/** Gives back what restarts have cost beyond that limit. `grades` are what `marker` gives for `records`, in the rubric's order. */
 export function withLimitedCostOfRestarts(
   paper: Paper,
   records: readonly TrialRecord[],
@@ -72,7 +72,7 @@ function distinct<T>(values: readonly T[]): readonly T[] {
   return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }
 
-/** A random run is listed both with crashes and without. */
+/** The item's trials. A random run is listed both with crashes and without. */
 function trialsOf({ id: item, tests = [] }: RubricItem, paper: Paper): readonly Failure[] {
   return trialNamesOf(paper, item).flatMap((name) => {
     const trial = { item, name, isMeasurement: false, crashes: true, isRandom: !tests.includes(name) };
@@ -80,7 +80,7 @@ function trialsOf({ id: item, tests = [] }: RubricItem, paper: Paper): readonly 
   });
 }
 
-/** Only trials that held or did not run are changed, since what another has found may cost further items. */
+/** The records as if these trials had failed. One that did not hold stays, since what it has found may cost further items. */
 function withFailures(failures: readonly Failure[], records: readonly TrialRecord[]): readonly TrialRecord[] {
   let supposed = records;
   for (const failure of failures) {

@@ -2,7 +2,8 @@
 import type { ItemGrade } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import { withheldItem } from './itemGrade.ts';
-import { mark, markTests } from './mark.ts';
+import { mark } from './mark.ts';
+import { markTests } from './markTests.ts';
 import type { Marking, Paper, TrialRecord } from './paper.ts';
 
 /** Like `mark`, but once a finished item has lost a point, the items that still need trials are withheld, and nothing is searched. */
@@ -19,7 +20,7 @@ export function markUntilLoss(paper: Paper, records: readonly TrialRecord[]): Ma
   return 'grades' in early && early.grades.some(isLoss) ? early : marking;
 }
 
-/** A blocked item only follows from another. */
+/** Whether the item has lost points by itself. A blocked item's loss only follows from another's. */
 function isLoss({ points, max, status }: ItemGrade): boolean {
   return points < max && status !== 'withheld' && status !== 'blocked';
 }

@@ -33,7 +33,7 @@ const statusFor: Readonly<Partial<Record<TrialOutcome, ItemStatus>>> = {
   vacuous: 'vacuous',
 };
 
-/** Call after all trials have finished, or once `isDecided` returns true. */
+/** The grade for `trials` out of `planned`. Call after all have finished, or once `isDecided` returns true. */
 export function gradeOfItem(item: RubricItem, trials: readonly GradedTrial[], planned: number): ItemGrade {
   const { points: max, policy = 'all' } = item;
   const held = count(trials, 'held');
@@ -147,7 +147,7 @@ function commonFields({ id, title, points: max, visibility = 'visible', hints }:
   return { id, title, max, visibility, ...(hints && { hints }) };
 }
 
-/** Returns a fraction rather than points, because an item worth 0 points can still be a prerequisite. */
+/** The fraction of the item that is earned. It is not in points, because an item worth none can still be a prerequisite. */
 function shareFor(policy: Policy, held: number, counted: number): number {
   if (policy === 'proportional') return held / counted;
   const needed = policy === 'all' ? counted : Math.min(policy.atLeast, counted);
@@ -159,7 +159,7 @@ function mightReach(policy: Policy, passes: number, setAside: number): boolean {
   return typeof policy === 'object' && passes > 0 && passes + setAside >= policy.atLeast;
 }
 
-/** If no test's situation arose, the trials stay inconclusive, so that no program earns points by avoiding them all. */
+/** How many trials count neither way. None if that would be all, so that no program earns points by avoiding every situation. */
 function setAsideIn(trials: readonly GradedTrial[], planned: number): number {
   const { length } = trials.filter(({ isSetAside }) => isSetAside === true);
   return length < planned ? length : 0;
@@ -185,7 +185,7 @@ export function doubtIn(trials: readonly GradedTrial[], rubric: Rubric): Doubt |
   return trials.flatMap(({ doubts = [] }) => doubts).find((doubt) => !isDismissed(doubt, rubric));
 }
 
-/** A program that fails on the versions that the rubric states is at fault. */
+/** Whether the doubt is about a tool whose version the rubric states. A program that fails on that version is at fault. */
 export function isDismissed({ tool }: Doubt, { toolchain = {} }: Rubric): boolean {
   if (tool === undefined) return false;
   const stated = toolchain[tool.name];

@@ -7,7 +7,7 @@ import { needsPace } from '../trials/plan.ts';
 /** The marker asks for the order several times after each trial. */
 const orders = new WeakMap<readonly RubricItem[], readonly RubricItem[]>();
 
-/** The rubric's, but an item about availability or repair goes as early as its `requires` allow. */
+/** The rubric's order, but an item about availability or repair goes as early as its `requires` allow. */
 export function runningOrder({ items }: Rubric): readonly RubricItem[] {
   const known = orders.get(items);
   if (known !== undefined) return known;
@@ -25,7 +25,7 @@ export function runningOrder({ items }: Rubric): readonly RubricItem[] {
   return order;
 }
 
-/** Its result tells whether other tests would wait in vain, or whose their violations are. */
+/** Whether the item's result tells that other tests would wait in vain, or which item has to pay for their violations. */
 function goesEarly({ tests = [], random }: RubricItem): boolean {
   if (random !== undefined) return false;
   const directed = tests.flatMap((name) => directedTestNamed(name) ?? []);

@@ -13,10 +13,10 @@ import { showsUpdate } from '../../results/evidence/updates.ts';
 import { decidingVerdicts } from '../../results/standing.ts';
 import { implies } from '../../verdict/levels.ts';
 
-/** Far more than the few overlapping operations of a directed test need. */
+/** The budget of a checker's search. It is far more than the few overlapping operations of a directed test need. */
 export const searchNodesMax = 100_000;
 
-/** These are read from the final reads, in a way that depends on the program's claim. */
+/** The levels that are read from the final reads, in a way that depends on the program's claim. */
 const levelsOfFinalState: readonly Guarantee[] = ['convergence', 'no-lost-writes'];
 
 export function meetsOwnChecks(test: DirectedTest, results: Results, ops: readonly Op[]): boolean {
@@ -41,7 +41,7 @@ function isOtherLevel(checker: string, own: Guarantee | 'none'): boolean {
   return level !== undefined && own !== 'none' && !implies(own, level);
 }
 
-/** Only the deciding verdicts are read, since the simulator computes no others. */
+/** Whether the history meets the level. Only the verdicts that decided the run are read, since the simulator computes no others. */
 function holds(level: Guarantee, { workload }: DirectedTest, results: Results, history: History): boolean {
   const held = decidingVerdicts(results).filter(([, { valid }]) => valid === true);
   if (held.flatMap(([name]) => levelNamed(name) ?? []).some((one) => implies(one, level))) return true;
@@ -60,7 +60,7 @@ function followsSteps({ code, coded = [] }: Gap, test: DirectedTest): boolean {
   return code === 'no-final' || coded.some((reason) => reason.code === 'replicas-unread');
 }
 
-/** False if the steps observe their own result. */
+/** Whether the test's answer comes from the reads at the end of the run, and not from its own steps. */
 function needsFinalReads(test: DirectedTest): boolean {
   if (test.level === 'none' || test.readsAll === true) return false;
   if (levelsOfFinalState.some((level) => level === test.level)) return true;

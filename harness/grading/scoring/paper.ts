@@ -1,4 +1,7 @@
-/** What the marker (mark.ts) is given, and what it answers. */
+/**
+ * What the marker (mark.ts) is given, and what it answers. A rubric has items, and an item has trials: directed tests, random runs
+ * and searches. A program's pace, which is how long it takes to recover from a fault, is measured in a trial of its own.
+ */
 import type { GradedTrial, ItemGrade, Rubric, RubricItem } from '../../contract/grading.ts';
 import type { ItemPromise } from '../../contract/statement.ts';
 
@@ -58,7 +61,7 @@ export interface NeededTrial extends TrialId {
 /** The grades are in the rubric's order. The first needed trial has to run, and its result may spare any of the others. */
 export type Marking = { readonly grades: readonly ItemGrade[] } | { readonly needed: readonly NeededTrial[] };
 
-/** Empty for an item whose grade is certain. */
+/** The trials that the paper plans for an item. Empty if its grade is certain without any. */
 export function trialNamesOf({ plans }: Paper, item: string): readonly string[] {
   const plan = plans.get(item)!;
   return 'names' in plan ? plan.names : [];

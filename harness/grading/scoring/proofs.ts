@@ -6,13 +6,16 @@
 import type { ItemGrade, Rubric } from '../../contract/grading.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { doubtIn, inHundredths, pointsLostIn, withheldItem, withPointsLeft } from './itemGrade.ts';
-import { explainsOthers } from './owners.ts';
 import type { Marking, Paper, TrialRecord } from './paper.ts';
 import { withSearches } from './promises.ts';
+import { explainsOthers } from './provenMistakes.ts';
 import { obscuredItem } from './reporting.ts';
 import { gradesIfRestHold, supposedRecord, type Marker } from './supposed.ts';
 
-/** `grades` include the searches, and are in the rubric's order. `markTests` marks all trials but the searches. */
+/**
+ * Takes back what the proofs have gained. `grades` include the searches, and are in the rubric's order. `markTests` marks all trials
+ * but the searches.
+ */
 export function withoutGainsFromProofs(
   paper: Paper,
   records: readonly TrialRecord[],
@@ -72,6 +75,7 @@ function setsOfProofs(
       const record = records.find((one) => one.item === item.id && one.name === name && !one.isMeasurement);
       if (record === undefined || !explainsOthers(record.runs.at(-1)!)) continue;
       const { points, policy, guarantee, options, visibility } = item;
+      // These settings decide for which violations the item can pay (`canPay` in owners.ts).
       const key = JSON.stringify([
         directedTestNamed(name)!.owns,
         points > 0,

@@ -1,74 +1,89 @@
-/** Accounts for what a grading found and what it graded, and checks that shards add up to a class. */
+/**
+ * Accounts for every file and every student in a gradebook, so that nobody goes without a mark unnoticed. It compares the
+ * submissions that were found, those that were graded, and those in the gradebook that is being replaced.
+ */
 import { createHash } from 'node:crypto';
-import { UsageError } from '../../contract/exit.ts';
-import type { Gradebook, SubmissionGrade } from '../../contract/grading.ts';
-import { message } from '../../contract/messages/index.ts';
+import type { Gradebook, Reconciliation, SubmissionGrade } from '../../contract/grading.ts';
 import type { FoundClass } from '../submissions/classDownload.ts';
 import { sortedByName } from './gradebook.ts';
+import { shareOf } from './shards.ts';
 
 type Named = { readonly name: string };
+
+/** The fields of a gradebook that say what it covers. */
 type Accounts = Pick<Gradebook, 'classHash' | 'shard' | 'unfinished' | 'entered' | 'reconciliation'>;
 
-const namesOf = (all: readonly Named[]): readonly string[] => all.map(({ name }) => name);
-const without = (names: readonly string[], all: readonly Named[]): readonly string[] =>
-  [...new Set(names)].filter((name) => !all.some((one) => one.name === name)).sort();
-
-/** Submissions are assigned to shards round-robin in name order, so that every machine computes the same split. */
-export function shareOf<T extends Named>(submissions: readonly T[], shard: Gradebook['shard']): readonly T[] {
-  return sortedByName(submissions).filter(
-    (_, at) => shard === undefined || at % shard.of === shard.number - 1,
-  );
-}
-
+/** One run of `grade`. */
 export interface Grading {
   readonly shard: Gradebook['shard'];
+  /** All that the given paths hold. */
   readonly found: FoundClass;
+  /** The submissions that it set out to grade. */
   readonly selected: readonly Named[];
   /** All grades in the new gradebook. */
   readonly graded: readonly Named[];
-  /** The gradebook that it replaces. */
+  /** The gradebook that the output folder had before. */
   readonly stored: Gradebook | undefined;
-  /** Whether it only amends that gradebook. */
+  /** Whether the stored grades of submissions that were not selected stay. */
   readonly keepsOthers: boolean;
 }
 
+/** The class that a gradebook is about, and its part of that class. */
+interface Scope {
+  readonly classHash: string;
+  readonly shard: Gradebook['shard'];
+  /** The submissions that should have a grade in it, as far as this grading knows them. */
+  readonly expected: readonly Named[];
+  readonly counts: Pick<Reconciliation, 'files' | 'leftOver' | 'submissions'>;
+}
+
 export function reconcile(grading: Grading): Accounts {
-  const { found, selected, graded, stored, keepsOthers } = grading;
-  const names = namesOf(sortedByName(found.submissions));
-  const foundHash = createHash('sha256').update(JSON.stringify(names)).digest('hex');
-  // Regrading one student in a shard's folder leaves it that shard of that class, even if only their path is given.
-  const amended =
-    keepsOthers && grading.shard === undefined && stored?.shard !== undefined ? stored : undefined;
-  const { classHash = foundHash, shard } = amended ?? { shard: grading.shard };
-  const isWholeClass = classHash === foundHash;
-  const share = isWholeClass ? shareOf(found.submissions, shard) : selected;
-  const {
-    files = found.files,
-    leftOver,
-    submissions,
-  } = (isWholeClass ? undefined : amended?.reconciliation) ?? {
-    ...found,
-    submissions: new Set([...names, ...namesOf(graded)]).size,
-  };
-  const inherited = keepsOthers ? without(stored?.unfinished ?? [], selected) : [];
-  const due = without(namesOf(shard === undefined ? selected : share), graded);
-  const unfinished = [...new Set([...due, ...inherited])].sort();
+  const { selected, graded, stored, keepsOthers } = grading;
+  const { classHash, shard, expected, counts } = scopeOf(grading);
+  // A shard is finished only once its whole part is graded, since a merge relies on that.
+  const due = shard === undefined ? selected : expected;
+  const leftNow = without(namesOf(due), graded);
+  const leftEarlier = keepsOthers ? without(stored?.unfinished ?? [], selected) : [];
+  const unfinished = [...new Set([...leftNow, ...leftEarlier])].sort();
   return {
     classHash,
     ...(shard && { shard }),
     ...(unfinished.length > 0 && { unfinished }),
     ...(stored?.entered && { entered: stored.entered }),
     reconciliation: {
-      files,
-      leftOver,
-      submissions,
-      ungraded: without([...namesOf(share), ...unfinished], graded),
+      ...counts,
+      ungraded: without([...namesOf(expected), ...unfinished], graded),
       dropped: without(namesOf(stored?.submissions ?? []), [...graded, ...selected]),
     },
   };
 }
 
-/** `graded` are the merged grades, and `stored` is the gradebook that they replace. */
+function scopeOf({ shard, found, selected, graded, stored, keepsOthers }: Grading): Scope {
+  const names = namesOf(sortedByName(found.submissions));
+  const classHash = createHash('sha256').update(JSON.stringify(names)).digest('hex');
+  const counts = {
+    files: found.files,
+    leftOver: found.leftOver,
+    submissions: new Set([...names, ...namesOf(graded)]).size,
+  };
+  const amendsShard = keepsOthers && shard === undefined && stored?.shard !== undefined;
+  if (!amendsShard) return { classHash, shard, expected: shareOf(found.submissions, shard), counts };
+
+  // Regrading a student in a shard's folder leaves it that shard of that class.
+  if (stored.classHash === undefined || stored.classHash === classHash)
+    return { classHash, shard: stored.shard, expected: shareOf(found.submissions, stored.shard), counts };
+
+  // Only the student's own path was given, so what is known of the class comes from the stored gradebook.
+  const { files = found.files, leftOver, submissions } = stored.reconciliation ?? counts;
+  return {
+    classHash: stored.classHash,
+    shard: stored.shard,
+    expected: selected,
+    counts: { files, leftOver, submissions },
+  };
+}
+
+/** The accounts of merged `books`. `graded` are their grades, and `stored` is the gradebook that the result replaces. */
 export function reconcileMerged(
   books: readonly Gradebook[],
   graded: readonly Named[],
@@ -108,30 +123,12 @@ export function unequalMarks(grades: readonly SubmissionGrade[]): readonly (read
     .map(namesOf);
 }
 
-/** `books` are keyed by their folders. Throws UsageError. */
-export function requireAllShards(books: ReadonlyMap<string, Gradebook>): void {
-  for (const [folder, { unfinished = [] }] of books)
-    if (unfinished.length > 0)
-      throw new UsageError(message('shard-unfinished', { folder, unfinished: unfinished.join(', ') }));
-  const all = [...books.values()];
-  // Earlier releases did not record the shard, so each of their gradebooks may be any one.
-  const unknown = all.filter(({ reconciliation }) => reconciliation === undefined).length;
-  for (const [folder, { shard, classHash }] of books) {
-    if (shard === undefined) continue;
-    const siblings = all.filter((book) => book.classHash === classHash && book.shard?.of === shard.of);
-    const numbers = new Set(siblings.map((book) => book.shard?.number));
-    if (numbers.size + unknown >= shard.of) continue;
-    let absent = 1;
-    while (numbers.has(absent)) absent++;
-    const more = shard.of - numbers.size - 1;
-    throw new UsageError(
-      all.some((book) => book.shard !== undefined && !siblings.includes(book))
-        ? message('shards-differ', { folder })
-        : message('shard-missing', {
-            absent,
-            count: shard.of,
-            more: more > 0 ? message('more-shards', { more }) : '',
-          }),
-    );
-  }
+function namesOf(all: readonly Named[]): readonly string[] {
+  return all.map(({ name }) => name);
+}
+
+/** The names that none of `others` has, sorted and each once. */
+function without(names: readonly string[], others: readonly Named[]): readonly string[] {
+  const taken = new Set(namesOf(others));
+  return [...new Set(names)].filter((name) => !taken.has(name)).sort();
 }

@@ -14,8 +14,10 @@ import {
 import type { Symptom } from '../../contract/symptom.ts';
 import { isShownBy } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
+import { anomaliesIn } from './findings.ts';
 import { blockedItem } from './itemGrade.ts';
-import { anomaliesIn, isProofOf, killsNodes, restartTest } from './owners.ts';
+import { isProofOf } from './provenMistakes.ts';
+import { killsNodes, restartTest } from './restarts.ts';
 
 /** By the symptom that proves a mistake: what that mistake causes in the tests of other properties. */
 const sideEffects: ReadonlyMap<Symptom, readonly Symptom[]> = new Map([
@@ -66,6 +68,7 @@ export function isPaidFor(trial: GradedTrial, grades: readonly ItemGrade[], { it
   );
 }
 
+/** Whether `trial` shows the same mistake as one that has been paid for. */
 function repeats(trial: GradedTrial, paid: GradedTrial): boolean {
   const owned = directedTestNamed(trial.name)?.owns;
   return (
@@ -122,6 +125,7 @@ function wasChargedTo({ trials }: ItemGrade, { name, isCharged }: GradedTrial): 
   return isCharged !== true && trials.some((charge) => charge.isCharged === true && charge.name === name);
 }
 
+/** Whether the trial shows nothing but side effects of another item's mistake. */
 function showsOnly(effects: readonly Symptom[], trial: GradedTrial): boolean {
   const seen = anomaliesIn(trial);
   // Whatever lost it, the write has not survived a crash.

@@ -1,36 +1,38 @@
-/** Plans one rubric item for one submission: the program, its manifest overrides and the trials. */
-import { basename, join, relative, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
+/**
+ * Plans one rubric item for one submission: how its program is run, and which of the item's trials apply.
+ *
+ * A rubric that Ordeal chose has been fitted to the program already. A teacher's rubric is the same for everybody, so its settings
+ * replace the program's own, and the program may turn out to lack what an item tests.
+ */
+import { resolve } from 'node:path';
+import { orElse } from '../../base/orElse.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { textIn, type Cause, type Omission, type RubricItem, type Text } from '../../contract/grading.ts';
-import { orElse } from '../../base/orElse.ts';
-import type { Manifest, Submission } from '../../contract/submission.ts';
-import { hasOwnOverlay, requireGradable } from '../../targets/submission/trust.ts';
+import { inEveryLanguage, message } from '../../contract/messages/index.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import type { ProgramTraits } from '../../directed/applicable.ts';
+import { requireGradable } from '../../targets/submission/trust.ts';
 import { declaredProgram } from '../rubrics/adapt.ts';
 import { conflictWith } from '../rubrics/fit.ts';
 import { requiredFields, requiredTrials, withoutCrashes } from '../rubrics/requirements.ts';
 import { simulatedLanguage, type SimulatedLanguage } from '../simulation/language.ts';
-import { withoutWrappers } from '../submissions/folders.ts';
 import { missingTools } from '../submissions/missingPackages.ts';
 import { programOf, type GradedProgram } from '../submissions/program.ts';
 import { rulesFor } from './plan.ts';
-import type { TrialOptions } from './trialOptions.ts';
-import { isFunction } from '../rubrics/functions.ts';
-import { inEveryLanguage, message } from '../../contract/messages/index.ts';
-import { descriptionCopyName } from '../submissions/description.ts';
+import { programOptions, type ProgramOptions } from './programOptions.ts';
 
-export interface ItemPlan {
+export interface ItemPlan extends ProgramOptions {
   /** The item, reduced to the trials that apply. */
   readonly item: RubricItem;
-  readonly program: TrialOptions;
-  /** The equivalent of `program` in the student's folder, which also holds the files of the hand-out. */
-  readonly studentOptions: TrialOptions;
+  /** The tests that were left out, and why. */
   readonly omission?: Omission;
   /** Why the item cannot be run. The student may not be at fault. */
   readonly withheld?: Text;
+  /** What the teacher has to supply if the item is `withheld`. */
   readonly cause?: Cause;
   /** Why the program cannot earn the item. */
   readonly unimplemented?: Text;
+  /** Undefined if the simulator cannot run the program. */
   readonly language: SimulatedLanguage | undefined;
 }
 
@@ -44,110 +46,79 @@ export function planItem(
   network: NetworkKind,
   crashes = true,
 ): ItemPlan {
-  const { folder, rubric, teacher, description } = graded;
   const item = crashes ? given : withoutCrashes(given);
-  const durability = crashes ? {} : { durable: false };
   const submission = programOf(graded, item);
-  const path = studentPath(folder, submission.folder, item.program);
-  if (teacher === undefined) return basePlan(item, submission, durability, network, { path });
-  const { client, ...itemRules } = rulesFor(rubric, item);
-  const options = { ...itemRules.options, ...item.options };
-  const adapterPath = client === undefined ? {} : { client: resolve(teacher.source, client) };
-  const required = { ...itemRules, ...adapterPath, ...durability, options };
-  const fields = requiredFields(submission.manifest, required, item);
-  const testFolder = item.tests?.some(isFunction) === true ? teacher.source : undefined;
-  const manifestFolder = description && descriptionCopyName;
-  const plan = basePlan(item, submission, fields, network, { path, client, testFolder, manifestFolder });
+  const overrides = overridesFor(graded, item, submission.manifest, crashes);
+  requireGradable({ ...submission, rules: overrides });
+  const manifest = { ...submission.manifest, ...overrides };
+  const plan: ItemPlan = {
+    item,
+    language: simulatedLanguage(manifest.run),
+    ...programOptions(graded, item, submission, overrides, network),
+    ...withheldForTool(manifest),
+  };
+  if (graded.teacher === undefined) return plan;
 
-  const manifest = { ...submission.manifest, ...itemRules, ...fields };
-  const chosen = { ...fields.options, ...options };
-  const adapter = description?.adapter ?? teacher.adapters.get(client ?? '');
-  const program = orElse(
-    () => declaredProgram({ ...manifest, options: chosen }, network, adapter),
+  const program = programUnderRubric(graded, item, submission.manifest, overrides, network);
+  const fitted = program === undefined ? plan : withApplicableTrials(plan, program, graded);
+  if (fitted.withheld !== undefined || fitted.unimplemented !== undefined) return fitted;
+  const conflict = conflictWith(manifest, rulesFor(graded.rubric, item).nodes, fitted.item);
+  return conflict === undefined ? fitted : { ...fitted, withheld: conflict };
+}
+
+/** The fields of the program's manifest that the rubric replaces for this item. */
+function overridesFor(
+  { rubric, teacher }: GradedProgram,
+  item: RubricItem,
+  declared: Manifest,
+  crashes: boolean,
+): Partial<Manifest> {
+  const durability = crashes ? {} : { durable: false };
+  if (teacher === undefined) return durability;
+  const { client, ...rules } = rulesFor(rubric, item);
+  const adapter = client === undefined ? {} : { client: resolve(teacher.source, client) };
+  const options = { ...rules.options, ...item.options };
+  return requiredFields(declared, { ...rules, ...adapter, ...durability, options }, item);
+}
+
+/** What the program offers and claims under the rubric's settings. Undefined if those are invalid, which its trials will report. */
+function programUnderRubric(
+  { rubric, teacher, description }: GradedProgram,
+  item: RubricItem,
+  declared: Manifest,
+  overrides: Partial<Manifest>,
+  network: NetworkKind,
+): ProgramTraits | undefined {
+  const { client, ...rules } = rulesFor(rubric, item);
+  const options = { ...overrides.options, ...rules.options, ...item.options };
+  const adapter = description?.adapter ?? teacher?.adapters.get(client ?? '');
+  return orElse(
+    () => declaredProgram({ ...declared, ...rules, ...overrides, options }, network, adapter),
     undefined,
   );
-  const unlessInConflict = (planned: ItemPlan): ItemPlan => {
-    const conflict = conflictWith({ ...submission.manifest, ...fields }, itemRules.nodes, planned.item);
-    return conflict === undefined ? planned : { withheld: conflict, ...planned };
-  };
-  if (program === undefined) return unlessInConflict(plan);
-  const { omission, isEmpty, lacks, item: applicable } = requiredTrials(item, program);
-  // What the teacher has not described neither spares a test nor shows that the program lacks it.
+}
+
+/** Leaves out the trials that the program cannot take. If that leaves none, the plan says why. */
+function withApplicableTrials(
+  plan: ItemPlan,
+  program: ProgramTraits,
+  { description }: GradedProgram,
+): ItemPlan {
+  const { omission, isEmpty, lacks, item } = requiredTrials(plan.item, program);
+  // An operation that the teacher's description of a program leaves out may still exist.
   if (description !== undefined && lacks.length > 0) {
     const why = message('description.lacks-operation', { operations: lacks.join(', ') });
     return { ...plan, withheld: inEveryLanguage(why), cause: { kind: 'description' } };
   }
   if (isEmpty && lacks.length > 0) return { ...plan, unimplemented: notOffered(lacks) };
-  if (isEmpty) return { withheld: noTestApplies(omission), ...plan };
-  return unlessInConflict({ ...plan, item: applicable, ...(omission.tests.length > 0 && { omission }) });
+  if (isEmpty) return { ...plan, withheld: plan.withheld ?? noTestApplies(omission) };
+  return { ...plan, item, ...(omission.tests.length > 0 && { omission }) };
 }
 
-/** Students run a single program from its own folder, and one of several from the folder that holds them all. */
-function studentPath(root: string, folder: string, program: string | undefined): string {
-  const path = program === undefined ? '' : relative(withoutWrappers(root, [program]), folder);
-  return path === '' ? '.' : `./${path}`;
-}
-
-interface Places {
-  /** Where the student has the program. */
-  readonly path: string;
-  /** Where the student has the teacher's manifest. Default: the current folder. */
-  readonly manifestFolder?: string | undefined;
-  /** The teacher's adapter, as written in the rubric. */
-  readonly client?: string | undefined;
-  /** The rubric's folder, if the item has functions. */
-  readonly testFolder?: string | undefined;
-}
-
-function basePlan(
-  item: RubricItem,
-  submission: Submission,
-  fields: Partial<Manifest>,
-  network: NetworkKind,
-  { path, client, testFolder, manifestFolder = '.' }: Places,
-): ItemPlan {
-  requireGradable({ ...submission, rules: fields });
-  const { folder, manifestFile } = submission;
-  const manifest = { ...submission.manifest, ...fields };
-  const rules = {
-    ...changedFields(fields, submission.manifest),
-    ...(hasOwnOverlay(submission) && { overlay: null }),
-  };
-  const asFlag = (value: object): TrialOptions =>
-    Object.keys(value).length > 0 ? { rules: JSON.stringify(value) } : {};
-  const [missing] = missingTools(manifest);
-  return {
-    item,
-    language: simulatedLanguage(manifest.run),
-    program: {
-      submission: folder,
-      ...(manifestFile !== undefined && { manifest: manifestFile }),
-      ...(testFolder !== undefined && { testFolder }),
-      ...asFlag(rules),
-    },
-    studentOptions: {
-      submission: path,
-      ...(manifestFile !== undefined && { manifest: join(manifestFolder, basename(manifestFile)) }),
-      ...asFlag({
-        ...rules,
-        ...(rules.client !== undefined && { client }),
-      }),
-      // Without namespaces, the links between hard-coded ports cannot be cut.
-      ...(network === 'netns' && manifest.ports !== undefined && { network }),
-    },
-    ...(missing !== undefined && {
-      withheld: notInstalled(missing),
-      cause: { kind: 'missing', name: missing },
-    }),
-  };
-}
-
-/** The fields that differ from the declared manifest. Keeps reproduction commands short. */
-function changedFields(fields: Partial<Manifest>, declared: Manifest): Partial<Manifest> {
-  const current: Readonly<Record<string, unknown>> = { durable: true, ...declared };
-  return Object.fromEntries(
-    Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, current[name])),
-  );
+/** Empty if this machine has every command that the manifest runs. */
+function withheldForTool(manifest: Manifest): Pick<ItemPlan, 'withheld' | 'cause'> {
+  const [name] = missingTools(manifest);
+  return name === undefined ? {} : { withheld: notInstalled(name), cause: { kind: 'missing', name } };
 }
 
 function notInstalled(program: string): Text {

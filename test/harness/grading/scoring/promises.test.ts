@@ -1,4 +1,4 @@
-/** The marker's rule 10, and the search that it asks for. */
+/** What a broken promise costs, and the searches that the marker asks for. */
 import assert from 'node:assert/strict';
 import {
   textIn,

@@ -3,11 +3,10 @@ import type { Gradebook, SubmissionGrade } from '../../../../harness/contract/gr
 import {
   reconcile,
   reconcileMerged,
-  requireAllShards,
-  shareOf,
   unequalMarks,
   type Grading,
 } from '../../../../harness/grading/scoring/reconcile.ts';
+import { requireAllShards, shareOf } from '../../../../harness/grading/scoring/shards.ts';
 import type { FoundClass } from '../../../../harness/grading/submissions/classDownload.ts';
 import { accountOf } from '../../../../reports/grade/reconciliation.ts';
 import { itemGrade, submissionGrade } from '../exports/grades.ts';

@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
 import { directedTestNamed } from '../../../../harness/directed/index.ts';
-import {
-  divergenceSymptoms,
-  singleCopySymptoms,
-  symptomEvidence,
-} from '../../../../harness/grading/scoring/symptoms.ts';
+import { divergenceSymptoms, symptomEvidence } from '../../../../harness/grading/scoring/symptoms.ts';
+import { singleCopySymptoms } from '../../../../harness/grading/scoring/singleCopySymptoms.ts';
 import { isUnreadUpdate } from '../../../../harness/results/evidence/updates.ts';
 import { isOnlyUnavailable } from '../../../../harness/results/unavailability.ts';
 import { models } from '../../../../nodes/index.ts';
