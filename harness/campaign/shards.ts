@@ -53,9 +53,14 @@ export function mergeShards(results: readonly ShardResult[]): SimResult {
   if (first === undefined) throw new UsageError('no shards to merge');
   const { flags, of, seeds } = first;
   const fallback = commonFallback(results);
+  const releases = [...new Set(shards.map(({ release }) => release))];
+  if (releases.length > 1)
+    throw new UsageError(
+      `cannot merge these shards: all must be run with the same Ordeal version, but they have ${releases.join(' and ')}`,
+    );
   if (new Set(shards.map(campaignKey)).size > 1)
     throw new UsageError(
-      'cannot merge these shards: all must be run with the same flags, --seed, --seeds and Ordeal version',
+      'cannot merge these shards: all must be run with the same flags, --seed and --seeds',
     );
   const numbers = Array.from({ length: of }, (_, at) => at + 1);
   const missing = numbers.filter((number) => !shards.some((shard) => shard.number === number));
@@ -104,6 +109,6 @@ function commonFallback(results: readonly ShardResult[]): Phrase | undefined {
   throw new UsageError(message('shards-need-native', { shards, why }));
 }
 
-function campaignKey({ flags, seeds, of, release, stopsAtFailure }: SimShard): string {
-  return JSON.stringify([flags, seeds, of, release, stopsAtFailure]);
+function campaignKey({ flags, seeds, of, stopsAtFailure }: SimShard): string {
+  return JSON.stringify([flags, seeds, of, stopsAtFailure]);
 }

@@ -4,15 +4,16 @@ import { UsageError } from '../contract/exit.ts';
 import { message } from '../contract/messages/index.ts';
 import { unknownName } from '../text/choice.ts';
 import { intendedCommands } from './guesses.ts';
+import { withVersionWarning } from './handoutVersion.ts';
 import { withLanguage } from './language.ts';
 
 /** Commands are loaded lazily, to keep startup fast. */
 const loaders: Readonly<Record<string, () => Promise<Command>>> = {
   init: async () => (await import('./init.ts')).initCommand(),
-  jepsen: async () => (await import('./jepsen/jepsen.ts')).jepsenCommand(),
-  sim: async () => (await import('./sim/sim.ts')).simCommand(),
+  jepsen: async () => withVersionWarning((await import('./jepsen/jepsen.ts')).jepsenCommand()),
+  sim: async () => withVersionWarning((await import('./sim/sim.ts')).simCommand()),
   check: async () => (await import('./check/check.ts')).checkCommand(),
-  grade: async () => (await import('./grade/grade.ts')).gradeCommand(),
+  grade: async () => withVersionWarning((await import('./grade/grade.ts')).gradeCommand()),
   bench: async () => (await import('./bench/bench.ts')).benchCommand(),
   open: async () => (await import('./open.ts')).openCommand(),
   runs: async () => (await import('./runs.ts')).runsCommand(),

@@ -2,8 +2,9 @@
  * Generates the scripts of a Gradescope autograder, which runs the same trials as local grading. Gradescope's
  * containers forbid namespaces, so there is no sandbox, but each container is discarded after one submission.
  */
-import { stringify } from 'yaml';
 import type { Rubric } from '../../contract/grading.ts';
+import { rubricYaml } from '../handout/handout.ts';
+import { versionLine } from '../handout/versionLine.ts';
 import { exportedRubric } from '../rubrics/teacherFiles.ts';
 import { imageToolchain } from './imageToolchain.ts';
 import { starterPaths, starterRubric } from './starterCheck.ts';
@@ -52,7 +53,7 @@ export function autograder({
   const { installation, path } = imageToolchain(rubric ?? {});
   return {
     'setup.sh': `#!/usr/bin/env bash
-# Runs once, when the image is built. To install more, name it in the rubric's packages.
+${versionLine()}# Runs once, when the image is built. To install more, name it in the rubric's packages.
 set -e
 ${installation}
 ${path}npm install -g /autograder/source/ordeal.tgz
@@ -84,5 +85,5 @@ fi
 }
 
 function yamlOf(rubric: Rubric): string {
-  return stringify(exportedRubric(rubric), { lineWidth: 120, aliasDuplicateObjects: false });
+  return rubricYaml(exportedRubric(rubric));
 }

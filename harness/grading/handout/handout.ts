@@ -4,6 +4,7 @@ import type { ProgramRules, Rubric, ToolVersion } from '../../contract/grading.t
 import { manifestFiles, type Files } from '../rubrics/teacherFiles.ts';
 import { rulesFor } from '../trials/plan.ts';
 import { readme } from './readme.ts';
+import { versionLine } from './versionLine.ts';
 
 export interface HandoutSpec {
   readonly rubric: Rubric;
@@ -69,7 +70,7 @@ export function handoutFiles(spec: HandoutSpec): Files {
 }
 
 export function rubricYaml(rubric: Rubric): string {
-  return stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
+  return versionLine() + stringify(rubric, { lineWidth: 120, aliasDuplicateObjects: false });
 }
 
 /** Drops hidden seeds and items, the solution, the descriptions, and the starter, whose files become the student's own. */

@@ -66,13 +66,9 @@ nodes. A killed node restarts in the same folder, so its files survive.`,
   setUp: (
     file: string,
   ) => `You need Node.js 20.19 or newer, and your instructor's \`${file}\`. Save that file next to this folder, and run
-these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.`,
-  steps: [
-    'run a single node',
-    'install Ordeal; repeat after any other npm install',
-    'test a cluster under faults',
-    'compute your score',
-  ],
+these commands in this folder. Do not hand in \`node_modules\`, \`runs\` or \`grades\`.
+Keep \`--no-install\`: the name \`ordeal\` on npm is not this tool's, so npx must not download it.`,
+  steps: ['run a single node', 'install Ordeal', 'test a cluster under faults', 'compute your score'],
   sandbox:
     'If `grade` reports that the sandbox is unavailable, add `--unsafe-no-sandbox`. Your program then runs with your own permissions.',
   rubric: 'Rubric',
@@ -121,13 +117,9 @@ caídas. Un nodo caído se reinicia en la misma carpeta, así que conserva sus a
   setUp: (
     file,
   ) => `Necesitas Node.js 20.19 o posterior, y el archivo \`${file}\` de tu docente. Guárdalo junto a esta carpeta, no dentro,
-y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.`,
-  steps: [
-    'ejecutar un solo nodo',
-    'instalar Ordeal; repítelo tras cualquier otro npm install',
-    'probar un clúster con fallos',
-    'calcular tu nota',
-  ],
+y ejecuta estos comandos en ella. No entregues \`node_modules\`, \`runs\` ni \`grades\`.
+No omitas \`--no-install\`: el nombre \`ordeal\` en npm no es de esta herramienta, así que npx no debe descargarlo.`,
+  steps: ['ejecutar un solo nodo', 'instalar Ordeal', 'probar un clúster con fallos', 'calcular tu nota'],
   sandbox:
     'Si `grade` indica que el aislamiento (sandbox) no está disponible, añade `--unsafe-no-sandbox`. Tu programa se ejecutará con tus permisos.',
   rubric: 'Rúbrica',
@@ -215,8 +207,9 @@ function aboutGrading(
   const packageFile = studentPackageName();
   const commands = [
     runNode,
-    // `npm init` rejects a folder such as `práctica`, and a saved dependency on this file would be handed in.
-    `npm install --prefix . --no-save ${shellCommand([`../${packageFile}`, ...packages])}`,
+    // `npm init` rejects a folder such as `práctica`. A later `npm install` would remove a package that is not saved, and a
+    // required one would fail the build of the hand-in, where this file is missing.
+    `npm install --prefix . --save-optional ${shellCommand([`../${packageFile}`, ...packages])}`,
     commandIn(runTests, language),
     commandIn('npx ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(63)} # ${words.steps[at]}`]));

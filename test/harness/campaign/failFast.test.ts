@@ -38,6 +38,8 @@ describe('sim --fail-fast', function () {
 
     const interrupted = { ...first, shard: { ...first.shard, trials: [] } };
     assert.throws(() => mergeShards([interrupted, second]), /20 seeds are missing/);
+    const older = { ...first, shard: { ...first.shard, release: '0.1.0' } };
+    assert.throws(() => mergeShards([older, second]), /they have 0\.1\.0 and \d/);
   });
 
   it('is refused where it would be ignored', async () => {

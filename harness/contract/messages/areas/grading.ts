@@ -198,6 +198,12 @@ export const gradingMessages = {
     es: ({ release, otherRelease }) =>
       `estos libros de notas vienen de versiones distintas (${release}, ${otherRelease}), cuyos veredictos pueden diferir. Califica todas las partes con la misma versión`,
   }),
+  'handout-version-differs': entry<Texts<'written' | 'running'>>({
+    en: ({ written, running }) =>
+      `warning: this hand-out is for Ordeal ${written}, but you have ${running}, so your results may differ from your instructor's. Install the file that the hand-out's README names`,
+    es: ({ written, running }) =>
+      `aviso: este material es para Ordeal ${written}, pero tienes la versión ${running}, así que tus resultados pueden diferir de los de tu docente. Instala el archivo que indica su README`,
+  }),
   'graded-twice': entry<Texts<'name'>>({
     en: ({ name }) => `${name} was graded twice, with different files or rubrics`,
     es: ({ name }) => `${name} se calificó dos veces, con archivos o rúbricas distintos`,

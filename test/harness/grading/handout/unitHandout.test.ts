@@ -77,7 +77,7 @@ describe("a unit's hand-out", () => {
     const { name, version } = JSON.parse(textAt('package.json')) as { name: string; version: string };
     const text = textAt(handOut('g-counter'), 'README.md');
     assert.match(text, /«(.+)»[^]*\n## \1\n[^]*\nnpm install /);
-    assert(text.includes(`\nnpm install --prefix . --no-save ../${name}-${version}-students.tgz `));
+    assert(text.includes(`\nnpm install --prefix . --save-optional ../${name}-${version}-students.tgz `));
   });
 
   it('has the same web.py throughout the course', () => {
