@@ -1,4 +1,4 @@
-/** Units that run on the newest Node, Python, Go and Java. `ORDEAL_NEWEST` lists their folders, as `PATH` does. */
+/** Units that run on the newest Node, Python, Go, Java, Rust and gdb. `ORDEAL_NEWEST` lists their folders, as `PATH` does. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { $ } from '../../harness/build/shell.ts';
@@ -13,12 +13,12 @@ const pathOf = (tool: string): string | undefined =>
 const env = { PATH: [...folders, process.env['PATH']].join(delimiter), ORDEAL_TEST_PYTHON: 'python3' };
 
 function lacking(): readonly string[] {
-  const missing = ['node', 'python3', 'go', 'javac'].filter((tool) => pathOf(tool) === undefined);
+  const missing = ['node', 'python3', 'go', 'javac', 'rustc', 'gdb'].filter((tool) => pathOf(tool) === undefined);
   return missing.map((tool) => `the newest ${tool}, in a folder that ORDEAL_NEWEST lists`);
 }
 
-function guestUnit(name: string): Unit {
-  const file = `test/harness/guests/${name}.test.ts`;
+function testUnit(name: string): Unit {
+  const file = `test/${name}.test.ts`;
   return {
     ...mochaUnit(`newest tools: ${file}`, file, { ...env, ORDEAL_LONG: 'yes' }, pathOf('node')),
     lacking,
@@ -46,9 +46,14 @@ function gradingUnit(name: string, model: string, test = 'write-and-read'): Unit
 }
 
 export const newestUnits: readonly Unit[] = [
-  ...['javascript', 'javascriptPackages', 'python/fidelity', 'python/green', 'python/failures'].map(
-    guestUnit,
-  ),
+  testUnit('harness/guests/javascript'),
+  testUnit('harness/guests/javascriptPackages'),
+  testUnit('harness/guests/python/fidelity'),
+  testUnit('harness/guests/python/green'),
+  testUnit('harness/guests/python/failures'),
+  testUnit('harness/guests/native/gdb'),
+  testUnit('harness/campaign/replay/debug'),
+  testUnit('e2e/raftLab'),
   gradingUnit('eventual-node', 'eventual'),
   gradingUnit('quorum-python', 'quorum'),
   gradingUnit('go-quorum', 'quorum'),
