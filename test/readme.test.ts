@@ -47,11 +47,11 @@ function anchorsIn(page: string): readonly string[] {
   return [...readFileSync(page, 'utf8').matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
 }
 
-const isCommand = (line: string): boolean => /^(npx ordeal|npm run) /.test(line);
+const isCommand = (line: string): boolean => /^(npx --no-install ordeal|npm run) /.test(line);
 
-/** `npx ordeal jepsen --model raft`, or `npm run jepsen -- --model raft` → the arguments of harness/cli/start.js. */
+/** `npx --no-install ordeal jepsen --model raft`, or `npm run jepsen -- --model raft` → the arguments of harness/cli/start.js. */
 function argumentsOf(line: string): string[] {
-  const [name = '', ...words] = line.replace(/^(npx ordeal|npm run( -s)?) /, '').split(/ +/);
+  const [name = '', ...words] = line.replace(/^(npx --no-install ordeal|npm run( -s)?) /, '').split(/ +/);
   const command = scripts[name.replace('-', ':')]?.match(/start\.js (\S+)$/)?.[1];
   assert(command !== undefined, `'${line}' calls no command of the project`);
   return [command, ...(line.startsWith('npx') || words[0] !== '--' ? words : words.slice(1))];
@@ -72,11 +72,11 @@ describe('the README', () => {
 
   const others = [...new Set(lines.slice(2))];
   // This repeats the README's first command, and the package is tested separately.
-  const first = 'npx ordeal jepsen --model raft';
+  const first = 'npx --no-install ordeal jepsen --model raft';
   for (const line of others.filter((each) => isCommand(each) && each !== first)) {
     const args = argumentsOf(line);
     // CI runs these on a smaller grid or a fixed schedule: e2e/bench.test.ts, e2e/systems.test.ts and database/virtual.test.ts.
-    const isRepetition = line === 'npx ordeal bench' || args.includes('--system');
+    const isRepetition = line === 'npx --no-install ordeal bench' || args.includes('--system');
     itLongUnless(!isRepetition)(line, async function (this: Mocha.Context) {
       if (args.includes('--system')) needs(this, await missingFor(args[args.indexOf('--system') + 1] ?? ''));
       if (args.includes('--maelstrom')) needs(this, missingProgram('python3'));
@@ -99,7 +99,9 @@ describe('the other pages', () => {
     // Lifecycle scripts are run by npm, not by users.
     const commands = Object.keys(scripts).filter((name) => !name.startsWith('prep'));
     const isExplained = (name: string): boolean =>
-      new RegExp(`npm (run (-s )?)?${name}\\b|npx ordeal ${name.replace(':', '-')}\\b`).test(all);
+      new RegExp(`npm (run (-s )?)?${name}\\b|npx --no-install ordeal ${name.replace(':', '-')}\\b`).test(
+        all,
+      );
     assert.deepEqual(
       commands.filter((name) => !isExplained(name)),
       [],

@@ -32,7 +32,8 @@ describe('the recipe', () => {
 
   for (const recipe of recipes)
     itLong(`${basename(recipe)} ends in a valid run`, () => {
-      const [, script = '', args = ''] = /^npx ordeal (\w+) (.*)\n/.exec(readFileSync(recipe, 'utf8')) ?? [];
+      const [, script = '', args = ''] =
+        /^npx --no-install ordeal (\w+) (.*)\n/.exec(readFileSync(recipe, 'utf8')) ?? [];
       const run = spawnSync(
         process.execPath,
         ['harness/cli/start.js', script, ...args.split(' '), '--seed', '1', '--jobs', '1'],

@@ -1,5 +1,5 @@
 /**
- * The CLI's entry point and only composition root, for `npm run jepsen|sim|node|cluster -- …` and `npx ordeal …`.
+ * The CLI's entry point and only composition root, for `npm run jepsen|sim|node|cluster -- …` and `npx --no-install ordeal …`.
  * `check` has its own entry point (checkMain.ts).
  */
 import { relative } from 'node:path';

@@ -1,6 +1,9 @@
 /**
  * Messages name commands and files as they are typed in a checkout: `npm run check -- runs/latest`. This module
- * rewrites them for a user who started Ordeal another way, such as `npx ordeal check`.
+ * rewrites them for a user who started Ordeal another way, such as `npx --no-install ordeal check`.
+ *
+ * The name `ordeal` on npm is not ours, and plain npx would download it where Ordeal is not installed. The shorter `--no` prevents
+ * that too, but makes npx take a flag such as `--version` for its own.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
@@ -25,7 +28,7 @@ export function spellFor(
     isPackage || basename(program) === link
       ? text.replace(
           /npm run (?:-s )?([\w:]+)(?: --(?![\w-]))?/g,
-          (_, name: string) => `${isGlobal ? link : `npx ${link}`} ${name.replace(':', '-')}`,
+          (_, name: string) => `${isGlobal ? link : `npx --no-install ${link}`} ${name.replace(':', '-')}`,
         )
       : text;
   return commands.replace(

@@ -59,7 +59,8 @@ function idOf(file: string): string {
 
 /** Starts Ordeal in the same way as the command that repeats the benchmark. */
 function replayCommand({ results, environment, language }: BenchView, file: string): string {
-  const [, launcher = 'npx ordeal', dashes = ''] = /^(.*?) bench( --)? -/.exec(results.repro) ?? [];
+  const [, launcher = 'npx --no-install ordeal', dashes = ''] =
+    /^(.*?) bench( --)? -/.exec(results.repro) ?? [];
   const path = `${environment['folder'] ?? '.'}/${file}`;
   return commandIn(`${launcher} sim${dashes} --replay ${shellQuote(path)}`, language);
 }

@@ -368,7 +368,7 @@ function Repeat({
         <code>{visible(commandIn(repeat, language), 1000)}</code>
       </p>
       <p class="note">
-        {/^npx ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}
+        {/^npx (--no-install )?ordeal \w+ '?\./.test(repeat) && `${words.evidence.where} `}
         {repeat.includes(' --rules ') && `${words.evidence.rules} `}
         {note}
       </p>

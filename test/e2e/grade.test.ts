@@ -51,7 +51,10 @@ describe('grade', () => {
     const journal = join(out, 'journal.jsonl');
     const book = JSON.parse(readFileSync(join(out, 'gradebook.json'), 'utf8')) as Gradebook;
     const [trial] = book.submissions.find(({ name }) => name === wrong)?.items[1]?.trials ?? [];
-    assert.match(trial?.repeat ?? '', /^npx ordeal \w+ \. (--rules \S+ )?--test forgets-after-kill/);
+    assert.match(
+      trial?.repeat ?? '',
+      /^npx --no-install ordeal \w+ \. (--rules \S+ )?--test forgets-after-kill/,
+    );
     assert.ok(existsSync(join(out, trial?.evidence ?? 'none', 'history.jsonl')), 'the evidence is kept');
     for (const name of ['index.html', 'grades.csv', `submissions/${wrong}/report.html`])
       assert.ok(existsSync(join(out, name)), name);

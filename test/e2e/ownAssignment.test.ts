@@ -27,7 +27,7 @@ describe("the page on a teacher's own assignment", () => {
     needs(this, missingProgram('python3'));
     const outputs = [];
     for (const line of blocksIn('sh').join('').trim().split('\n')) {
-      const [command, out = 'grades'] = line.replace('npx ordeal ', '').split(' --out ');
+      const [command, out = 'grades'] = line.replace('npx --no-install ordeal ', '').split(' --out ');
       const { code, stdout, stderr } = await runCommand([
         ...command.split(' '),
         '--out',

@@ -158,7 +158,7 @@ describe('a class in which each team has its own protocol', function () {
     assert.equal(team.score, 3);
     cpSync(at(`grades/submissions/${team.name}/description`), at('Lines_1/description'), { recursive: true });
     cpSync(at('tests.mjs'), at('Lines_1/tests.mjs'));
-    const command = team.items[0].trials[0].repeat.replace('npx ordeal', '"$0" "$1"');
+    const command = team.items[0].trials[0].repeat.replace('npx --no-install ordeal', '"$0" "$1"');
     const output = execFileSync('sh', ['-c', command, process.execPath, resolve(commandLine)], {
       cwd: at('Lines_1'),
       stdio: 'pipe',

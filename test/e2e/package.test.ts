@@ -69,8 +69,11 @@ describe('the installed package', () => {
     const { valid, repro, simCommand, folder } = JSON.parse(stdout) as Results;
     assert.equal(valid, true);
     assert.ok(folder.startsWith(resolve(project, 'runs')), folder);
-    assert.match(repro, /^npx ordeal jepsen --model raft --time-limit 2 --faults none --seed 1$/);
-    assert.equal(simCommand, 'npx ordeal sim --model raft --faults none');
+    assert.match(
+      repro,
+      /^npx --no-install ordeal jepsen --model raft --time-limit 2 --faults none --seed 1$/,
+    );
+    assert.equal(simCommand, 'npx --no-install ordeal sim --model raft --faults none');
     assert.equal(ordeal('check', 'runs/latest').code, 0);
   });
 
@@ -78,7 +81,10 @@ describe('the installed package', () => {
     cpSync('test/submissions/eventual-node', join(project, 'mine'), { recursive: true });
     const { code, stdout, stderr } = ordeal('jepsen', '--submission', 'mine', ...noFaults, '--json');
     assert.equal(code, 0, stdout + stderr);
-    assert.match((JSON.parse(stdout) as Results).repro, /^npx ordeal jepsen --submission \/\S+\/mine /);
+    assert.match(
+      (JSON.parse(stdout) as Results).repro,
+      /^npx --no-install ordeal jepsen --submission \/\S+\/mine /,
+    );
   });
 
   itLong('runs tests from an ES module and from CommonJS, and prints nothing', () => {
@@ -89,7 +95,7 @@ describe('the installed package', () => {
     for (const script of ['run.mjs', 'run.cjs']) {
       const { stdout, stderr } = spawnSync(process.execPath, [script], { cwd: project, encoding: 'utf8' });
       assert.equal(stderr, '');
-      assert.match(stdout, /^false npx ordeal jepsen --model quorum --test stale-read .*\n$/);
+      assert.match(stdout, /^false npx --no-install ordeal jepsen --model quorum --test stale-read .*\n$/);
     }
   });
 
@@ -108,7 +114,7 @@ describe('the installed package', () => {
     const { stdout } = spawnSync(process.execPath, ['-e', call], { cwd: project, encoding: 'utf8' });
     assert.match(
       stdout,
-      /^one: Not linearizable[^]*^repeat {2}npx ordeal jepsen --system \S+one\.ordeal\.ts /m,
+      /^one: Not linearizable[^]*^repeat {2}npx --no-install ordeal jepsen --system \S+one\.ordeal\.ts /m,
     );
     assert.equal(ordeal('check', 'runs/latest', '--spec', 'one.ordeal.ts').code, 1);
   });
@@ -123,7 +129,7 @@ describe('the installed package', () => {
     writeFileSync(join(project, 'silent.mjs'), test);
     const call = `require('node:test')('converges', () => require('ordeal').simulate('silent.mjs', { seed: 1, jobs: 1, shrink: false }))`;
     const { stdout } = spawnSync(process.execPath, ['-e', call], { cwd: project, encoding: 'utf8' });
-    assert.match(stdout, /Violates convergence[^]*replay {2}npx ordeal sim --replay /);
+    assert.match(stdout, /Violates convergence[^]*replay {2}npx --no-install ordeal sim --replay /);
   });
 
   it('simulates, with the same outcome as the sources', () => {
@@ -224,7 +230,10 @@ describe('the installed package', () => {
       '1',
     );
     assert.equal(code, 0, stderr);
-    assert.match(stdout, /^repeat {2}npx ordeal bench --sim --nodes 1 --set r=1 --set w=1 --seed 1$/m);
+    assert.match(
+      stdout,
+      /^repeat {2}npx --no-install ordeal bench --sim --nodes 1 --set r=1 --set w=1 --seed 1$/m,
+    );
   });
 
   it('prints its version, and uses npx instead of npm run in its help', () => {
@@ -242,7 +251,7 @@ describe('the installed package', () => {
     ]) {
       const { code, stdout } = ordeal(...command.split(' ', 1).filter((word) => word !== ''), '--help');
       assert.equal(code, 0);
-      assert.match(stdout, /Examples?:\n(?: {2}#.*\n)? {2}npx ordeal /, command);
+      assert.match(stdout, /Examples?:\n(?: {2}#.*\n)? {2}npx --no-install ordeal /, command);
       assert.doesNotMatch(stdout, /npm run/, command);
     }
   });

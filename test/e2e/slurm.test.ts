@@ -117,7 +117,10 @@ async function gradeBySlurm(folder: string): Promise<string[]> {
   symlinkSync(resolve(commandLine), join(folder, 'node_modules/.bin/ordeal'));
   return [
     await scoresAfter(folder, `${startSlurm}\n${blockOf('sh')}`),
-    await scoresAfter(folder, 'rm -r grades; npx ordeal grade submissions/* --rubric rubric.yaml'),
+    await scoresAfter(
+      folder,
+      'rm -r grades; npx --no-install ordeal grade submissions/* --rubric rubric.yaml',
+    ),
   ];
 }
 

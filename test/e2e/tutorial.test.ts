@@ -78,8 +78,8 @@ function follow({
 
   /** Runs a command line of the page, with the folders `store` and `runs` in the temporary folder. */
   function run(line: string): Promise<CommandResult> {
-    const [npx, ordeal, ...words] = line.trim().split(' ');
-    assert.deepEqual([npx, ordeal], ['npx', 'ordeal']);
+    const [npx, flag, ordeal, ...words] = line.trim().split(' ');
+    assert.deepEqual([npx, flag, ordeal], ['npx', '--no-install', 'ordeal']);
     const args = words.map((word) => (word === 'store' ? join(folder, word) : word));
     if (args[0] === 'grade') return runCommand(args);
     const seed = args.includes('--seed') ? [] : ['--seed', '1'];

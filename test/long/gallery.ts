@@ -11,10 +11,11 @@ import { realRun, seededRuns } from './runs.ts';
 import type { Unit } from './unit.ts';
 
 const page = readFileSync('harness/docs/gallery.md', 'utf8');
-const entry = /^npx ordeal jepsen --system (\S+) (.*) --time-limit (\d+)\n```\s+Fix: `(--set \S+)`/gm;
+const entry =
+  /^npx --no-install ordeal jepsen --system (\S+) (.*) --time-limit (\d+)\n```\s+Fix: `(--set \S+)`/gm;
 const libraryEntry =
-  /^npm install --no-save (\S+)\nnpx ordeal sim (\S+) --seeds (\d+)\n```\s+Fix: `npm install --no-save (\S+)`/gm;
-const tableCommand = /^npx ordeal sim libraries\/\S+ (.*)$/m;
+  /^npm install --no-save (\S+)\nnpx --no-install ordeal sim (\S+) --seeds (\d+)\n```\s+Fix: `npm install --no-save (\S+)`/gm;
+const tableCommand = /^npx --no-install ordeal sim libraries\/\S+ (.*)$/m;
 const tableTest = /(?<=\|`)[\w-]+\.ordeal\.js[^`]*(?=`\|)/g;
 const fixedLibrarySeeds = 200;
 const shrunkOperationsMax = 10;

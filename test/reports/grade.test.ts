@@ -108,7 +108,7 @@ describe('the page of a submission', () => {
   it('gives a repeat command for a program that does not start, unless its item is hidden', () => {
     const problem = { kind: 'start', explanation: 'n1 exited' } as const;
     const trials = [
-      { ...trial, outcome: 'broken', repeat: 'npx ordeal jepsen . --seed 7', problem },
+      { ...trial, outcome: 'broken', repeat: 'npx --no-install ordeal jepsen . --seed 7', problem },
     ] as const;
     const pageWith = (visibility: 'visible' | 'hidden'): string => {
       const own = { ...submissionGrade('eva', [itemGrade('starts', 0, { trials, visibility })]), problem };

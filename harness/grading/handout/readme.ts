@@ -148,7 +148,7 @@ export function readme(spec: ReadmeSpec): string {
     model !== undefined && (!hasFunctions || rubric.withinSeconds !== undefined) && speedRules(rubric, words),
     ...aboutGrading(
       spec,
-      hasFunctions || model === undefined ? selfCheckCommand(rubric) : 'npx ordeal jepsen .',
+      hasFunctions || model === undefined ? selfCheckCommand(rubric) : 'npx --no-install ordeal jepsen .',
       runNode,
     ),
   ];
@@ -168,7 +168,7 @@ export function unitReadme(statement: string, assignment: Assignment): string {
 
 function selfCheckCommand(rubric: Rubric): string {
   const [folder = '.'] = Object.keys(rubric.programs ?? {}).map((program) => `./${program}`);
-  return `npx ordeal sim ${folder} --test all`;
+  return `npx --no-install ordeal sim ${folder} --test all`;
 }
 
 export function courseIntroduction({ rubric, language }: Assignment): string {
@@ -211,7 +211,7 @@ function aboutGrading(
     // required one would fail the build of the hand-in, where this file is missing.
     `npm install --prefix . --save-optional ${shellCommand([`../${packageFile}`, ...packages])}`,
     commandIn(runTests, language),
-    commandIn('npx ordeal grade . --rubric rubric.yaml', language),
+    commandIn('npx --no-install ordeal grade . --rubric rubric.yaml', language),
   ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(63)} # ${words.steps[at]}`]));
   return [
     `## ${words.test}`,

@@ -75,7 +75,9 @@ export class DescriptionFolder {
     const file = join(own, manifestName);
     if (!isFile(file)) {
       const code = isFile(join(own, draftName)) ? 'description.unfinished' : 'description.missing';
-      return withhold(message(code, { folder, command: `npx ordeal init ${this.initArguments(name)}` }));
+      return withhold(
+        message(code, { folder, command: `npx --no-install ordeal init ${this.initArguments(name)}` }),
+      );
     }
     try {
       const description = await readDescription(file, programFolders!.get(undefined)!, this.described.rubric);

@@ -4,7 +4,8 @@ import type { TrialOptions } from './trialOptions.ts';
 
 /** `command` is a `jepsen` or `sim` command in any spelling. `student` replaces its paths. A student needs no sandbox. */
 export function studentCommand(command: string, student: TrialOptions = {}): string {
-  const [start = '', name] = /^(?:npm run|npx ordeal) (\w+)(?: --(?= ))?/.exec(command) ?? [];
+  const [start = '', name] =
+    /^(?:npm run|npx (?:--no-install )?ordeal) (\w+)(?: --(?= ))?/.exec(command) ?? [];
   const words = typedWords(command.slice(start.length));
   const remove = (flag: string, length: number): boolean => {
     const at = words.indexOf(` --${flag}`);
@@ -20,5 +21,5 @@ export function studentCommand(command: string, student: TrialOptions = {}): str
   }
   // A calibration grades reference models, which have no folder.
   const path = remove('submission', 2) ? ` ${shellQuote(student.submission ?? '.')}` : '';
-  return `npx ordeal ${name}${path}${words.join('')}`;
+  return `npx --no-install ordeal ${name}${path}${words.join('')}`;
 }

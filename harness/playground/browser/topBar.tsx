@@ -78,7 +78,10 @@ function save(player: Player): void {
   const flag = player.language === 'en' ? '' : ` --language ${player.language}`;
   player.set({
     isPlaying: false,
-    notice: { text: player.words.saved, copy: `npx ordeal sim --replay ${anchor.download}${flag}` },
+    notice: {
+      text: player.words.saved,
+      copy: `npx --no-install ordeal sim --replay ${anchor.download}${flag}`,
+    },
   });
 }
 

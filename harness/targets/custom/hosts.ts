@@ -128,7 +128,7 @@ export async function onHosts(
     hosts: hostsOf(test, config),
     folder: join(folder, 'nodes'),
     hasPartitions: faults.includes('partition'),
-    healCommand: shellCommand(['npx', 'ordeal', 'heal', system.given, ...set]),
+    healCommand: shellCommand(['npx', '--no-install', 'ordeal', 'heal', system.given, ...set]),
   });
   try {
     return performedBy(hosts, await attach());

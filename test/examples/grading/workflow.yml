@@ -8,7 +8,7 @@ jobs:
       - uses: actions/checkout@v7
       - run: sudo apt-get install -y bubblewrap && sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 && npm ci
       # Exit code 2: some items need manual review.
-      - run: npx ordeal grade submissions/* --shard ${{ matrix.number }}/3 --out shards/${{ matrix.number }} || [ $? = 2 ]
+      - run: npx --no-install ordeal grade submissions/* --shard ${{ matrix.number }}/3 --out shards/${{ matrix.number }} || [ $? = 2 ]
       - uses: actions/upload-artifact@v7
         with: { name: 'shard-${{ matrix.number }}', path: 'shards/${{ matrix.number }}' }
   merge:
@@ -19,6 +19,6 @@ jobs:
       - uses: actions/download-artifact@v8
         with: { path: shards }
       - run: npm ci
-      - run: npx ordeal grade merge shards/* || [ $? = 2 ]
+      - run: npx --no-install ordeal grade merge shards/* || [ $? = 2 ]
       - uses: actions/upload-artifact@v7
         with: { name: grades, path: grades }

@@ -133,7 +133,7 @@ describe('the command line', () => {
   });
 
   it("adds a language to a command before the program's own arguments", () => {
-    for (const start of ['npm run sim --', 'npx ordeal sim'])
+    for (const start of ['npm run sim --', 'npx --no-install ordeal sim'])
       assert.equal(
         commandIn(`${start} --maelstrom 'a -- b' -- -v`, 'es'),
         `${start} --maelstrom 'a -- b' --language es -- -v`,

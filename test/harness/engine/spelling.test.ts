@@ -17,13 +17,13 @@ describe('commands in messages', () => {
       'npx, in a checkout or a package',
       '/src/node_modules/.bin/ordeal',
       false,
-      'repeat  npx ordeal jepsen --model raft --seed 7, then npx ordeal bench-sim',
+      'repeat  npx --no-install ordeal jepsen --model raft --seed 7, then npx --no-install ordeal bench-sim',
     ],
     [
       'pnpm, which runs the script without a link',
       '/home/me/node_modules/.pnpm/ordeal/node_modules/ordeal/harness/cli/start.js',
       true,
-      'repeat  npx ordeal jepsen --model raft --seed 7, then npx ordeal bench-sim',
+      'repeat  npx --no-install ordeal jepsen --model raft --seed 7, then npx --no-install ordeal bench-sim',
     ],
     [
       'a global installation',

@@ -108,8 +108,8 @@ describe("a teacher's own assignment", function () {
     filesIn(cwd, { 'tickets.mjs': wrong });
     const { repeat } = ana.items[1]!.trials[0]!;
     assert.ok(!repeat.includes(folder()), repeat);
-    for (const command of [repeat, 'npx ordeal sim . --test all']) {
-      const args = [resolve(commandLine), ...command.split(' ').slice(2), '--jobs', '1'];
+    for (const command of [repeat, 'npx --no-install ordeal sim . --test all']) {
+      const args = [resolve(commandLine), ...command.split(' ').slice(3), '--jobs', '1'];
       const { stdout, stderr } = await watch(spawn(process.execPath, args, { cwd, timeout: 120_000 })).ended;
       assert.match(stdout, /ickets must grow/, stdout + stderr);
     }

@@ -36,7 +36,8 @@ const assignments = {
 };
 
 function commandOn(page: string): string {
-  const [, command = ''] = /<code[^>]*>(npx ordeal \w+ \.[^<]*)</.exec(page) ?? assert.fail('no command');
+  const [, command = ''] =
+    /<code[^>]*>(npx --no-install ordeal \w+ \.[^<]*)</.exec(page) ?? assert.fail('no command');
   return command.replaceAll('&quot;', '"');
 }
 
@@ -75,7 +76,7 @@ describe("a student's repeat command", () => {
       const { submissions } = JSON.parse(readFileSync(join(out, 'gradebook.json'), 'utf8')) as Gradebook;
       const { repeat, evidence = '' } = submissions[0]!.items[0]!.trials[0]!;
       assert.equal(command, `${repeat} --language es`);
-      assert(command.startsWith(`npx ordeal ${start}`), command);
+      assert(command.startsWith(`npx --no-install ordeal ${start}`), command);
       const ofEvidence = readFileSync(join(out, evidence, 'report.html'), 'utf8');
       rmSync(at('teacher'), { recursive: true });
 

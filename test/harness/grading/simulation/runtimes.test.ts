@@ -55,7 +55,7 @@ describe('grading in virtual time', () => {
     assert(first.history.split('"invoke"').length < 20, 'it is shrunk');
 
     const command =
-      /^npx ordeal sim \. --rules '(.*)' --seeds 1 --seed (\d+) --profile (\S+) (?:--nodes (\d+) )?--time-limit 3 --faults restart-all$/;
+      /^npx --no-install ordeal sim \. --rules '(.*)' --seeds 1 --seed (\d+) --profile (\S+) (?:--nodes (\d+) )?--time-limit 3 --faults restart-all$/;
     const [, rules = '', seed, profile = '', nodes] =
       command.exec(first.trial.repeat) ?? assert.fail(first.trial.repeat);
     assert.equal(nodes, store.rules?.nodes?.toString());

@@ -57,7 +57,7 @@ describe('a folder of descriptions', () => {
     });
     assert.deepEqual(run.submissions[0].problems, []);
     assert.equal(run.submissions[1].problems[0].isWithheld, true);
-    const command = `npx ordeal init ${root}/class --rubric ${root}/rubric.json --only 'Año 1_12_assignsubmission_file'`;
+    const command = `npx --no-install ordeal init ${root}/class --rubric ${root}/rubric.json --only 'Año 1_12_assignsubmission_file'`;
     assert(dryRunSummary(run, 'en').includes(`\n  ${command}\n`));
   });
 

@@ -38,7 +38,7 @@ describe('a trial', () => {
     const repeat = async (studentOptions: TrialOptions): Promise<string | undefined> =>
       (await runTrial(trial, { program, studentOptions, out, runs: out, deadline: AbortSignal.abort() }))
         ?.repeat;
-    assert.equal(await repeat({}), 'npx ordeal jepsen . --time-limit 600');
+    assert.equal(await repeat({}), 'npx --no-install ordeal jepsen . --time-limit 600');
     assert.match((await repeat({ network: 'netns' })) ?? '', /jepsen \. --network netns --time-limit/);
   });
 
@@ -53,7 +53,7 @@ describe('a trial', () => {
       runs: join(out, 'runs'),
     });
     assert.equal(done?.outcome, 'undecided');
-    const script = done.repeat.replace('npx ordeal jepsen', "printf '%s\\n'");
+    const script = done.repeat.replace('npx --no-install ordeal jepsen', "printf '%s\\n'");
     assert.deepEqual(execFileSync('sh', ['-c', script], { encoding: 'utf8' }).trimEnd().split('\n'), [
       ...[name, '--rules', program.rules, '--time-limit', '600'],
     ]);

@@ -48,7 +48,7 @@ describe('the search of a counter that shares nothing', () => {
 
     const run = join(folder(), 'grades', evidence);
     assert.match(readFileSync(join(run, 'report.html'), 'utf8'), /broke a promise/);
-    const flags = repeat.replace('npx ordeal sim . ', '').replaceAll("'", '').split(' ');
+    const flags = repeat.replace('npx --no-install ordeal sim . ', '').replaceAll("'", '').split(' ');
     // Before shrinking, the node has increments of its own.
     const unshrunk = /devolvió\s+\d+,\s+aunque\s+se\s+habían\s+confirmado\s+incrementos/;
     const common = ['--jobs', '1', '--out', join(folder(), 'runs')];
