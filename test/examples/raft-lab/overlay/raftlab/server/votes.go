@@ -53,7 +53,7 @@ func newVoteWatcher(me int, disk *storage.Persister) *voteWatcher {
 }
 
 func (w *voteWatcher) SendsCall(method string, args reflect.Value) {
-	term, isRequest := requestedTerm(method, args)
+	term, isRequest := requestedTerm(method, dereferenced(args))
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	// A late goroutine may also ask for votes in a term that the node has only heard of.
@@ -63,7 +63,7 @@ func (w *voteWatcher) SendsCall(method string, args reflect.Value) {
 }
 
 func (w *voteWatcher) ReceivesReply(reply reflect.Value) {
-	w.hear(termIn(reply))
+	w.hear(termIn(dereferenced(reply)))
 }
 
 func (w *voteWatcher) ReceivesCall(from int, method string, args reflect.Value) {
@@ -128,7 +128,7 @@ func requestedTerm(method string, args reflect.Value) (term int64, isRequest boo
 	return term, term != unknownTerm && len(fields) <= voteArguments
 }
 
-// grants is false for a reply from a later term, which the candidate discards.
+// grants is false for a reply from a later term, which the candidate may discard.
 func grants(reply reflect.Value, term int64) bool {
 	granted := fieldNamed(reply, "VoteGranted")
 	return granted.Kind() == reflect.Bool && granted.Bool() && termIn(reply) <= term
