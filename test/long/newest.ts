@@ -13,7 +13,9 @@ const pathOf = (tool: string): string | undefined =>
 const env = { PATH: [...folders, process.env['PATH']].join(delimiter), ORDEAL_TEST_PYTHON: 'python3' };
 
 function lacking(): readonly string[] {
-  const missing = ['node', 'python3', 'go', 'javac', 'rustc', 'gdb'].filter((tool) => pathOf(tool) === undefined);
+  const missing = ['node', 'python3', 'go', 'javac', 'rustc', 'gdb'].filter(
+    (tool) => pathOf(tool) === undefined,
+  );
   return missing.map((tool) => `the newest ${tool}, in a folder that ORDEAL_NEWEST lists`);
 }
 

@@ -112,6 +112,7 @@ interface Stage {
 /**
  * Without most of its pauses a run takes another course, so the race needs several timings to open again. It has the most chances
  * while all rounds are still there, and a program's budget seldom lasts until the next stage tries other timings.
+ * So this stage has a budget of its own, which only a run with pauses uses.
  */
 const firstStage: Stage = { reductions: [likeliestPausingPlaces], rounds: [7] };
 const lastStage: Stage = { reductions: [fewerThreadPauses], rounds: [0] };

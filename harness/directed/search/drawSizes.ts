@@ -37,6 +37,7 @@ export function onLogScale(share: number, min: number, max: number): number {
 export function drawSizes(stated: Sizes, turn: number, prng: Prng): DrawnSizes {
   const { keys = stated.updates, keyLength = 1, value = 1, quietSeconds = 1 } = stated;
   const row = ranks.at(turn % ranks.length)!;
+  // One for all sizes, so that those of equal rank lie at the same point of their scales.
   const offset = prng.next();
   const draw = (name: keyof Sizes, min: number, max: number): number =>
     onLogScale(Math.min(1, (row[name] + offset) / (ranks.length - 1)), min, max);

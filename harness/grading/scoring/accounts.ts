@@ -2,9 +2,10 @@
  * Adds up the trials that count for and against each item. Items take turns (order.ts), since earlier ones affect later ones.
  *
  * - An item is lost only for what it asks. A violation that is not about it counts against the items that own it (owners.ts).
- * - Once an item has proven the program unavailable, a later test that it did not complete is vacuous, not inconclusive.
- * - A lack of durability is paid for once. Nothing that crashes nodes counts against an item whose `crashesRequire` failed, and
- *   once a program forgets its data, a test that kills nodes costs no other item with directed tests.
+ * - Once an item has proven the program unavailable, a later test that it did not complete is vacuous and earns nothing.
+ *   Otherwise it would be inconclusive, which withholds the points.
+ * - A lack of durability is paid for once. Nothing that crashes nodes counts against an item if one of the items in its
+ *   `crashesRequire` has failed. Once a program forgets its data, a test that kills nodes costs no other item with directed tests.
  * - An item is blocked if one that it requires has earned nothing.
  * - Otherwise its policy turns what counts into points (itemGrade.ts), unless the state that it needs is missing (stateRules.ts).
  */

@@ -23,7 +23,7 @@ export interface Finding {
 
 /**
  * What an item can own.
- * - `outage`: a request was not served while the pace was measured;
+ * - `outage`: a request was not served in the trial that measures how long the program takes to recover (`isMeasurement`);
  * - `no-recovery`: the program stopped serving requests after the steps of a test;
  * - `preparation`: a step failed that the test needs, and that another test asks for;
  * - `lag`: replicas `diverged` in a test about losing writes, so the write has survived at one of them.

@@ -6,6 +6,7 @@
  * A breach goes to the first item that it contradicts (`claimantsOf`) and that can pay for it (`canPay`). Without such an item it
  * costs nothing, unless the source has to answer for it (`staysWithoutOwner`).
  *
+ * The trial that measures a program's pace, which is how long it takes to recover, only borrows its source's settings.
  * Owners follow from the rubric and the trials, never from a grade.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -173,6 +174,7 @@ export function mayProveOwnership(item: RubricItem, test: string, findings: read
 /** Whether a violation in this test of `source` could cost `item`, although the item's own trials hold. */
 export function mayCharge(test: string, source: RubricItem, item: RubricItem, rubric: Rubric): boolean {
   const directed = directedTestNamed(test);
+  // Any breach but an outage would do in place of `invariant`.
   if (directed === undefined || item === source || !canPay(item, source, 'invariant')) return false;
   if (catchAllsAfter(source, rubric).includes(item)) return true;
   const preparations: readonly string[] = Object.values(directed.reliesOn ?? {});
