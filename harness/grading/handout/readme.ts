@@ -212,7 +212,7 @@ function aboutGrading(
     `npm install --prefix . --save-optional ${shellCommand([`../${packageFile}`, ...packages])}`,
     commandIn(runTests, language),
     commandIn('npx --no-install ordeal grade . --rubric rubric.yaml', language),
-  ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(63)} # ${words.steps[at]}`]));
+  ].flatMap((command, at) => (command === undefined ? [] : [`${command.padEnd(67)} # ${words.steps[at]}`]));
   return [
     `## ${words.test}`,
     words.setUp(packageFile),

@@ -200,9 +200,9 @@ export const gradingMessages = {
   }),
   'handout-version-differs': entry<Texts<'written' | 'running'>>({
     en: ({ written, running }) =>
-      `warning: this hand-out is for Ordeal ${written}, but you have ${running}, so your results may differ from your instructor's. Install the file that the hand-out's README names`,
+      `warning: this hand-out is for Ordeal ${written}, but you have ${running}, so results may differ. Install the file that the hand-out's README names or, if you are the instructor, write the hand-out again`,
     es: ({ written, running }) =>
-      `aviso: este material es para Ordeal ${written}, pero tienes la versión ${running}, así que tus resultados pueden diferir de los de tu docente. Instala el archivo que indica su README`,
+      `aviso: este material es para Ordeal ${written}, pero tienes la versión ${running}, así que los resultados pueden diferir. Instala el archivo que indica su README o, si eres docente, vuelve a generar el material`,
   }),
   'graded-twice': entry<Texts<'name'>>({
     en: ({ name }) => `${name} was graded twice, with different files or rubrics`,
