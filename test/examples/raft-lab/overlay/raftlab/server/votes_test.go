@@ -29,6 +29,7 @@ func TestVotes(t *testing.T) {
 	grantsN2 := answers(1, inTerm2, yes)
 	asks := func(w *voteWatcher) { w.SendsCall(voteMethod, reflect.ValueOf(inTerm2)) }
 	learnsTerm := func(w *voteWatcher) { w.ReceivesReply(reflect.ValueOf(reply{Term: 2})) }
+	hearsByPointer := func(w *voteWatcher) { w.ReceivesReply(reflect.ValueOf(&reply{Term: 1})) }
 	followsN2 := func(w *voteWatcher) { w.ReceivesCall(1, "AppendEntries", reflect.ValueOf(inTerm2)) }
 	restarts := func(w *voteWatcher) {
 		w.disk.Save([]byte("state"), nil)
@@ -42,6 +43,7 @@ func TestVotes(t *testing.T) {
 	}{
 		{"two votes", steps{grantsN2, answers(2, inTerm2, yes)}, "[{2 n2} {2 n3}]"},
 		{"a candidate votes for a rival", steps{asks, grantsN2}, "[{2 n1} {2 n2}]"},
+		{"after a reply behind a pointer", steps{hearsByPointer, asks, grantsN2}, "[{2 n1} {2 n2}]"},
 		{"a late goroutine asks", steps{learnsTerm, asks, grantsN2}, "[{2 n2}]"},
 		{"a refusal", steps{answers(1, inTerm2, reply{2, false})}, "[]"},
 		{"a reply from a later term", steps{answers(1, inTerm2, reply{3, true})}, "[]"},
