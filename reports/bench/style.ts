@@ -20,7 +20,6 @@ const series = Array.from(
 ).join('\n');
 
 export const style = `${runStyle}
-h1::first-letter,h2::first-letter{text-transform:none}
 header.answers{margin-top:22px}
 header.answers>.note{margin:.2rem 0 0;overflow-wrap:anywhere}
 .answers .columns{margin-top:14px;gap:16px;align-items:stretch}

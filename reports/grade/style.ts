@@ -2,7 +2,6 @@
 import { style as runStyle } from '../page/style.ts';
 
 export const style = `${runStyle}
-h1::first-letter,h2::first-letter,.explanation::first-letter{text-transform:none}
 h3 small{font-weight:500;color:var(--muted);margin-left:.4rem}
 article{border-top:1px solid var(--line);padding-top:2px;margin-top:16px}
 section>h2+article{border-top:0;margin-top:0}

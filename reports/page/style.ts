@@ -10,7 +10,6 @@ html{scroll-padding-top:3.2rem}
 body{margin:0;background:var(--ground);color:var(--ink);font:15px/1.5 system-ui,-apple-system,"Segoe UI",Roboto,"Liberation Sans",sans-serif}
 main{max-width:1220px;margin:0 auto;padding:0 16px 48px}
 h1{font-size:1.9rem;line-height:1.2;margin:0;letter-spacing:-.01em}
-h1::first-letter{text-transform:uppercase}
 h2{font-size:1.25rem;margin:0 0 .6rem}
 h3{font-size:1.05rem;margin:1.4rem 0 .4rem}
 h4{font-size:.95rem;margin:1rem 0 .2rem}
@@ -35,7 +34,6 @@ nav a:hover{text-decoration:underline}
 .nav-verdict{display:inline-flex;gap:7px;align-items:center;font-weight:650;margin-right:auto;min-width:18px}
 .nav-verdict svg{flex:none}
 .nav-verdict span{overflow:hidden;text-overflow:ellipsis}
-.nav-verdict::first-letter{text-transform:uppercase}
 .nav-verdict.valid,.badge.valid,.good{color:var(--good)}
 .nav-verdict.invalid,.badge.invalid{color:var(--bad)}
 .nav-verdict.undecided,.badge.undecided,.attention{color:var(--undecided)}

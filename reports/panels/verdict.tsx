@@ -4,7 +4,7 @@ import type { Explanation } from '../../harness/contract/explanation.ts';
 import type { ByLanguage } from '../../harness/contract/language.ts';
 import { stallKind } from '../../harness/contract/results.ts';
 import { testedLevels } from '../data/claim.ts';
-import { capitalised, listed, plural, pluralEs } from '../data/format.ts';
+import { asSentence, capitalised, listed, plural, pluralEs } from '../data/format.ts';
 import { paragraphs, visible } from '../data/text.ts';
 import { nemesisEventsOf, type HistoryView } from '../data/view.ts';
 import { useWords } from '../page/language.ts';
@@ -91,7 +91,7 @@ export function VerdictHeader({
       <div class="verdict-head">
         <VerdictIcon valid={results.valid} size={56} />
         <div>
-          <h1>{headline({ view, explanation })}</h1>
+          <h1>{asSentence(headline({ view, explanation }))}</h1>
           <p class="lead">{explanation ? visible(explanation.what, 600) : leadOf(view, isRun)}</p>
           {explanation?.invariant !== undefined && (
             <p class="lead invariant">{visible(explanation.invariant, 600)}</p>

@@ -184,7 +184,7 @@ export const gapMessages = {
   }),
   'operation-counts': entry<Texts<'f' | 'fail' | 'info'>>({
     en: ({ f, fail, info }) => `${f} (${fail} failed, ${info} unknown)`,
-    es: ({ f, fail, info }) => `${f} (${fail} fallidas, ${info} desconocidas)`,
+    es: ({ f, fail, info }) => `${f} (fallidas: ${fail}, desconocidas: ${info})`,
   }),
   'no-success': entry<Texts<'tried' | 'cause'>>({
     en: ({ tried, cause }) => `too little to check: no ${tried} ever succeeded${cause}`,
