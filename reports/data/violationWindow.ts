@@ -7,6 +7,7 @@ import type { Json } from '../../harness/base/json.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { FoundAnomaly } from './anomalies.ts';
+import { disputedElementIn, type DisputedElement } from './disputedElement.ts';
 import { lastWriteBefore } from '../story/registers.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';
@@ -26,6 +27,7 @@ export interface ViolationWindow {
   readonly culprit: TimedOperation | undefined;
   /** Number of operations on the key, or in the whole history if the anomaly has no key. */
   readonly ofKey: number;
+  readonly disputed?: DisputedElement | undefined;
 }
 
 export function violationWindowOf(view: HistoryView, found: FoundAnomaly): ViolationWindow {
@@ -47,7 +49,8 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   const mentioned = mentionedIn(found);
   const [culprit] = mentioned;
   const offending = new Set(nearest(found.offending, culprit, offendingMax));
-  for (const operation of mentioned) offending.add(operation);
+  const disputed = disputedIn(found);
+  for (const operation of [...mentioned, ...disagreeing(found, disputed)]) offending.add(operation);
   const others = candidates.filter((operation) => !offending.has(operation));
   const isLater = ({ startNs }: TimedOperation): boolean => culprit !== undefined && startNs > culprit.endNs;
   const later = nearest(others.filter(isLater), culprit, laterMax);
@@ -60,7 +63,19 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   const shown = [...offending, ...earlier, ...later].sort((a, b) => a.index - b.index);
   const { key } = anomaly;
   const ofKey = candidates.length > 0 || key === undefined ? candidates.length : transactionsOn(key, view);
-  return { shown, offending, culprit: isMutual(anomaly) ? undefined : culprit, ofKey };
+  return { shown, offending, culprit: isMutual(anomaly) ? undefined : culprit, ofKey, disputed };
+}
+
+function disputedIn({ offending }: FoundAnomaly): DisputedElement | undefined {
+  return disputedElementIn(offending.map(({ operation }) => operation));
+}
+
+/** The two operations that disagree on the element. */
+function disagreeing(
+  { offending }: FoundAnomaly,
+  disputed: DisputedElement | undefined,
+): readonly TimedOperation[] {
+  return offending.filter(({ operation }) => operation === disputed?.read || operation === disputed?.other);
 }
 
 /** The window without the operations that only give context. */
@@ -125,10 +140,23 @@ export function minimalWindowOf(found: FoundAnomaly): ViolationWindow | undefine
   const [culprit] = mentionedIn(found);
   // Minimising can end with another cycle than the one that is explained.
   if (isMutual(found.anomaly) && !found.offending.every((one) => minimal.includes(one))) return undefined;
-  const shown = [...nearest(minimal, culprit, minimalMax)].sort((a, b) => a.index - b.index);
+  const disputed = disputedIn(found);
+  const drawn = minimal.length > offendingMax ? decidingAmong(minimal, found, disputed) : minimal;
+  const shown = [...nearest(drawn, culprit, minimalMax)].sort((a, b) => a.index - b.index);
   if (isMutual(found.anomaly))
     return { shown, offending: new Set(found.offending), culprit: undefined, ofKey: minimal.length };
-  return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length };
+  return { shown, offending: new Set(culprit ? [culprit] : []), culprit, ofKey: minimal.length, disputed };
+}
+
+/** Leaves out the updates that only account for a list's other elements, if the disputed one is known. */
+function decidingAmong(
+  minimal: readonly TimedOperation[],
+  found: FoundAnomaly,
+  disputed: DisputedElement | undefined,
+): readonly TimedOperation[] {
+  if (disputed === undefined || isMutual(found.anomaly)) return minimal;
+  if (found.offending.length <= offendingMax) return found.offending;
+  return [...new Set([...mentionedIn(found), ...disagreeing(found, disputed)])];
 }
 
 /** If the witness's read lacks an acknowledged write that the witness does not name: the last one before it. */

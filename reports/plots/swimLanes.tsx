@@ -8,6 +8,7 @@ import type { JSX } from 'preact';
 import type { Language } from '../../harness/contract/language.ts';
 import type { FoundAnomaly } from '../data/anomalies.ts';
 import { describeOperation, labelOf } from '../data/describe.ts';
+import { withDisputedElement } from '../data/disputedElement.ts';
 import type { FaultPlot } from '../data/faultPlots.ts';
 import { atSeconds, duration } from '../data/format.ts';
 import { outcomeMeanings, shownOutcomeOf } from '../data/outcomes.ts';
@@ -89,7 +90,7 @@ function layoutOf({ view: { language = 'en' }, window, found }: Drawn, screen: S
     first,
     widthMin: screen === 'wide' ? drawingWidthMin : phoneWidthMin - leftMargin,
     isTight: screen === 'narrow',
-    labelWidth: (one) => labelWidth(one, language) + tagWidth(one),
+    labelWidth: (one) => labelWidth(one, window, language) + tagWidth(one),
     barWidthMin: first.length > 0 ? cycleBarWidthMin : barWidthMin,
   });
 }
@@ -174,12 +175,13 @@ function laneLabelIn({ shown }: ViolationWindow, process: number, noun: string):
 /** Long labels would make the diagram wide and sparse. A bar's tooltip has a longer description. */
 const labelLengthMax = 48;
 
+function labelIn({ disputed }: ViolationWindow, { operation }: TimedOperation, language: Language): string {
+  return withDisputedElement(labelOf(operation, labelLengthMax, language), operation, disputed, language);
+}
+
 /** Width needed for the label and its node name, or for the state above the bar. */
-function labelWidth(operation: TimedOperation, language: Language): number {
-  return Math.max(
-    96,
-    (labelOf(operation.operation, labelLengthMax, language).length + nodeOf(operation).length) * 7.1 + 22,
-  );
+function labelWidth(operation: TimedOperation, window: ViolationWindow, language: Language): number {
+  return Math.max(96, (labelIn(window, operation, language).length + nodeOf(operation).length) * 7.1 + 22);
 }
 
 function nodeOf({ operation: { invocation, completion } }: TimedOperation): string {
@@ -188,9 +190,7 @@ function nodeOf({ operation: { invocation, completion } }: TimedOperation): stri
 
 function descriptionOf(window: ViolationWindow, language: Language): string {
   const words = laneWords[language];
-  const culprit = window.culprit
-    ? ` ${words.culprit} ${labelOf(window.culprit.operation, labelLengthMax, language)}.`
-    : '';
+  const culprit = window.culprit ? ` ${words.culprit} ${labelIn(window, window.culprit, language)}.` : '';
   return words.surroundings(window.shown.length, window.offending.size) + culprit;
 }
 
@@ -299,8 +299,8 @@ function Bar({
   const { invocation } = operation.operation;
   const offending = window.offending.has(operation);
   const culprit = operation === window.culprit;
-  const label = `${tag && `${tag}: `}${labelOf(operation.operation, labelLengthMax, language)}`;
-  const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation, language)) : to;
+  const label = `${tag && `${tag}: `}${labelIn(window, operation, language)}`;
+  const solidTo = isOpenEnded ? Math.min(to, from + labelWidth(operation, window, language)) : to;
   const times = isOpenEnded
     ? words.from(startNs)
     : `${words.span(startNs, endNs)} (${duration(endNs - startNs, language)})`;

@@ -4,6 +4,7 @@ import type { AnomalyKind } from '../../contract/messages/anomalyKinds.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { garbageRead, anomalyOfRows } from '../explain.ts';
 import { describeAction, processName } from '../describe.ts';
+import { differenceNote } from '../objects/difference.ts';
 import { none, type Lists } from './lists.ts';
 import type { Orders } from './orders.ts';
 import type { Anomaly } from '../../contract/verdict.ts';
@@ -63,9 +64,12 @@ export function corruptReadOf(lists: Lists, { strange }: Orders): Finding | unde
 export function incompatibleReadsOf(lists: Lists, { incompatible }: Orders): Finding | undefined {
   if (incompatible === undefined) return undefined;
   const [a, b] = incompatible;
+  const listOf = (node: number): Json =>
+    lists.history.operation(lists.row[node] ?? 0).completion?.value ?? null;
+  const note = differenceNote(listOf(a), listOf(b));
   return {
     kind: 'incompatible-order',
     nodes: [a, b],
-    sentence: `${act(lists, a)}, and ${act(lists, b)}: neither list is a prefix of the other`,
+    sentence: `${act(lists, a)}, and ${act(lists, b)}: neither list is a prefix of the other${note}`,
   };
 }

@@ -1,6 +1,7 @@
 /** Locates the difference between two values that are too long to compare by eye. */
 import { isObject, type Json } from '../../base/json.ts';
 import { canonicalText } from '../../history/columns/canonical.ts';
+import { describeValue } from '../../specs/describe.ts';
 
 export interface Difference {
   /** Such as `[17]` or `.cart.items[2]`. In a string, the index is that of a character. */
@@ -24,6 +25,16 @@ export function firstDifference(one: Json, other: Json): Difference | undefined 
     found = { path: found.path + inner.path, parts: inner.parts };
   }
   return found.path === '' ? undefined : found;
+}
+
+/** ` (at [50], one has 150 and the other 151)`, to follow two values that may be shortened. Empty for short ones. */
+export function differenceNote(one: Json, other: Json): string {
+  const difference = firstDifference(one, other);
+  if (difference === undefined) return '';
+  const [first, second] = difference.parts.map((part) =>
+    part === undefined ? 'nothing' : describeValue(part),
+  );
+  return ` (at ${difference.path}, one has ${first} and the other ${second})`;
 }
 
 function isLong(value: Json): boolean {

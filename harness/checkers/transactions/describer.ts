@@ -2,6 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import { describeValue } from '../../specs/describe.ts';
 import { reference } from '../describe.ts';
+import { differenceNote } from '../objects/difference.ts';
 import { appendMicro, readMicro } from '../../history/columns/microScanner.ts';
 import { noToken, type Transactions } from './transactions.ts';
 import { clientOf } from '../../history/clientNames.ts';
@@ -74,6 +75,14 @@ export class Describer {
     if (dialect === 'registers') return this.element(micro);
     const start = listStart[micro] ?? 0;
     return `[${elided(decoder, bytes, start, listEnd[micro] ?? 0)}]`;
+  }
+
+  /** Where the lists of two reads differ, if they are long. */
+  difference(one: number, other: number): string {
+    const { listStart, listEnd, bytes } = this.txns;
+    const listOf = (read: number): Json =>
+      JSON.parse(`[${decoder.decode(bytes.subarray(listStart[read], listEnd[read]))}]`) as Json;
+    return differenceNote(listOf(one), listOf(other));
   }
 
   /** `append of 5 to x`, `write of 5 to x`. */

@@ -105,7 +105,7 @@ export class ListAnomalies {
     const other = this.findings.keeps('incompatible-order') ? this.contradicting(read) : read;
     this.findings.add('incompatible-order', [owner[read] ?? 0, owner[other] ?? 0], keyId, () => {
       const lists = `${describer.who(owner[other] ?? 0)} read ${describer.key(read)} as ${describer.read(other)}, but ${describer.who(owner[read] ?? 0)} read ${describer.read(read)}`;
-      return `${lists}: neither list is a prefix of the other, so no order of the appends explains both.`;
+      return `${lists}: neither list is a prefix of the other${describer.difference(other, read)}, so no order of the appends explains both.`;
     });
   }
 

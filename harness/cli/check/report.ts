@@ -4,7 +4,6 @@ import type { Guarantee } from '../../contract/guarantee.ts';
 import { failoverLines } from '../../../reports/data/failover.ts';
 import { legible } from '../../../reports/data/text.ts';
 import { languages } from '../../../reports/story/languages.ts';
-import { isKeyless, reference } from '../../checkers/describe.ts';
 import type { Language } from '../../contract/language.ts';
 import { localized, phraseIn } from '../../contract/messages/index.ts';
 import { stats } from '../../results/evidence/successes.ts';
@@ -14,13 +13,12 @@ import type { CheckOutcome } from '../../verdict/runChecks.ts';
 import type { LevelsFound } from '../../verdict/strongest.ts';
 import { nameOfAnomaly } from '../../contract/anomalyNames.ts';
 import { implies } from '../../verdict/levels.ts';
-import type { Operation } from '../../contract/event.ts';
 import { elideMiddle } from '../../specs/describe.ts';
-import type { Output, SequentialSpec } from '../../specs/spec.ts';
 import type { CheckInput } from '../../check/input.ts';
 import type { CheckedFile } from '../../check/evaluate.ts';
 import { operationsAt } from '../../history/operationsAt.ts';
-import { drawingOf, laneName } from '../../../reports/drawing.ts';
+import { drawingOf } from '../../../reports/drawing.ts';
+import { listCounterexample } from './counterexample.ts';
 import { explainStored } from '../../engine/explainStored.ts';
 import { explanationLines, marked } from '../summary.ts';
 import type { Anomaly, Verdict } from '../../contract/verdict.ts';
@@ -41,10 +39,6 @@ interface Context {
 const shownMax = 5;
 /** How many steps of the longest valid prefix are printed. */
 const prefixShownMax = 4;
-/** How many operations are listed when there are too many to draw. */
-const listedMax = 12;
-/** How many of the listed operations come from the end, where the contradiction is. */
-const listedLast = 4;
 
 /** The line that `--brief` prints. Scripts match its three words, so they are the same in every language. */
 export function verdictLine({ file, valid }: CheckedFile['row']): string {
@@ -239,12 +233,13 @@ function describeAnomaly(anomaly: Anomaly, { heldUntil }: Verdict, context: Cont
     ...(shown.length > 0 || heldUntil === undefined || heldUntil < 0
       ? []
       : [`      ${words.validUpTo} ${heldUntil}`]),
-    ...(minimal === undefined ? [] : describeMinimal(minimal, context)),
+    ...(minimal === undefined ? [] : describeMinimal(minimal, anomaly.ops, context)),
   ];
 }
 
 function describeMinimal(
   minimal: readonly number[],
+  proof: readonly number[],
   { input: { history, spec }, language, columns, printed }: Context,
 ): string[] {
   const words = checkWords[language];
@@ -256,25 +251,9 @@ function describeMinimal(
   const indent = ' '.repeat(8);
   const drawing = drawingOf(operations, spec, columns - indent.length);
   if (drawing) return [`      ${words.minimal}:`, ...drawing.map((line) => indent + line)];
-  const lines = operations.map((operation) => indent + describeOperation(operation, spec));
-  const more = lines.length - listedMax;
+  const lines = listCounterexample(operations, operationsAt(history, proof), spec, language);
   return [
-    `      ${words.minimal} (${sharedWords[language].operations(lines.length)}):`,
-    ...(more > 0
-      ? [
-          ...lines.slice(0, -listedLast - more),
-          indent + words.moreOperations(more),
-          ...lines.slice(-listedLast),
-        ]
-      : lines),
+    `      ${words.minimal} (${sharedWords[language].operations(operations.length)}):`,
+    ...lines.map((line) => indent + line),
   ];
-}
-
-function describeOperation(operation: Operation, spec: SequentialSpec): string {
-  const { invocation, completion } = operation;
-  const { f, value, key } = invocation;
-  const output: Output = completion?.type === 'ok' ? { value: completion.value } : 'unknown';
-  const what = spec.describe({ f, value }, output);
-  const on = isKeyless(invocation) ? '' : `${elideMiddle(String(key))}: `;
-  return `${laneName(invocation)}  ${on}${what} (${reference(operation)})`;
 }

@@ -1,0 +1,90 @@
+/**
+ * Finds the element on which the operations of a violation disagree. Long lists are shortened for display, which could
+ * hide just that element, so they are labelled `with 150` or `without 150`.
+ */
+import type { Json } from '../../harness/base/json.ts';
+import type { Operation } from '../../harness/contract/event.ts';
+import type { ByLanguage, Language } from '../../harness/contract/language.ts';
+import { describeValue, nameOfValue, sameValue } from '../../harness/specs/describe.ts';
+import { shortened } from './text.ts';
+
+export interface DisputedElement {
+  readonly element: Json;
+  readonly read: Operation;
+  /** The update of that element, or another operation whose list differs in it. */
+  readonly other: Operation;
+}
+
+const updateNames: readonly string[] = ['add', 'append', 'broadcast', 'remove'];
+
+/** Compares the last list that was read with the other operations on its key. `proof` is in invocation order. */
+export function disputedElementIn(proof: readonly Operation[]): DisputedElement | undefined {
+  const read = proof.findLast(
+    (operation) => operation.invocation.f === 'read' && listOf(operation) !== undefined,
+  );
+  if (read === undefined) return undefined;
+  const others = proof.filter((other) => other !== read && other.invocation.key === read.invocation.key);
+  const update = disputedUpdate(read, others);
+  if (update !== undefined) return { element: update.invocation.value, read, other: update };
+  const other = others.findLast((operation) => listOf(operation) !== undefined);
+  if (other === undefined) return undefined;
+  const [element] = [...onlyIn(other, read), ...onlyIn(read, other)];
+  return element === undefined ? undefined : { element, read, other };
+}
+
+/** The update of the only element that is updated, or else one that the read should reflect and does not. */
+function disputedUpdate(read: Operation, others: readonly Operation[]): Operation | undefined {
+  const lastUpdates = new Map<string, Operation>();
+  for (const other of others) {
+    const { f, value } = other.invocation;
+    if (updateNames.includes(f)) lastUpdates.set(nameOfValue(value), other);
+  }
+  const present = namesIn(read);
+  for (const [name, update] of lastUpdates) {
+    if (lastUpdates.size === 1) return update;
+    const { invocation, completion } = update;
+    const isBeforeRead = completion?.type === 'ok' && completion.index < read.invocation.index;
+    const shouldBePresent = invocation.f !== 'remove';
+    if (isBeforeRead && present.has(name) !== shouldBePresent) return update;
+  }
+  return undefined;
+}
+
+/** The list that an operation read or wrote. */
+function listOf({ invocation, completion }: Operation): readonly Json[] | undefined {
+  let value: Json = null;
+  if (invocation.f === 'write') value = invocation.value;
+  if (invocation.f === 'read' && completion?.type === 'ok') value = completion.value;
+  return Array.isArray(value) ? (value as readonly Json[]) : undefined;
+}
+
+function namesIn(operation: Operation): ReadonlySet<string> {
+  return new Set(listOf(operation)?.map(nameOfValue));
+}
+
+function onlyIn(one: Operation, other: Operation): readonly Json[] {
+  const names = namesIn(other);
+  return (listOf(one) ?? []).filter((element) => !names.has(nameOfValue(element)));
+}
+
+const prepositions: ByLanguage<Readonly<Record<'present' | 'absent', string>>> = {
+  en: { present: 'with', absent: 'without' },
+  es: { present: 'con', absent: 'sin' },
+};
+
+const elementLengthMax = 24;
+
+/** Adds to a label whether the operation's list has the disputed element, if the label is shortened. */
+export function withDisputedElement(
+  label: string,
+  operation: Operation,
+  disputed: DisputedElement | undefined,
+  language: Language,
+): string {
+  const list = listOf(operation);
+  if (disputed === undefined || list === undefined || !label.includes('…')) return label;
+  if (operation.invocation.key !== disputed.read.invocation.key) return label;
+  const isPresent = list.some((element) => sameValue(element, disputed.element));
+  const preposition = prepositions[language][isPresent ? 'present' : 'absent'];
+  return `${label} ${preposition} ${shortened(describeValue(disputed.element), elementLengthMax)}`;
+}
