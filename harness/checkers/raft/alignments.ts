@@ -1,14 +1,23 @@
 /**
  * Tells whose logs have the indexes that they seem to have. They are wrong if a program has compacted its log without
  * saying so. Such a log stays shorter than the commit index, whereas one that has lost entries gets them again.
+ *
+ * So a log that matches its commit index has the right indexes, and had them before. A cluster that stalls or crashes may
+ * never match again, so two other signs count too:
+ *
+ * - A term starts at the same index as when the log last matched. Compaction would have moved it.
+ * - The log says that it is compacted, and such a log has matched. The program then reports its compactions.
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Fact } from './facts.ts';
+import type { Terms } from './terms.ts';
 
 interface Alignment {
   highestCommitted: number;
-  /** When the log last ended at the commit index, and that index. */
-  matchedNs: number;
+  /** When its indexes were last known to be right. */
+  confirmedNs: number;
+  /** The log that last ended at the commit index, and that index. */
+  matched?: Terms;
   matchedAt: number;
   /** It has been shorter than the commit index since. */
   isShort: boolean;
@@ -18,14 +27,15 @@ interface Alignment {
 
 export class Alignments {
   private readonly nodes = new Map<NodeId, Alignment>();
+  private reportsCompaction = false;
 
   /** Facts arrive in order of time. */
   add({ node, timeNs, log }: Fact): void {
     if (log === undefined) return;
-    const { end, committed } = log;
+    const { terms, end, committed } = log;
     const alignment = this.nodes.get(node) ?? {
       highestCommitted: 0,
-      matchedNs: -1,
+      confirmedNs: -1,
       matchedAt: 0,
       isShort: false,
     };
@@ -36,12 +46,20 @@ export class Alignments {
     if (end < committed) {
       alignment.isShort = true;
       alignment.firstShortAt ??= committed;
-    } else if (isLevel) Object.assign(alignment, { matchedNs: timeNs, matchedAt: committed, isShort: false });
+    } else if (isLevel) {
+      Object.assign(alignment, { confirmedNs: timeNs, matched: terms, matchedAt: committed, isShort: false });
+      this.reportsCompaction ||= isCompacted(terms);
+    } else if (this.isStillAligned(terms, alignment)) alignment.confirmedNs = timeNs;
   }
 
-  /** Whether the node's log has matched its commit index since. */
+  private isStillAligned(terms: Terms, { matched }: Alignment): boolean {
+    if (this.reportsCompaction && isCompacted(terms)) return true;
+    return matched !== undefined && shareTermStart(matched, terms);
+  }
+
+  /** Whether the node's indexes were known to be right then, or later. */
   confirms({ node, timeNs }: Fact): boolean {
-    return (this.nodes.get(node)?.matchedNs ?? -1) >= timeNs;
+    return (this.nodes.get(node)?.confirmedNs ?? -1) >= timeNs;
   }
 
   /**
@@ -56,4 +74,14 @@ export class Alignments {
       firstShortAt === undefined && matchedAt >= Math.min(...shortFrom);
     return new Set(all.filter(([, alignment]) => !isWhole(alignment)).map(([node]) => node));
   }
+}
+
+function isCompacted({ first }: Terms): boolean {
+  return first > 1;
+}
+
+/** The first term of a log does not count, since it may have started before the entries that are shown. */
+function shareTermStart(one: Terms, other: Terms): boolean {
+  const starts = new Map(one.runs.slice(1).map(({ term, first }) => [term, first]));
+  return other.runs.slice(1).some(({ term, first }) => starts.get(term) === first);
 }

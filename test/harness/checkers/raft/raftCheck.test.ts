@@ -290,6 +290,17 @@ describe('the limits of what samples prove', () => {
 
     'a truncation, if the log never matches its commit index': [truncates],
     'a truncation, if the log matched only before it': [[leader(1, 2, logOf(1, 1)), ...truncates]],
+    'an incomplete leader that commits nothing, if a term starts where it did': [
+      [...healed(2, 1, 2), leader(1, 2, logOf(3, 1, 2, 2)), leader(2, 3, logOf(2, 1, 2, 3, 3))],
+      'lacks entry 3',
+    ],
+    'a leader that commits nothing, if compaction has moved its terms': [
+      [...healed(2, 1, 1, 2), leader(1, 2, logOf(4, 1, 1, 2, 2)), leader(2, 3, logOf(3, 1, 2, 2, 3, 3))],
+    ],
+    'an incomplete leader that commits nothing, if snapshots are reported': [
+      [...healed(1, 1), leader(1, 2, after(5, 7, 2, 2, 2)), leader(2, 3, after(4, 4, 1, 2, 3, 3, 3))],
+      'lacks entry 7',
+    ],
     'a truncation, if the log matches a commit index from 0': [
       [...truncates, leader(1, 2, logOf(2, 1, 2, 2))],
       'at index 4',
