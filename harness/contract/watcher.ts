@@ -17,6 +17,8 @@ export interface NodeView {
   /** Its commit index, in the program's own numbers. */
   readonly commit?: number | undefined;
   readonly log?: LogExtent | undefined;
+  /** When the node gave it, if it had to be asked. A node that hangs gives no newer one. */
+  readonly sampledNs?: number;
   /** Its state on one line. */
   readonly describe: () => string;
 }

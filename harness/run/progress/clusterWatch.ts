@@ -68,7 +68,8 @@ export class ClusterWatch implements Watcher {
   onStatus(node: NodeId, named: NamedLeader): void {
     if (!this.followsStatus) return;
     const term = named.term ?? this.views.get(node)?.term ?? 0;
-    this.onView(node, { isLeader: named.leader === node, term, describe: () => JSON.stringify(named) });
+    const describe = (): string => JSON.stringify(named);
+    this.onView(node, { isLeader: named.leader === node, term, sampledNs: this.port.nowNs, describe });
   }
 
   *until(condition: () => boolean, limitMs: number): Waits {

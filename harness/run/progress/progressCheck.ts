@@ -54,6 +54,8 @@ const probesPerPace = 3;
 /** After this many paces, what remains of the faults has arrived, and the messages are those of the stall. */
 const usualPaces = 2;
 const stateLengthMax = 200;
+/** A node that runs and answers is sampled several times within this. */
+const currentStateNs = 2e9;
 
 export class ProgressCheck {
   readonly watch: ClusterWatch;
@@ -228,12 +230,22 @@ export class ProgressCheck {
     for (const node of this.roster.all) {
       const facts = [
         this.roster.nodes.includes(node) && !group.includes(node) && message('outside-group'),
-        this.watch.views.get(node)?.describe().slice(0, stateLengthMax),
+        this.stateOf(node),
         errors.has(node) && message('last-write', { error: storedPhrase(errors.get(node)!) }),
       ].flatMap((fact) => fact || []);
       if (facts.length > 0) lines.push(phrase`${node}: ${joined(facts, '; ')}`);
     }
     return lines;
+  }
+
+  private stateOf(node: NodeId): Phrase | undefined {
+    const view = this.watch.views.get(node);
+    if (view === undefined) return undefined;
+    const { nowNs } = this.options.port;
+    const { sampledNs = nowNs } = view;
+    const state = view.describe().slice(0, stateLengthMax);
+    if (nowNs - sampledNs <= currentStateNs) return state;
+    return message('last-known-state', { state, ms: Math.round(sampledNs / 1e6) });
   }
 
   private stallAt(node: NodeId, lines: readonly Phrase[]): InternalFailure {

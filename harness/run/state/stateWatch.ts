@@ -48,8 +48,8 @@ export class StateWatch implements SampledStates {
   private readonly lives = new Map<NodeId, number>();
   private readonly latest = new Map<NodeId, RaftState>();
   private hasRoles = false;
-  /** The first fault that ran a user's code, and so ended the check. */
-  private endingFault: string | undefined;
+  /** Says what ended the check before the end of the run. */
+  private stopWarning: Phrase | undefined;
   private readonly problems = new Map<string, Phrase>();
   /** Why the last request failed. Faults also make requests fail, so it matters only if none succeeds. */
   private failure: Phrase = message('no-request-completed');
@@ -73,6 +73,7 @@ export class StateWatch implements SampledStates {
     this.log.add(timeNs, node, life, state, reading?.raft, simulatedUs);
     this.onView?.(node, {
       ...viewOf(state, reading?.raft),
+      sampledNs: timeNs,
       isLearner: reading?.isLearner,
       commit: this.commitIn(state, reading?.raft),
       log: this.source.logExtent?.(state, reading?.raft),
@@ -110,14 +111,14 @@ export class StateWatch implements SampledStates {
       const { kind } = action;
       // A user's own fault may restart a node unnoticed, or erase its data.
       if (kind === 'custom') this.stopAt(action.fault);
-      if (kind === 'kill' && action.erases === true) this.check.stop();
+      if (kind === 'kill' && action.erases === true) this.stop(message('invariants-ended-by-erasure'));
       if (kind === 'kill' || kind === 'stop') this.onEnded();
     }
   }
 
   /** A node's process has ended. */
   onEnded(): void {
-    if (this.source.raft?.isDurable === false) this.check.stop();
+    if (this.source.raft?.isDurable === false) this.stop(message('invariants-ended-not-durable'));
   }
 
   /** `ofNodes` comes from the nodes' own record. It misses no change, but may end before the samples do. */
@@ -154,14 +155,17 @@ export class StateWatch implements SampledStates {
     const why = failure === null ? this.whyUnchecked() : undefined;
     if (why !== undefined)
       return { ...unchecked, warnings: [...warnings, message('invariants-unchecked', { why })] };
-    if (failure === null && this.endingFault !== undefined)
-      warnings.push(message('own.invariants-ended', { fault: this.endingFault }));
+    if (failure === null && this.stopWarning !== undefined) warnings.push(this.stopWarning);
     return { ...unchecked, failure, invariants, warnings: [...warnings, ...remarksOn(verdict, name)] };
   }
 
   private stopAt(fault: string): void {
+    this.stop(message('own.invariants-ended', { fault }));
+  }
+
+  private stop(warning: Phrase): void {
     this.check.stop();
-    this.endingFault ??= fault;
+    this.stopWarning ??= warning;
   }
 
   private whyUnchecked(): Phrase | undefined {

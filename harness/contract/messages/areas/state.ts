@@ -67,6 +67,10 @@ export const stateMessages = {
     en: () => 'outside the group',
     es: () => 'fuera del grupo',
   }),
+  'last-known-state': entry<Texts<'state'> & { ms: number }>({
+    en: ({ state, ms }) => `last known state, at ${ms} ms: ${state}`,
+    es: ({ state, ms }) => `último estado conocido, a los ${ms} ms: ${state}`,
+  }),
   'last-write': entry<Texts<'error'>>({
     en: ({ error }) => `last write: ${error}`,
     es: ({ error }) => `última escritura: ${error}`,
@@ -166,6 +170,18 @@ export const stateMessages = {
   'state-not-object': entry({
     en: () => 'a response was not a JSON object',
     es: () => 'una respuesta no era un objeto JSON',
+  }),
+  'invariants-ended-by-erasure': entry({
+    en: () =>
+      "Raft's invariants were not checked after a node's data was erased, because even a correct Raft can then break them",
+    es: () =>
+      'los invariantes de Raft no se comprobaron desde que se borraron los datos de un nodo, porque entonces hasta un Raft correcto puede violarlos',
+  }),
+  'invariants-ended-not-durable': entry({
+    en: () =>
+      `Raft's invariants were not checked after a node first ended, because with "durable": false it loses its data. To check them throughout, also run without faults that end a node`,
+    es: () =>
+      'los invariantes de Raft no se comprobaron desde que un nodo terminó por primera vez, porque con "durable": false pierde sus datos. Para comprobarlos hasta el final, ejecuta también sin fallos que terminen un nodo',
   }),
   'log-compacted': entry<Texts<'name'>>({
     en: ({ name }) =>

@@ -10,6 +10,7 @@ import type { FinishedRun, FollowUp } from '../../../../harness/run/followUp.ts'
 import { catchUp } from '../../../../harness/run/progress/catchUp.ts';
 import { finalDemand } from '../../../../harness/run/progress/finalDemand.ts';
 import { ProgressCheck } from '../../../../harness/run/progress/progressCheck.ts';
+import { RepeatedMessages } from '../../../../harness/run/progress/repeatedMessages.ts';
 import { timingsDefault } from '../../../../harness/run/runnerOptions.ts';
 import { RuntimePort } from '../../../../harness/run/runtimePort.ts';
 import { readRaft } from '../../../../harness/run/state/raftFields.ts';
@@ -28,7 +29,7 @@ function finishedRun(history: readonly Op[] = []): FinishedRun {
 }
 
 /** Gives the nodes these states, from n1 on. */
-function show({ progress }: FinishedRun, states: readonly { role: string; commit?: number }[]): void {
+function show({ progress, port }: FinishedRun, states: readonly { role: string; commit?: number }[]): void {
   const watch = new StateWatch({
     source: {
       request: { method: 'GET', path: '/' },
@@ -41,7 +42,7 @@ function show({ progress }: FinishedRun, states: readonly { role: string; commit
   });
   for (const [at, body] of states.entries()) {
     const outcome = { kind: 'answer', status: 200, body } as const;
-    watch.add({ node: nodeId(at + 1), life: 0, askedNs: 0, outcome, isAtomic: true }, 0);
+    watch.add({ node: nodeId(at + 1), life: 0, askedNs: 0, outcome, isAtomic: true }, port.nowNs);
   }
 }
 
@@ -61,6 +62,19 @@ describe('a check of progress', () => {
     show(run, followersAt(1));
     show(run, followersAt(2));
     assert.match(caveatsOf(catchUp, run), /^could not check that n5 catches up: .* no commit index[^\n]*$/);
+  });
+
+  it('gives the time of a state that its node has not shown for long', () => {
+    const run = finishedRun();
+    run.port.advance(3e9);
+    show(run, [{ role: 'follower' }, { role: 'leader' }]);
+    run.port.advance(60e9);
+    show(run, [{ role: 'candidate' }]);
+    run.progress.onLeftBehind(nodeId(2), '', new RepeatedMessages());
+    assert.match(
+      run.progress.stall!.explanation,
+      /^n1: candidate\nn2: last known state, at 3000 ms: leader$/m,
+    );
   });
 
   it('says that a fault failed', () => {

@@ -137,6 +137,19 @@ describe('the samples of a declared route', () => {
       assert.match(given.join(), new RegExp(`^Raft's invariants were not checked after the fault ${fault} `));
     });
 
+  it('warn if a kill has ended the check', () => {
+    const warningsAfter = (isDurable: boolean, erases?: true): string => {
+      const watch = watchOf(isDurable);
+      findingsOf([leads], watch);
+      const kill = { kind: 'kill', node: nodeId(3), ...(erases && { erases }) } as const;
+      watch.onCommand({ kind: 'perform', id: 0, actions: [kill] });
+      return findingsOf([ok({ role: 'leader', term: 3 })], watch).warnings.join();
+    };
+    assert.equal(warningsAfter(true), '');
+    assert.match(warningsAfter(true, true), /not checked after a node's data was erased/);
+    assert.match(warningsAfter(false), /not checked after a node first ended/);
+  });
+
   it('are not checked once a program that is not durable has been killed', () => {
     for (const isDurable of [true, false]) {
       const watch = watchOf(isDurable);
