@@ -24,7 +24,7 @@ export interface CampaignOptions {
   readonly submission?: string;
   readonly manifest?: string;
   readonly rules?: string;
-  /** `sandbox` is the flag `--sandbox`. It changes no result, so commands that reproduce a seed omit it. */
+  /** `sandbox` is the flag `--sandbox`. */
   readonly isolation?: Isolation;
   /** Run Python and JavaScript in the native guest too. A fallback sets it. */
   readonly native?: boolean;
@@ -197,9 +197,10 @@ export function simReproLine(
           ...(seeds > 1 && { seeds }),
           profile: formatProfile(directedProfile, parseProfile(flags.profile).revision),
         };
-  const words = flagArgs({ ...flags, ...runs, seed, timeLimit }, [
+  const sandbox = flags.isolation === 'sandbox';
+  const words = flagArgs({ ...flags, ...runs, seed, timeLimit, sandbox }, [
     ...(['model', 'system', 'submission', 'manifest', 'rules', 'maelstrom', 'challenge', 'native'] as const),
-    ...(['test', 'seeds', 'seed', 'profile'] as const),
+    ...(['sandbox', 'test', 'seeds', 'seed', 'profile'] as const),
     ...(['workload', 'topology', 'nodes', 'concurrency', 'rate', 'timeLimit'] as const),
     ...(['faults', 'faultInterval', 'tornWrites', 'schedule', 'latency', 'set', 'guarantee', 'bug'] as const),
   ]);

@@ -87,5 +87,6 @@ function realRunCommand(options: CampaignOptions): string {
   ]);
   // A real run does not inject it by default. The other faults that were asked for may exist only in the simulator.
   const faults = options.faults?.includes(hookedFault) ? ['--faults', hookedFault] : [];
-  return `npm run jepsen -- ${shellCommand([...flags, ...faults, ...(args.length > 0 ? ['--', ...args] : [])])}`;
+  const sandbox = options.isolation === 'sandbox' ? ['--network', 'netns', '--sandbox'] : [];
+  return `npm run jepsen -- ${shellCommand([...flags, ...sandbox, ...faults, ...(args.length > 0 ? ['--', ...args] : [])])}`;
 }

@@ -56,3 +56,10 @@ describe('a revision of the simulator', () => {
     assert.equal(hash, '80f15fa4834107b7');
   }).timeout(60_000);
 });
+
+describe('the command that repeats a seed', () => {
+  it('keeps an untrusted program in the sandbox', () => {
+    assert.match(simReproLine({ submission: 'a', isolation: 'sandbox' }, { seed: 1 }), / a --sandbox /);
+    assert.doesNotMatch(simReproLine({ submission: 'a', isolation: 'process' }, { seed: 1 }), /sandbox/);
+  });
+});
