@@ -31,9 +31,17 @@ export interface SimTrace {
   readonly states: readonly NodeState[];
   /** Only for a user's program. */
   readonly source?: SourceTrace;
+  /** Only for a user's program. The history has a restart only once the node is ready, which it may never be. */
+  readonly restarts?: readonly Restart[];
   readonly startUp?: StartUpTimes;
   /** By node: its data folder at the end of the run. Only for a user's program. */
   readonly data?: Readonly<Record<string, DataCopy>>;
+}
+
+/** The moment at which a node's process was started again. */
+export interface Restart {
+  readonly timeNs: number;
+  readonly node: string;
 }
 
 /** Nanoseconds, at most 0, by the index of an entry in its list. */

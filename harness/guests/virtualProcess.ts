@@ -157,7 +157,8 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
       if (entry instanceof VirtualFile) entry.sync();
       this.files.set(this.files.locate(dataDirectory + path), entry);
     }
-    const { create, transport, stdin } = this.setup;
+    const { create, transport, stdin, trace } = this.setup;
+    if (this.incarnations > 0) trace?.restart(this.node);
     const instance: Instance = { backlog: null, unread: '', isReady: false, isTerminating: false };
     this.instance = instance;
     const changed = env && this.setup.launchWith?.(env);

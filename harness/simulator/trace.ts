@@ -9,6 +9,7 @@ import {
   truncationNotice,
   type NodeLog,
   type NodeState,
+  type Restart,
   type SimTrace,
   type StartUpTimes,
   type StorageLimits,
@@ -29,6 +30,7 @@ export class Trace {
   private readonly messages: MessageRecord[] = [];
   private readonly logs: NodeLog[] = [];
   private readonly states: NodeState[] = [];
+  private readonly restarts: Restart[] = [];
   /** Bytes of UTF-8, by node and stream. */
   private readonly loggedBytes = new Map<string, number>();
   private readonly describe: Descriptions | undefined;
@@ -54,7 +56,7 @@ export class Trace {
 
   recorded(): SimTrace {
     const source = this.source.recorded();
-    const { messages, logs, states, data } = this;
+    const { messages, logs, states, restarts, data } = this;
     const startUp: Record<keyof StartUpTimes, Record<number, number>> = {
       arrivals: {},
       sendings: {},
@@ -63,7 +65,15 @@ export class Trace {
       interruptions: {},
     };
     for (const [list, index, atUs] of this.early) startUp[list][index] = atUs * 1000 - this.startUpNs;
-    return { messages, logs, states, startUp, ...(source && { source }), ...(data && { data }) };
+    return {
+      messages,
+      logs,
+      states,
+      startUp,
+      ...(restarts.length > 0 && { restarts }),
+      ...(source && { source }),
+      ...(data && { data }),
+    };
   }
 
   /** `sentUs` is on the scheduler's clock. */
@@ -111,6 +121,10 @@ export class Trace {
   sampled(states: readonly NodeState[], timesUs: readonly number[] = []): void {
     for (const [at, atUs] of timesUs.entries()) this.timeOf('states', this.states.length + at, atUs);
     for (const state of states) this.states.push(state);
+  }
+
+  restart(node: string): void {
+    this.restarts.push({ timeNs: this.sinceNs(), node });
   }
 
   dataFolder(node: string, copy: DataCopy): void {

@@ -13,13 +13,14 @@ import {
   type EarlyTimes,
   type NodeLog,
   type NodeState,
+  type Restart,
   type SimTrace,
 } from '../../contract/trace.ts';
 import type { Violation } from '../violation.ts';
 import { overtakenAmong } from './overtaken.ts';
 
 export type ListedRun = Pick<Recorded, 'history' | 'failure'> &
-  Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source' | 'startUp'> & {
+  Pick<SimTrace, 'messages' | 'logs' | 'states' | 'source' | 'restarts' | 'startUp'> & {
     readonly violations?: readonly Violation[];
   };
 
@@ -32,6 +33,7 @@ export interface ListedEvent {
     | NodeLog['stream']
     | Op['type']
     | 'fault'
+    | 'restart'
     | 'note'
     | 'role'
     | 'state'
@@ -65,13 +67,14 @@ const shownBytesMax = 128;
 
 /** In order of time. */
 export function eventsOf(run: ListedRun): readonly ListedEvent[] {
-  const { history, startUp } = run;
+  const { history, restarts = [], startUp } = run;
   const messages = retimed(retimed(run.messages, startUp?.arrivals), startUp?.sendings, 'sentNs');
   const logs = retimed(run.logs, startUp?.logs);
   const states = retimed(run.states, startUp?.states);
   const interruptions = retimed(run.source?.interruptions ?? [], startUp?.interruptions);
   const traced = [...outputEvents(logs), ...messageEvents(messages)].sort((a, b) => a.rank - b.rank);
   const events = [
+    ...restarts.map(restartEvent),
     ...traced,
     ...interruptions.map(switchEvent),
     ...stateEvents(states),
@@ -166,6 +169,10 @@ function* stateEvents(states: readonly NodeState[]): Iterable<ListedEvent> {
     if (role !== (before?.role ?? '')) yield { timeNs, kind: 'role', place: node, text };
     else if (text !== before?.text) yield { timeNs, kind: 'state', place: node, text };
   }
+}
+
+function restartEvent({ timeNs, node }: Restart): ListedEvent {
+  return { timeNs, kind: 'restart', place: node, text: 'its process starts' };
 }
 
 function switchEvent({ timeNs, node, places, meanwhile }: Interruption): ListedEvent {

@@ -68,6 +68,15 @@ describe('simulating a program', function () {
     assert.equal((await simulate({ replay, out })).valid, true);
   });
 
+  it('lists the restart in which a node crashes', async () => {
+    const onStart = `import { mkdirSync } from 'node:fs'; mkdirSync('/data/once');`;
+    const options = { ...echo('restart', '', onStart), faults: 'kill', faultInterval: 0.2 };
+    const [failure] = (await simulate({ ...options, store: true, out: join(folder, 'runs') })).failures;
+    const events = readFileSync(join(failure!.folder!, 'events.txt'), 'utf8');
+    assert.match(events, / start-kill .* restart +n0 .* failure +n0 +crash: /s);
+    assert.equal(events.match(/ restart +n0 /g)?.length, 1);
+  });
+
   itLong('stops a seed that loops forever, and continues with the next', async () => {
     const { seeds, failures } = await simulate({ ...echo('loop', 'while (busy);'), seeds: 2, shrink: true });
     assert.deepEqual([seeds, ...failures.map(({ kind }) => kind)], [2, 'endless-loop', 'endless-loop']);
