@@ -61,13 +61,18 @@ export function attemptOutcome(
     case 'broken':
       if (outcome.isSuccess) return indeterminate(encodeError({ code: 'unusable', why: outcome.why }));
       return indeterminate(
-        encodeError({ code: profile.name === 'operations' ? 'thrown' : 'broken', why: outcome.why }),
+        encodeError({ code: recordsExceptions(profile) ? 'thrown' : 'broken', why: outcome.why }),
       );
     case 'timeout':
       return indeterminate(encodeError({ code: 'timeout' }));
     case 'answer':
       return responseOutcome(profile, action, outcome, hasRoute);
   }
+}
+
+/** Whether users' code makes the requests. A `broken` outcome is then its exception, which may have any cause. */
+function recordsExceptions({ name, hidesExceptions }: ApiProfile): boolean {
+  return (name === 'operations' || name === 'adapter') && hidesExceptions !== true;
 }
 
 /**

@@ -57,6 +57,8 @@ export interface ApiProfile {
    * users.
    */
   readonly isTranslated?: boolean;
+  /** Exceptions are recorded as broken connections, as an adapter's are under earlier revisions (revisions.ts). */
+  readonly hidesExceptions?: boolean;
   /** Written values are sent as JSON strings. */
   readonly hasStringValues?: boolean;
   /** Clients send updates only to the first node. */

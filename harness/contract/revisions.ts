@@ -36,6 +36,8 @@ const since = {
   'silent-partitions': 2,
   /** A failed assertion records its `caller`, which the hash of a run covers. */
   'assertion-callers': 2,
+  /** An adapter's exception is recorded as a client error, and not as a broken connection. */
+  'adapter-exceptions': 2,
   /** A directed test that needs no restart does not restart a program that is not durable. */
   'no-needless-restart': 2,
   /** In rounds, the pace leaves out the time spent waiting for a leader that was not needed, or only not seen. */

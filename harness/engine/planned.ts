@@ -1,6 +1,7 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
+import { applies } from '../contract/revisions.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { holdMaxMs } from '../run/leader/failoverHold.ts';
@@ -35,11 +36,12 @@ export function runnerOf(
 ): PlannedRun {
   const { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp } = plan;
   const { state } = target;
+  const hidesExceptions = profile.name === 'adapter' && !applies('adapter-exceptions', plan.revision);
   const options = {
     config,
     workload,
     model,
-    profile,
+    profile: hidesExceptions ? { ...profile, hidesExceptions } : profile,
     state,
     hasLiteralFaults,
     revision: plan.revision,

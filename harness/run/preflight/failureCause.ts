@@ -6,12 +6,13 @@ import { storedPhrase } from '../../contract/messages/stored.ts';
 import { decodeError } from '../../contract/operationError.ts';
 
 /**
- * A parenthetical for the first line of a message: why a node exited, or else how a connection broke. May be empty.
+ * A parenthetical for the first line of a message: why a node exited, or else how a connection broke or what an adapter
+ * threw. May be empty.
  */
 export function failureCause(history: readonly Op[]): Phrase {
   const exit = exitIn(history);
   if (exit !== undefined) return message('exit-cause', { node: exit.node, why: storedPhrase(exit.why) });
-  const broken = history.find(({ error }) => decodeError(error).code === 'broken');
+  const broken = history.find(({ error }) => ['broken', 'thrown'].includes(decodeError(error).code));
   return broken?.error === undefined ? '' : phrase` (${storedPhrase(broken.error)})`;
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { attemptOutcome } from '../../../../harness/client/outcome.ts';
 import { toWire } from '../../../../harness/client/profile.ts';
 import { crdtProfile } from '../../../../harness/client/profiles/crdt.ts';
 import type { AdapterNode } from '../../../../harness/contract/adapter.ts';
@@ -60,6 +61,17 @@ describe('a client adapter', () => {
     writeManifest({ timeoutMs: 4000 });
     const { timings } = (await openTarget({ submission: folder() })).runnerOptions?.({} as never) ?? {};
     assert.deepEqual([timings?.attemptTimeoutMs, timings?.operationTimeoutMs], [4000, 12_000]);
+  });
+
+  it('has its exception recorded as such, except under an earlier revision', () => {
+    const profile = adapterProfile({ operations: {} }, crdtProfile);
+    const outcomes = [profile, { ...profile, hidesExceptions: true }].map((each) =>
+      attemptOutcome(each, { kind: 'count', key: 'k' }, { kind: 'broken', why: 'x is not defined' }),
+    );
+    assert.deepEqual(outcomes, [
+      { kind: 'unclear', error: 'client error: x is not defined' },
+      { kind: 'unclear', error: 'connection broken: x is not defined' },
+    ]);
   });
 
   it('has all its errors listed', () => {
