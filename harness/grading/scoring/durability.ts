@@ -3,7 +3,7 @@
  * costs nothing more. So a program that passes them is also marked as if it had not, and the higher mark counts: mistakes that only
  * restarts show cost at most as much as having no durability at all.
  */
-import { decidingTrial, type ItemGrade, type RubricItem } from '../../contract/grading.ts';
+import { decidingTrial, textIn, type ItemGrade, type RubricItem } from '../../contract/grading.ts';
 import { message } from '../../contract/messages/index.ts';
 import { searchName } from '../../contract/statement.ts';
 import { inHundredths, pointsLostIn, withPointsLeft } from './itemGrade.ts';
@@ -130,13 +130,27 @@ function givenBack(
   highest: readonly ItemGrade[],
 ): readonly ItemGrade[] {
   let owed = gain;
-  return grades.map((grade, at) => {
+  const raisedFromZero: ItemGrade[] = [];
+  return grades.map((before, at) => {
+    const grade = withRaisedPrerequisite(before, raisedFromZero);
     const given = Math.min(owed, highest[at]!.points - grade.points);
     if (grade.status === 'withheld' || given <= 0) return grade;
+    if (grade.points === 0) raisedFromZero.push(grade);
     owed = inHundredths(owed - given);
     if (inHundredths(grade.points + given) === grade.max) return withViolationsOf(grade, highest[at]!);
     return withPointsLeft(grade, grade.points + given, message('promise.only-with-crashes'));
   });
+}
+
+/** An item that a prerequisite kept from running must not say that it earned nothing, once that one has been given points. */
+function withRaisedPrerequisite(grade: ItemGrade, raised: readonly ItemGrade[]): ItemGrade {
+  const required = raised.find(({ id }) => id === grade.blockedBy);
+  if (required === undefined || grade.trials.length > 0) return grade;
+  const why = {
+    en: `requires “${textIn(required.title, 'en')}”, which does not pass when nodes crash`,
+    es: `requiere «${textIn(required.title, 'es')}», que no se supera cuando hay caídas de nodos`,
+  };
+  return { ...grade, why };
 }
 
 /** Reports explain only items that have lost points. So one that keeps them all lists its violations as costing nothing. */

@@ -110,13 +110,17 @@ export function withPointsLeft(
   explanation: Message = message('promise.paid-in-part'),
 ): ItemGrade {
   const points = inHundredths(left);
-  if (points === 0) return { ...lost, points };
+  return { ...(points === 0 ? lost : withExplanation(lost, explanation)), points };
+}
+
+/** Adds a sentence to the reason for an item's loss. */
+export function withExplanation(lost: ItemGrade, explanation: Message): ItemGrade {
   const { why = '' } = lost;
   const reason = typeof why === 'string' ? inEveryLanguage(phraseOf(lost, why)) : why;
   const translations = Object.entries(inEveryLanguage(explanation)).map(
     ([language, note]) => [language, `${textIn(reason, language).replace(/\.$/, '')}. ${note}`] as const,
   );
-  return { ...lost, points, why: Object.fromEntries(translations) };
+  return { ...lost, why: Object.fromEntries(translations) };
 }
 
 /** The points of a withheld item are not lost, since it may still pass. */

@@ -12,7 +12,7 @@ import { doubtIn, withheldItem } from './itemGrade.ts';
 import { testsOfLostItems, trialsOfOpenItems } from './neededTrials.ts';
 import { findingsOf } from './owners.ts';
 import type { Marking, Paper, TrialRecord } from './paper.ts';
-import { blockersIn, isPaidFor, obscuredItem } from './reporting.ts';
+import { accountsFor, blockersIn, isPaidFor, obscuredItem, withProofOfOutage } from './reporting.ts';
 
 /** With `skipsLostItems`, an item takes no further test once it is lost. The losses are then certain, but may not be all. */
 export function markTests(
@@ -44,9 +44,11 @@ function gradeOf(
   const { item, standing } = account;
   const ofProgram = accounts.filter((other) => other.item.program === item.program);
   const standings = ofProgram.map((other) => other.standing);
-  // A blocked item pays for none of the violations in its trials.
+  // A blocked item pays for none of the violations in its trials, but another may have paid for their cause.
   const isUnpaid = ({ trial }: Finding): boolean =>
-    standing.status === 'blocked' && trial.outcome === 'violated';
+    standing.status === 'blocked' &&
+    trial.outcome === 'violated' &&
+    !standings.some((other) => accountsFor(other, trial));
   const uncharged = findings
     .filter((finding) => finding.source === item && (isBesideItem(finding) || isUnpaid(finding)))
     .map(({ trial }) => trial)
@@ -56,7 +58,9 @@ function gradeOf(
   const doubt = doubtAbout(account, accounts, rubric);
   if (doubt !== undefined) return { ...withheldItem(item, doubt.why, doubt.cause), ...evidence };
   const blocker = blockersIn(standings).get(standing);
-  return { ...(blocker === undefined ? standing : obscuredItem(item, standing, blocker)), ...evidence };
+  if (blocker !== undefined) return { ...obscuredItem(item, standing, blocker), ...evidence };
+  const alone = ofProgram.map((other) => other.alone);
+  return { ...withProofOfOutage(standing, alone), ...evidence };
 }
 
 /** Whether the trial has found a mistake that the item under which it ran is not about. */

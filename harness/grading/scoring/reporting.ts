@@ -11,11 +11,12 @@ import {
   type RubricItem,
   type Text,
 } from '../../contract/grading.ts';
+import { message } from '../../contract/messages/index.ts';
 import type { Symptom } from '../../contract/symptom.ts';
 import { isShownBy } from '../../directed/directedTest.ts';
 import { directedTestNamed } from '../../directed/index.ts';
 import { anomaliesIn } from './findings.ts';
-import { blockedItem } from './itemGrade.ts';
+import { blockedItem, withExplanation } from './itemGrade.ts';
 import { isProofOf } from './provenMistakes.ts';
 import { killsNodes, restartTest } from './restarts.ts';
 
@@ -30,7 +31,21 @@ const sideEffects: ReadonlyMap<Symptom, readonly Symptom[]> = new Map([
 
 /** Whether the item has proven that the program does not serve requests when it must. */
 export function provesUnavailable({ trials, points, max }: ItemGrade): boolean {
-  return points < max && trials.some(({ outcome, isUnavailable }) => outcome === 'violated' && isUnavailable);
+  return points < max && trials.some(isOutage);
+}
+
+function isOutage({ outcome, isUnavailable }: GradedTrial): boolean {
+  return outcome === 'violated' && isUnavailable === true;
+}
+
+/**
+ * Names the test that proved the program unavailable, for an item that has no blocker to refer to. That is so if the test's own
+ * item is blocked. `alone` is what each item of the program would earn by its own trials.
+ */
+export function withProofOfOutage(grade: ItemGrade, alone: readonly ItemGrade[]): ItemGrade {
+  const prover = alone.find((other) => other.visibility === 'visible' && provesUnavailable(other));
+  if (prover === undefined || !wasPrevented(grade)) return grade;
+  return withExplanation(grade, message('outage-proven', { trial: prover.trials.find(isOutage)!.name }));
 }
 
 /** Maps each lost item that another accounts for to that other. `grades` are those of one program, in the rubric's order. */
@@ -113,8 +128,13 @@ function wasPrevented({ status, trials }: ItemGrade): boolean {
 function explains(other: ItemGrade, grade: ItemGrade): boolean {
   const violations = grade.trials.filter(({ outcome }) => outcome === 'violated');
   if (grade.status !== 'failed' || grade.points > 0 || violations.length === 0) return false;
-  const effects = [...sideEffects].flatMap(([symptom, caused]) => (proves(other, symptom) ? caused : []));
-  return violations.every((trial) => wasChargedTo(other, trial) || showsOnly(effects, trial));
+  return violations.every((trial) => accountsFor(other, trial));
+}
+
+/** Whether a mistake that the item has proven accounts for a violation in another item's trial. */
+export function accountsFor(grade: ItemGrade, trial: GradedTrial): boolean {
+  const effects = [...sideEffects].flatMap(([symptom, caused]) => (proves(grade, symptom) ? caused : []));
+  return wasChargedTo(grade, trial) || showsOnly(effects, trial);
 }
 
 function proves({ status, trials }: ItemGrade, symptom: Symptom): boolean {

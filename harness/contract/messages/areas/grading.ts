@@ -18,6 +18,12 @@ export const gradingMessages = {
     en: () => 'two runs of one seed differed: the program depends on something that is not simulated',
     es: () => 'dos ejecuciones de una misma semilla difirieron: el programa depende de algo que no se simula',
   }),
+  'outage-proven': entry<Texts<'trial'>>({
+    en: ({ trial }) =>
+      `The item earns nothing, because ${trial} showed that the program stops serving requests.`,
+    es: ({ trial }) =>
+      `El criterio no obtiene puntos, porque ${trial} mostró que el programa deja de atender solicitudes.`,
+  }),
   'stopped-in-storm': entry<Texts<'trial' | 'storm'>>({
     en: ({ trial, storm }) => `testing stopped at ${trial}, because of ${storm}`,
     es: ({ trial, storm }) => `las pruebas se detuvieron en ${trial} por ${storm}`,

@@ -80,6 +80,13 @@ describe('a failure that needs a crash', () => {
     );
   });
 
+  it('is not said to have earned nothing by an item that requires its own', () => {
+    const later = { id: 'later', title: 'Later', points: 3, tests: ['write-and-read'], requires: ['faults'] };
+    const [faults, blocked] = marked({ ...raft, items: [...raft.items, later] }, withCrashes).slice(-2);
+    assert.deepEqual([faults!.points, blocked!.points], [8, 0]);
+    assert.match(textIn(blocked!.why!, 'en'), /^requires “.*”, which does not pass when nodes crash$/);
+  });
+
   it('costs the whole item if it also happens without one', () => {
     assert.equal(
       scoreOf(({ item }) => (item === 'faults' ? lost : undefined)),
