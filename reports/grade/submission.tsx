@@ -5,6 +5,7 @@
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { originalItem, pendingItems } from '../../harness/contract/decisions.ts';
+import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import {
   decidingTrial,
   textIn,
@@ -132,7 +133,10 @@ function shown(
   evidence: ReadonlyMap<string, Evidence>,
   language: Language,
 ): ItemView {
-  const trial = decidingTrial(item.trials, item.status === 'withheld');
+  // An item that is withheld for a doubt about the machine may have no inconclusive trial, but only a failed one.
+  const trial =
+    decidingTrial(item.trials, item.status === 'withheld') ??
+    item.trials.find(({ outcome }) => outcome === 'violated');
   // Another item's mistake, or a request that was not served, proves nothing against this item.
   const isProof =
     originalItem(item).status !== 'blocked' &&
@@ -326,6 +330,7 @@ function Deduction({
   const why = item.why === undefined ? '' : textIn(item.why, language);
   const expected = proof && expectedValue(proof.found.diagnosis.witness);
   const printed = proof?.printed;
+  const observed = item.status === 'withheld' ? failureIn(trial, proof, language) : undefined;
   const advice = rowsFor(item, language);
   return (
     <>
@@ -340,6 +345,7 @@ function Deduction({
       {item.status === 'withheld' && trial?.problem && <pre>{visibleLines(trial.problem.explanation)}</pre>}
       {proof && <Picture proof={proof} faults={faults} words={words} />}
       <dl class="advice">
+        {observed !== undefined && <AdviceRow label={words.observed} text={observed} />}
         {expected !== undefined && <AdviceRow label={words.correct} text={expected} />}
         {printed !== undefined && <AdviceRow label={words.printed} text={printed} />}
         {advice.map(({ label, text }) => (
@@ -352,6 +358,16 @@ function Deduction({
       {trial && <Repeat trial={trial} note={evidenceLine(item, words)} words={words} language={language} />}
     </>
   );
+}
+
+/** What failed in the trial of a withheld item, whose own reason says only why that is in doubt. */
+function failureIn(
+  trial: GradedTrial | undefined,
+  proof: Proof | undefined,
+  language: string,
+): string | undefined {
+  if (trial?.outcome === 'violated' && trial.why !== undefined) return textIn(trial.why, language);
+  return proof && isAssertion(proof.found.anomaly) ? proof.found.anomaly.explanation : undefined;
 }
 
 /** The command that repeats a trial, and how to use it. */

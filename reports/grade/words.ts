@@ -19,6 +19,8 @@ export interface GradeWords {
   readonly noSubmission: string;
   readonly correct: string;
   readonly printed: string;
+  /** Labels the failure of a withheld item. */
+  readonly observed: string;
   readonly hints: string;
   readonly proof: string;
   readonly proofOfLoss: string;
@@ -105,6 +107,7 @@ const english: GradeWords = {
   noSubmission: 'no submission',
   correct: 'Expected',
   printed: 'Program output',
+  observed: 'Observed',
   hints: 'Hint',
   client: 'client',
   byItem: 'Points for each item',
@@ -195,6 +198,7 @@ const spanish: GradeWords = {
   noSubmission: 'sin entrega',
   correct: 'Valor esperado',
   printed: 'Salida del programa',
+  observed: 'Se observó',
   hints: 'Pista',
   client: 'cliente',
   byItem: 'Puntos de cada criterio',

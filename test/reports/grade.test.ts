@@ -54,6 +54,30 @@ describe('the page of a submission', () => {
       assert(es.includes(text), text);
   });
 
+  it('shows what failed in a withheld item', () => {
+    const anomalies = [{ kind: 'assertion', ops: [0], explanation: 'the lock has two owners' }];
+    const checkers = { test: { valid: false, anomalies, stats: {} } };
+    const asserted = { ...run, results: { ...run.results, checkers, deciding: ['test'] } };
+    for (const [outcome, stored, expected] of [
+      ['violated', run, /Observed.*n3 answered.*--test stale-read/s],
+      ['disturbed', asserted, /Observed.*the lock has two owners/s],
+    ] as const) {
+      const item = itemGrade('reads', 0, {
+        status: 'withheld',
+        why: 'The machine was busy',
+        trials: [{ ...trial, outcome }],
+      });
+      const evidence = new Map([['run-1', stored]]);
+      const html = renderSubmission({
+        grade: submissionGrade('eva', [item]),
+        book,
+        language: 'en',
+        evidence,
+      });
+      assert.match(html, expected);
+    }
+  });
+
   it('leaves out a hint about a fault that did not precede the failure', () => {
     const calm = syntheticRun({ seed: 3, operations: 400, seconds: 5, faults: false, staleRead: true });
     const hints = [
