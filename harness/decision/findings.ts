@@ -91,14 +91,17 @@ export function worstNodeDown(measured: WithFailures): FailureResults | undefine
   return kills.every((kill) => isJudged(kill, measured)) ? worst : undefined;
 }
 
+/** The partition that cuts off a minority. Undefined if it was not measured, or if too few samples leave it open. */
+export function minorityCut(measured: WithFailures): FailureResults | undefined {
+  return measured.failures.find((one) => one.failure === 'minority-cut' && isJudged(one, measured));
+}
+
 /** How many nodes were down or cut off at once while both reads and writes continued. 0 if that was not measured. */
 export function failuresSurvived(measured: WithFailures, nodes: number): number {
   const down = worstNodeDown(measured);
   if (down === undefined || stoppedBy(down).length > 0) return 0;
-  const cut = measured.failures.find(({ failure }) => failure === 'minority-cut');
-  return cut && isJudged(cut, measured) && stoppedBy(cut).length === 0
-    ? Math.max(1, Math.floor((nodes - 1) / 2))
-    : 1;
+  const cut = minorityCut(measured);
+  return cut && stoppedBy(cut).length === 0 ? Math.max(1, Math.floor((nodes - 1) / 2)) : 1;
 }
 
 /** The options that make the quorum model read and write in one round trip, as Dynamo and Cassandra do. */

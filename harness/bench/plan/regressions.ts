@@ -6,7 +6,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { milliseconds } from '../../../reports/data/format.ts';
 import type { BenchResults, LoadResults, Percentiles } from '../../contract/bench.ts';
 import { listOf, message, phraseOf, withCoded, type Phrase } from '../../contract/messages/index.ts';
-import { failedShare, failedShareMax, stoppedBy, worstNodeDown } from '../../decision/findings.ts';
+import {
+  failedShare,
+  failedShareMax,
+  minorityCut,
+  stoppedBy,
+  worstNodeDown,
+} from '../../decision/findings.ts';
 import { usualTimeoutMs } from '../load/loadPlan.ts';
 import { holm } from '../statistics/holm.ts';
 import { LatencyHistogram } from '../statistics/latencyHistogram.ts';
@@ -21,8 +27,15 @@ const quantiles = { p50: 0.5, p99: 0.99 } as const;
 type Kind = (typeof kinds)[number];
 type Quantile = keyof typeof quantiles;
 
-/** Latencies and freshness have the names of `--fail-if`, and the failure its name in bench.json. */
-type Figure = `${Kind | 'all'}.${Quantile}` | `${Kind}.errors` | 'fresh' | 'guarantee' | 'node-down';
+/** The failures during which operations may stop. */
+const outages = {
+  'node-down': { resultsOf: worstNodeDown, code: 'bench-now-stops' },
+  'minority-cut': { resultsOf: minorityCut, code: 'bench-now-stops-in-majority' },
+} as const;
+type Outage = keyof typeof outages;
+
+/** Latencies and freshness have the names of `--fail-if`, and failures their names in bench.json. */
+type Figure = `${Kind | 'all'}.${Quantile}` | `${Kind}.errors` | 'fresh' | 'guarantee' | Outage;
 
 export interface Regression extends Where {
   /** `write.p99 latency rose from 14.2 ms to 21 ms` */
@@ -107,7 +120,7 @@ function outcomesOf(pair: Pair): readonly Outcome[] {
   return [
     guaranteeOf(pair),
     ...kinds.map((kind) => errorsOf(pair, kind)),
-    ...nodeDownOf(pair),
+    ...outagesIn(pair).map((outage) => stopsOf(pair, outage)),
     ...timed.map((outcome) => allowingForMethod(pair, outcome)),
   ];
 }
@@ -170,25 +183,30 @@ function errorsOf(pair: Pair, kind: Kind): Outcome {
   return { figure, worse };
 }
 
-function nodeDownOf({ before, now }: Pair): readonly Outcome[] {
-  const figure = 'node-down';
-  if (before.failures.length + now.failures.length === 0) return [];
-  const [was, is] = [before, now].map(worstNodeDown);
-  if (!was || !is) return [{ figure, reason: 'samples' }];
+/** Those that either benchmark measured. A killed leader counts as a node that is down. */
+function outagesIn({ before, now }: Pair): readonly Outage[] {
+  const measured = [...before.failures, ...now.failures];
+  return [...new Set(measured.map(({ failure }) => (failure === 'leader-killed' ? 'node-down' : failure)))];
+}
+
+function stopsOf({ before, now }: Pair, figure: Outage): Outcome {
+  const { resultsOf, code } = outages[figure];
+  const [was, is] = [before, now].map(resultsOf);
+  if (!was || !is) return { figure, reason: 'samples' };
   // A baseline without a steady state missed a stop of only some keys, so the totals must show the stop too.
   const { steady: _, ...totals } = is;
   const stopped = stoppedBy(is).filter(
     (kind) =>
       !stoppedBy(was).includes(kind) && (was.steady !== undefined || stoppedBy(totals).includes(kind)),
   );
-  if (stopped.length === 0) return [{ figure }];
+  if (stopped.length === 0) return { figure };
   // A baseline without counts kept its mix during failures, and gave 100 % to a kind that it never sent.
   const known = stopped.filter(
     (kind) => was.available.samples !== undefined || !isRare(kind, before.loads[0]),
   );
-  if (known.length === 0) return [{ figure, reason: 'samples' }];
+  if (known.length === 0) return { figure, reason: 'samples' };
   const names = known.map((kind) => message(`bench-${kind}`));
-  return [{ figure, worse: message('bench-now-stops', { kinds: listOf(names, 'and') }) }];
+  return { figure, worse: message(code, { kinds: listOf(names, 'and') }) };
 }
 
 /** Whether a failure may have passed without one such operation. */

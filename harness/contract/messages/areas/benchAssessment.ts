@@ -100,6 +100,10 @@ export const benchAssessmentMessages = {
     en: ({ kinds }) => `${kinds} now fail while one node is down`,
     es: ({ kinds }) => `ahora fallan ${kinds} con un nodo caído`,
   }),
+  'bench-now-stops-in-majority': entry<Texts<'kinds'>>({
+    en: ({ kinds }) => `${kinds} now fail on the majority side of a partition`,
+    es: ({ kinds }) => `ahora fallan ${kinds} en el lado mayoritario de una partición`,
+  }),
   'bench-staler': entry<Texts<'afterMs' | 'was' | 'is'>>({
     en: ({ afterMs, was, is }) => `fresh reads after ${afterMs} ms fell from ${was} % to ${is} %`,
     es: ({ afterMs, was, is }) => `las lecturas al día tras ${afterMs} ms bajaron del ${was} % al ${is} %`,

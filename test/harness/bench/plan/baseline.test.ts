@@ -200,6 +200,24 @@ describe('comparison with a baseline', () => {
     );
   });
 
+  it('reports a new stop on the majority side of a partition', () => {
+    const withCut = (write: number | null) => {
+      const stopped = write === 0 ? (['writes'] as const) : [];
+      const steady = { read: 1, write, stopped, afterMs: 0, watchedMs: 1000 };
+      const available = { read: 0.7, write, all: 0.5 };
+      return only({
+        failures: [{ failure: 'minority-cut', goodput: 0.5, available, recoveredMs: null, steady }],
+      });
+    };
+    assert.deepEqual(
+      regressionsSince(withCut(1), withCut(0)).map((one) => one.found),
+      ['writes now fail on the majority side of a partition'],
+    );
+    for (const write of [0, 1]) assert.deepEqual(regressionsSince(withCut(0), withCut(write)), []);
+    const { regressions, uncompared } = compareWithBaseline(withCut(null), withCut(0));
+    assert.deepEqual([regressions, uncompared.map(({ figure }) => figure)], [[], ['minority-cut']]);
+  });
+
   it('reports a system that no longer responds', () =>
     assert.deepEqual(
       regressionsSince(
