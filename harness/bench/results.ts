@@ -98,6 +98,7 @@ function subjectResults(
       subject,
       claim: { guarantees, because },
       ...(plan.program !== undefined && target.isSimulatable !== true && { isSimulatedProgram: true }),
+      ...(plan.program === undefined && config.submission !== undefined && { isRealProgram: true }),
       ...(tolerance && { tolerance }),
       ...(paths && { estimate: estimateOf(system.network, paths, tolerance) }),
       ...(sim && { sim }),

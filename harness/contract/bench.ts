@@ -101,6 +101,8 @@ export interface SubjectResults {
   readonly claim: { readonly guarantees: readonly Guarantee[]; readonly because: string };
   /** A user's program in virtual time, which leaves out its CPU time. It has no `capacity`. */
   readonly isSimulatedProgram?: true;
+  /** A submission on real processes. Files of earlier releases do not say. */
+  readonly isRealProgram?: true;
   /** Absent if it cannot be computed exactly, as for a submission. */
   readonly tolerance?: Tolerance;
   /** Present if it has a placement, and a formula describes its protocol. */

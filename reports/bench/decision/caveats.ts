@@ -40,6 +40,8 @@ export function caveatsOf(view: BenchView, answer: Answer, requirements: Require
     caveats.push(words.busy);
   if (subjects.some(({ results }) => results.isSimulatedProgram))
     caveats.push(words.withoutCpuTime, aboutDelays(view));
+  if (subjects.some(({ results }) => results.isRealProgram) && hasSlowWrites(view.results.network))
+    caveats.push(words.delaysByMethod(view.results.network.name));
   if (view.results.isGridPruned) caveats.push(words.prunedGrid);
   return caveats;
 }

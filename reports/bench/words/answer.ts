@@ -47,7 +47,7 @@ const english = {
   equalDelaysWithReference:
     'GET, POST and all other messages between nodes get the same delays, in the program and in the reference.',
   delaysByMethod: (network: string) =>
-    `On ${network}, a POST, PUT, PATCH or DELETE between a program’s nodes takes as long as a disk write, even if it only reads. Without --latency and --baseline, all messages get the same delays.`,
+    `On ${network}, a POST, PUT, PATCH or DELETE between a program’s nodes takes as long as a disk write, even if it only reads. With --latency exponential:2ms, all messages get the same delays.`,
   prunedGrid:
     'Only the quorum sizes that could be recommended for these requirements were simulated. --sweep measures others.',
   busy: 'The machine was busy during the benchmark, so another run may give a different result.',
@@ -121,7 +121,7 @@ export const answerWords: ByLanguage<typeof english> = {
     equalDelaysWithReference:
       'GET, POST y los demás mensajes entre nodos tienen los mismos retardos, en el programa y en la referencia.',
     delaysByMethod: (network) =>
-      `En ${network}, un POST, PUT, PATCH o DELETE entre los nodos de un programa tarda lo que una escritura en disco, aunque solo lea. Sin --latency ni --baseline, todos los mensajes tienen los mismos retardos.`,
+      `En ${network}, un POST, PUT, PATCH o DELETE entre los nodos de un programa tarda lo que una escritura en disco, aunque solo lea. Con --latency exponential:2ms, todos los mensajes tienen los mismos retardos.`,
     prunedGrid:
       'Solo se simularon los tamaños de quórum que podrían recomendarse con estos requisitos. --sweep mide otros.',
     busy: 'La máquina estuvo ocupada durante la medición, así que otra ejecución puede dar un resultado distinto.',

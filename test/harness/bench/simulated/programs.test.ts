@@ -13,6 +13,7 @@ import { schemaProblems } from '../../../../harness/contract/schemas/validate.ts
 import { networkNamed } from '../../../../harness/latency/networks.ts';
 import { itLong } from '../../../depth.ts';
 import { missingProgram, needs } from '../../../programs.ts';
+import * as made from '../plan/measured.ts';
 
 const unit = 'harness/grading/units/read-write-quorums';
 
@@ -36,6 +37,15 @@ describe('the default network of a benchmark', () => {
   it('stays that of the reference models if the baseline was measured on it', () => {
     assert.equal(withProgramNetwork(ofProgram, measuredOn('lnkd-disk')).latency, 'lnkd-disk');
     assert.equal(withProgramNetwork(ofProgram, measuredOn('lan')).latency, 'exponential:2ms');
+  });
+
+  it('is said to delay by HTTP method, if a program is measured on real processes', () => {
+    const model = made.subject('store', { real: made.measured() });
+    const program = { ...model, isRealProgram: true } as const;
+    const said = (subject: typeof model, network: string): string =>
+      outcomeText({ ...made.results(subject), ...measuredOn(network) }, []).replace(/\s+/g, ' ');
+    assert.match(said(program, 'lnkd-disk'), /On lnkd-disk, a POST.* With --latency exponential:2ms/);
+    assert.doesNotMatch(said(program, 'exponential:2ms') + said(model, 'lnkd-disk'), /POST/);
   });
 });
 
