@@ -76,6 +76,8 @@ type Details =
   | { readonly kind: 'failover'; readonly outcome: HoldOutcome | undefined }
   /** A random run began to bring about a situation, or saw it arise. */
   | { readonly kind: 'situation' | 'situation-arose'; readonly name: string }
+  /** `isCutShort`: the run ended before the situation arose. */
+  | { readonly kind: 'situation-ended'; readonly name: string; readonly isCutShort: boolean }
   | { readonly kind: 'other' };
 
 export type FaultEvent = Details &
@@ -158,6 +160,10 @@ function namedDetails(kind: string, fields: JsonObject): Details {
     case situationEvents.tried:
     case situationEvents.arose:
       return { kind, name: stringIn(fields['name']) ?? '' };
+    case situationEvents.ended: {
+      const isCutShort = fields['ending'] === 'cut-short' && fields['arose'] === false;
+      return { kind, name: stringIn(fields['name']) ?? '', isCutShort };
+    }
     case 'heal':
       return { kind, started: stringsIn(fields['started']) };
     case 'no-answer':

@@ -64,6 +64,8 @@ export interface SituationReport {
   readonly tried: number;
   /** How often it was seen to arise. */
   readonly arose: number;
+  /** The run ended during its only turn, before it arose. */
+  readonly isCutShort?: true;
 }
 
 /** Every situation that was planned. */

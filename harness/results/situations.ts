@@ -15,19 +15,22 @@ export function situationReports(
     schedule.some(({ params }) => params['situation'] === name),
   );
   if (planned.length === 0) return undefined;
-  const counts = new Map<string, { tried: number; arose: number }>(
+  const counts = new Map<string, { tried: number; arose: number; isCutShort?: true }>(
     planned.map((name) => [name, { tried: 0, arose: 0 }]),
   );
   // A script cannot see that its fault did nothing, as when the nodes bypass their links.
   let wereFaultsReal = true;
   for (const event of events) {
     if (event.kind === 'start') wereFaultsReal &&= tookEffect(event.fault, ledger);
-    if (event.kind !== 'situation' && event.kind !== 'situation-arose') continue;
+    if (event.kind !== 'situation' && event.kind !== 'situation-arose' && event.kind !== 'situation-ended')
+      continue;
     const count = counts.get(event.name);
     if (count === undefined) continue;
     if (event.kind === 'situation') {
       count.tried++;
       wereFaultsReal = true;
+    } else if (event.kind === 'situation-ended') {
+      if (event.isCutShort && count.tried === 1) count.isCutShort = true;
     } else if (wereFaultsReal) count.arose++;
   }
   return Object.fromEntries(counts);

@@ -3,13 +3,19 @@ import type { Language } from '../../harness/contract/language.ts';
 import {
   situationNames,
   type SituationName,
+  type SituationReport,
   type SituationReports,
 } from '../../harness/contract/situation.ts';
 
-const situationWords: Readonly<Record<Language, Record<SituationName | 'arose' | 'missed', string>>> = {
+const outcomes = ['arose', 'missed', 'cutShort', 'untried'] as const;
+type Outcome = (typeof outcomes)[number];
+
+const situationWords: Readonly<Record<Language, Record<SituationName | Outcome, string>>> = {
   en: {
     arose: 'situations',
     missed: 'did not arise',
+    cutShort: 'cut short',
+    untried: 'not reached',
     'leader-in-minority': 'leader in a minority',
     'lagging-node-returns': 'lagging node returns',
     'leaders-in-succession': 'leaders cut off in succession',
@@ -31,6 +37,8 @@ const situationWords: Readonly<Record<Language, Record<SituationName | 'arose' |
   es: {
     arose: 'situaciones',
     missed: 'no se dieron',
+    cutShort: 'sin terminar',
+    untried: 'no se alcanzaron',
     'leader-in-minority': 'líder en minoría',
     'lagging-node-returns': 'regreso de un nodo atrasado',
     'leaders-in-succession': 'líderes aislados uno tras otro',
@@ -66,21 +74,24 @@ export function situationTitle(name: unknown, language: Language): string | unde
   return known && situationWords[language][known];
 }
 
-/** One fact for the situations that arose, and one for those that did not. An empty one is left out. */
+/** One fact for each outcome that some situation had. */
 export function situationFacts({ situations = {} }: Judged, language: Language): readonly SituationFact[] {
   const words = situationWords[language];
-  const arisen: string[] = [];
-  const missed: string[] = [];
+  const titles: Record<Outcome, string[]> = { arose: [], missed: [], cutShort: [], untried: [] };
   for (const name of situationNames) {
-    const count = situations[name]?.arose;
-    if (count === undefined) continue;
-    if (count === 0) missed.push(words[name]);
-    else arisen.push(count === 1 ? words[name] : `${words[name]} ${count}×`);
+    const report = situations[name];
+    if (report === undefined) continue;
+    titles[outcomeOf(report)].push(report.arose > 1 ? `${words[name]} ${report.arose}×` : words[name]);
   }
-  return [
-    { name: words.arose, value: arisen.join(', ') },
-    { name: words.missed, value: missed.join(', ') },
-  ].filter(({ value }) => value !== '');
+  return outcomes
+    .map((outcome) => ({ name: words[outcome], value: titles[outcome].join(', ') }))
+    .filter(({ value }) => value !== '');
+}
+
+function outcomeOf({ tried, arose, isCutShort }: SituationReport): Outcome {
+  if (arose > 0) return 'arose';
+  if (tried === 0) return 'untried';
+  return isCutShort ? 'cutShort' : 'missed';
 }
 
 export function situationLines(judged: Judged, language: Language): readonly string[] {

@@ -164,9 +164,16 @@ export class LiveView {
     if (event.problems.length > 0 || !this.hasSituations) return true;
     if (event.kind === 'heal' || (event.kind === 'recovery-write' && event.ok)) return false;
     if (event.kind === 'stop') return this.shownEntries.has(event.entry);
-    const isShown = !(routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6));
+    const isRoutine = routineKinds.includes(event.kind) && this.isAmidSituations(op.timeNs / 1e6);
+    const isShown = !isRoutine || this.isOfTimedFault(event);
     if (isShown && event.kind === 'start') this.shownEntries.add(event.entry);
     return isShown;
+  }
+
+  /** A timed fault strikes beside the situations, whose lines leave it out. */
+  private isOfTimedFault(event: FaultEvent): boolean {
+    if (event.kind !== 'start' && event.kind !== 'unavailable') return false;
+    return this.config.schedule.some((entry) => entry.id === event.entry && !isOfSituation(entry));
   }
 
   /** After the time limit, a held fault may go on for a minute, and no situation's line tells of it. */

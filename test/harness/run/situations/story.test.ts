@@ -8,6 +8,7 @@ import type { Language } from '../../../../harness/contract/language.ts';
 import type { RunSettings } from '../../../../harness/contract/runOptions.ts';
 import { TurnRecord } from '../../../../harness/run/situations/turnRecord.ts';
 import { bandsOf } from '../../../../reports/data/bands.ts';
+import { situationLines } from '../../../../reports/data/situations.ts';
 import { situationSpans } from '../../../../reports/data/situationSpans.ts';
 import { turnsOf } from '../../../../reports/data/turns.ts';
 import { play, type Played } from './play.ts';
@@ -50,6 +51,13 @@ describe('the story of a default run', () => {
       assert.equal(lines.length, turns);
       assert.doesNotMatch(lines.join('\n'), /named|start-|stop-|undefined|NaN/);
     }
+  });
+
+  it('also has lines for the timed faults beside the situations', () => {
+    const timed = live({ rate: 10, nodes: 3, faults: 'partition,clock' });
+    const recorded = timed.history.map(({ f }) => f).filter((f) => /^(start|stop)-clock$/.test(f));
+    assert.ok(recorded.length > 0);
+    assert.deepEqual(logOf(timed, 'en').match(/(start|stop)-\w+/g), recorded);
   });
 
   it('keeps those lines in a terminal', () => {
@@ -120,6 +128,7 @@ describe('the story of a default run', () => {
   it('spends no turn on a snapshot that the options prevent', () => {
     const { results } = live({ rate: 30, nodes: 3, set: ['snapshotEntries=100000'] });
     assert.deepEqual(results.situations['behind-snapshot'], { tried: 0, arose: 0 });
+    assert.equal(situationLines(results, 'en').at(-1), '  not reached: follower behind a snapshot');
     assert.equal(results.valid, true);
   });
 
@@ -239,6 +248,7 @@ describe('the line of a turn', () => {
   it('says that the run ended during it', () => {
     const run = live({ rate: 30, set: ['electionTimeoutMs=1200'] }, 'leaders-in-succession');
     assert.match(storiesOf(run).at(-1), /\(cut short\): /);
+    assert.deepEqual(situationLines(run.results, 'en'), ['  cut short: leaders cut off in succession']);
   });
 
   it('is left out if its last event is malformed, and shows odd names as text', () => {
