@@ -1,6 +1,6 @@
 /** `jepsen --maelstrom`: typical programs written for Maelstrom. */
 import assert from 'node:assert/strict';
-import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MessageRecord } from '../../harness/contract/messageRecord.ts';
 import type { Op } from '../../harness/contract/event.ts';
@@ -23,12 +23,12 @@ require('node:readline').createInterface({ input: process.stdin }).on('line', (l
 
 describe('a program written for Maelstrom', () => {
   const folder = folderOfCheckedRuns();
-  const run = (text: string, args: readonly string[]): Promise<CommandResult> => {
+  const run = (text: string, args: readonly string[], env = process.env): Promise<CommandResult> => {
     const file = join(folder(), 'program');
     writeFileSync(file, text);
     chmodSync(file, 0o755);
     const plan = ['--time-limit', '1', '--seed', '1', '--out', join(folder(), 'runs'), '--json'];
-    return runCommand(['jepsen', '--maelstrom', file, ...plan, ...args]);
+    return runCommand(['jepsen', '--maelstrom', file, ...plan, ...args], undefined, env);
   };
 
   const submit = (fields: object): Promise<CommandResult> => {
@@ -136,6 +136,15 @@ describe('a program written for Maelstrom', () => {
       (JSON.parse(stdout) as Results).repro,
       /--submission \S+maelstrom-echo .* -- --mistake shared$/,
     );
+  });
+
+  it('gets no message log if that is turned off', async () => {
+    const echo = program(`{ type: 'echo_ok', echo: body.echo }`);
+    const env = { ...process.env, ORDEAL_MESSAGES_MIB: '0' };
+    const { code, stderr } = await run(echo, ['--workload', 'echo', '--nodes', '1', '--faults', 'none'], env);
+    assert.equal(code, 0, stderr);
+    const isStored = (name: string): boolean => existsSync(join(folder(), 'runs', 'latest', name));
+    assert.deepEqual(['history.jsonl', 'messages.jsonl'].map(isStored), [true, false]);
   });
 
   it('gets a message log on the same clock as the history, and a message diagram', async () => {

@@ -20,14 +20,14 @@ export class MaelstromNodes implements Wiring, NodeClient {
   readonly network = undefined;
   private readonly supervisor: Pick<SupervisorClient, 'order'>;
   private readonly dialect: Dialect;
-  private readonly journal: string;
+  private readonly journal: string | undefined;
   private readonly clients: MaelstromClients;
 
-  /** `journal` is the path of messages.jsonl. */
+  /** `journal` is the path of messages.jsonl, if the run keeps one. */
   constructor(
     supervisor: Pick<SupervisorClient, 'order'>,
     dialect: Dialect,
-    journal: string,
+    journal: string | undefined,
     clientsPerNode = 1,
   ) {
     this.supervisor = supervisor;
@@ -37,6 +37,7 @@ export class MaelstromNodes implements Wiring, NodeClient {
   }
 
   start(startedNs: bigint): void {
+    if (this.journal === undefined) return;
     const order = { kind: 'keep-messages', file: this.journal, startedNs: String(startedNs) } as const;
     // A dead supervisor is reported to the run separately.
     this.supervisor.order(order).catch(() => undefined);

@@ -20,6 +20,8 @@ export interface MaelstromOptions {
   /** A submission is built and copied for every node. A bare program runs in the node's data folder. */
   readonly submission?: MaelstromSubmission | undefined;
   readonly topology: Topology;
+  /** Whether real processes get a message log. Default: true. */
+  readonly keepsLog?: boolean;
 }
 
 export interface StartedProgram extends RunningDeployment {
@@ -31,7 +33,7 @@ export const readyMs = 30_000;
 
 /** Throws ProgramError, after cleaning up, if the build fails or a node does not respond to `init`. */
 export async function startMaelstrom(
-  { dialect, command, submission, topology }: MaelstromOptions,
+  { dialect, command, submission, topology, keepsLog = true }: MaelstromOptions,
   config: StartConfig & { readonly nodes: number },
   { folder, signal }: StartContext,
 ): Promise<StartedProgram> {
@@ -40,7 +42,7 @@ export async function startMaelstrom(
   const names = Array.from({ length: config.nodes }, (_, at) => nodeId(firstNumber + at));
   const neighbours = neighboursIn(topology, names);
   const clientsPerNode = Math.ceil(config.concurrency / config.nodes);
-  const journal = runPaths(context.folder).messages;
+  const journal = keepsLog ? runPaths(context.folder).messages : undefined;
   /** Set when the cluster opens. */
   let client!: MaelstromNodes;
   /** The protocol errors at the last failed handshake. They cannot be asked for once the cluster has closed. */

@@ -89,7 +89,8 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
       },
     }),
     async start(config, context) {
-      const running = await startMaelstrom({ dialect, command, topology, submission }, config, context);
+      const options = { dialect, command, topology, submission, keepsLog: context.capture !== undefined };
+      const running = await startMaelstrom(options, config, context);
       return {
         ...running,
         warnings: async () => [
