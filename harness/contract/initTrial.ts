@@ -33,9 +33,11 @@ export interface TrialRequest {
   readonly mayDownload: boolean;
   /** Kill all nodes at the end, to see whether they keep their data. */
   readonly kills: boolean;
+  /** Set if the manifest's mapping is known to work. */
+  readonly only?: 'restart' | undefined;
 }
 
-export type Findings = Recognised | Counted | Searched;
+export type Findings = Recognised | Restarted | Searched;
 
 /** The program seems to have a built-in API. The trial ends there, since the nodes were started for another. */
 export interface Recognised {
@@ -43,9 +45,9 @@ export interface Recognised {
   readonly api: BuiltInApi;
 }
 
-/** The trial of a counter, whose mapping is known to work. */
-export interface Counted extends Pick<Mapped, 'losesData'> {
-  readonly kind: 'counted';
+/** The trial of only a restart. */
+export interface Restarted extends Pick<Mapped, 'losesData'> {
+  readonly kind: 'restarted';
 }
 
 export type Searched = (Unmapped | Mapped) & {

@@ -47,6 +47,20 @@ export async function storeSample(prober: Prober, profile: ApiProfile, earlier: 
   };
 }
 
+/** Writes to a store that has just started. Undefined if no write shows. */
+export async function firstSample(
+  prober: Prober,
+  profile: ApiProfile,
+  limitMs: number,
+): Promise<Sample | undefined> {
+  let written: Written | undefined;
+  const isShown = await prober.eventually(limitMs, async () => {
+    written ??= await writeAnywhere(prober, profile);
+    return written !== undefined && (await readersOf(prober, profile, written)) > 0;
+  });
+  return isShown ? storeSample(prober, profile, written!) : undefined;
+}
+
 /** Increments the counter. Undefined if that does not show. */
 export async function counterSample(
   prober: Prober,

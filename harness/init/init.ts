@@ -31,7 +31,7 @@ import { grpcServicesIn } from './grpc.ts';
 import { nodeErrorsIn } from './nodeErrors.ts';
 import { copyProgram, Project } from './project.ts';
 import { simulationNotes } from './simulation.ts';
-import type { BuiltInApi, Counted, Findings, Recognised, Searched } from '../contract/initTrial.ts';
+import type { BuiltInApi, Findings, Recognised, Restarted, Searched } from '../contract/initTrial.ts';
 import { askWorker, runInWorker } from '../engine/worker.ts';
 
 export interface InitResult extends Conclusion {
@@ -199,7 +199,12 @@ function explained(conclusion: Conclusion, draft: Draft, findings: Searched, out
   return { ...conclusion, notes: [...notes, ...conclusion.notes], hasThrown };
 }
 
-async function findingsOf(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Findings> {
+async function findingsOf(
+  settings: TrialSettings,
+  draft: Draft,
+  signal: AbortSignal,
+  only?: 'restart',
+): Promise<Findings> {
   writeManifest(settings.manifest, draft.manifest);
   const trial = {
     folder: settings.out,
@@ -207,6 +212,7 @@ async function findingsOf(settings: TrialSettings, draft: Draft, signal: AbortSi
     builtIns: builtInsFor(draft),
     mayDownload: draft.settings.build !== undefined || draft.isResumed === true,
     kills: draft.settings.inMemory === undefined,
+    only,
   };
   return (await askWorker({ ...settings, faults: 'none' }, { signal }, trial)) as Findings;
 }
@@ -214,7 +220,7 @@ async function findingsOf(settings: TrialSettings, draft: Draft, signal: AbortSi
 async function tryIn(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
   const { manifest, steps } = draft;
   try {
-    if (manifest.model === 'crdt') return await tryCounter(settings, draft, signal);
+    if (manifest.model === 'crdt') return await tryWithoutSearch(settings, draft, signal);
     const findings = (await findingsOf(settings, draft, signal)) as Recognised | Searched;
     if (findings.kind === 'recognised') return await tryBuiltIn(settings, draft, findings.api, signal);
     const isGrpc = findings.kind === 'unmapped' && findings.speaksGrpc;
@@ -266,12 +272,22 @@ async function tryBuiltIn(
   return { ...conclusion, notes: [note, ...conclusion.notes] };
 }
 
-async function tryCounter(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
+/** For counters and kv.proto, whose operations are known. */
+async function tryWithoutSearch(
+  settings: TrialSettings,
+  draft: Draft,
+  signal: AbortSignal,
+): Promise<Conclusion> {
   const conclusion = await followSuggestions(settings, draft.manifest, signal);
   const { manifest, notes, failure } = conclusion;
   if (failure !== undefined || draft.settings.inMemory !== undefined) return conclusion;
   const out = join(settings.out, 'restart');
-  const { losesData } = (await findingsOf({ ...settings, out }, { ...draft, manifest }, signal)) as Counted;
+  const { losesData } = (await findingsOf(
+    { ...settings, out },
+    { ...draft, manifest },
+    signal,
+    'restart',
+  )) as Restarted;
   if (!losesData) return conclusion;
   return { manifest: { ...manifest, durable: false }, notes: [...notes, message('init.not-durable')] };
 }
@@ -280,7 +296,8 @@ async function tryCounter(settings: TrialSettings, draft: Draft, signal: AbortSi
 async function tryGrpc(settings: TrialSettings, draft: Draft, signal: AbortSignal): Promise<Conclusion> {
   const services = grpcServicesIn(new Project(settings.submission));
   if (services.length === 0) {
-    const conclusion = await followSuggestions(settings, { ...draft.manifest, transport: 'grpc' }, signal);
+    const manifest: Manifest = { ...draft.manifest, transport: 'grpc' };
+    const conclusion = await tryWithoutSearch(settings, { ...draft, manifest }, signal);
     const note = message('init.kv-proto');
     return { ...conclusion, notes: [note, ...conclusion.notes] };
   }

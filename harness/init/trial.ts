@@ -9,7 +9,14 @@ import { loadAdapter } from '../targets/submission/adapter.ts';
 import { adapterFile } from '../targets/submission/trust.ts';
 import { planTest } from '../engine/planTest.ts';
 import type { BuiltInApi, Findings, Mapped, TrialRequest } from '../contract/initTrial.ts';
-import { counterSample, formsAgain, losesData, storeSample, type Written } from './durability.ts';
+import {
+  counterSample,
+  firstSample,
+  formsAgain,
+  losesData,
+  storeSample,
+  type Written,
+} from './durability.ts';
 import { MappingSearch } from './mapping.ts';
 import { Prober, type Probe } from './prober.ts';
 import { protocolAt } from './protocol.ts';
@@ -22,7 +29,7 @@ const joinMs = 3000;
 /** Throws ProgramError if the program does not start. */
 export async function tryProgram(
   settings: RunSettings,
-  { folder, candidates, builtIns, mayDownload, kills }: TrialRequest,
+  { folder, candidates, builtIns, mayDownload, kills, only }: TrialRequest,
   { signal, runOnHost }: Omit<StartContext, 'folder'>,
 ): Promise<Findings> {
   const { target, config, model, profile } = await planTest(settings);
@@ -37,10 +44,10 @@ export async function tryProgram(
     const { entrances } = rosterOf(model, config.options, config.nodes);
     const prober = new Prober(cluster, client, entrances, signal);
     const readyMs = target.startupMs ?? 0;
-    if (model.api === 'crdt') {
-      const sample = await counterSample(prober, profile, readyMs);
+    if (only === 'restart') {
+      const sample = await (model.api === 'crdt' ? counterSample : firstSample)(prober, profile, readyMs);
       const isLost = sample !== undefined && (await losesData(cluster, prober, sample, readyMs));
-      return { kind: 'counted', losesData: isLost };
+      return { kind: 'restarted', losesData: isLost };
     }
     const [first] = prober.entrances as [NodeId];
     const { response } = await prober.read(profile, first, prober.newKey());

@@ -149,6 +149,29 @@ describe('ordeal init with a demonstration', function () {
     );
   });
 
+  for (const isDurable of [false, true])
+    itLongUnless(!isDurable)(
+      `restarts a server of kv.proto that ${isDurable ? 'keeps' : 'loses'} its data`,
+      async () => {
+        const read = (name: string): string => readFileSync(`test/submissions/eventual-grpc/${name}`, 'utf8');
+        const store = read('store.cjs').replaceAll(
+          "require('@grpc",
+          `require('${resolve('node_modules/@grpc')}`,
+        );
+        write({
+          'store.cjs': isDurable ? store : store.replace('existsSync(file)', 'false'),
+          'kv.proto': read('kv.proto'),
+          'peers.proto': read('peers.proto'),
+        });
+        const run =
+          'node store.cjs --id {id} --port {port} --peers {peerPorts} --data {dataDir} --interval 100';
+        const { code, stderr } = await runCommand(['init', project(), '--run', run]);
+        assert.equal(code, 0, stderr);
+        const { transport, durable = true } = manifest();
+        assert.deepEqual([transport, durable], ['grpc', isDurable]);
+      },
+    );
+
   itLong('lists the methods of a gRPC server that it cannot map', async () => {
     write({ 'node.cjs': grpcNode, 'api/store.proto': proto(method('Execute')) });
     const { code, stderr } = await runCommand([
