@@ -49,9 +49,10 @@ export function claimPlan(workload: CheckedWorkload, claim: Claim, requested: Gu
 }
 
 /** Names the workloads that can check the level, and the levels that this one can check. */
-function whyNot({ name, checker }: CheckedWorkload, wanted: Guarantee): Phrase {
+function whyNot({ name, checker, always }: CheckedWorkload, wanted: Guarantee): Phrase {
   const others = workloads.filter((other) => other.checker(wanted) !== null).map((other) => other.name);
   const checkable = guarantees.filter((level) => checker(level) !== null);
+  if (checkable.length === 0 && always.includes(expectations)) return message('test-checks-no-guarantee');
   const elsewhere = others.length > 0 ? message('choose-workload', { workloads: others.join(', ') }) : '';
   const here = checkable.length > 0 ? message('choose-guarantee', { checkable: checkable.join(', ') }) : '';
   return message('workload-lacks-checker', { name, instead: phrase`${elsewhere}${here}` });

@@ -45,6 +45,7 @@ describe('a node that took no part', () => {
       rows.map(({ label }) => label),
       ['Fix'],
     );
+    assert.match(rows[0].text, / to ordeal init --start, /);
     assert.match(withLastRead('null', { language: es }).headline, /^El clúster nunca se formó/);
   });
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { nodeBudget } from '../../../harness/checkers/budget.ts';
 import type { Checker } from '../../../harness/checkers/checker.ts';
+import { expectations } from '../../../harness/checkers/expectations.ts';
 import type { Op } from '../../../harness/contract/event.ts';
 import { checkRun, meaningsOf, type CheckRunInput } from '../../../harness/results/checkRun.ts';
 import type { FaultReport } from '../../../harness/contract/results.ts';
@@ -132,6 +133,13 @@ describe('checking a run', () => {
     const results = checkRun(input({ linearizable: good }, { always: [broken] }));
     assert.equal(results.valid, 'unknown');
     assert.deepEqual(results.reasons, ['broken: the checker failed: no such value']);
+  });
+
+  it('does not blame the workload if a directed test checks no level', () => {
+    const { reasons } = checkRun(
+      input({}, { always: [expectations], config: { ...config, guarantee: 'linearizable' } }),
+    );
+    assert.match(reasons.join(), /^linearizable: this directed test checks only .*: omit --guarantee/);
   });
 
   it('leaves a level unknown if the workload cannot check it', () => {

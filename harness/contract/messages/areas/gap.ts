@@ -32,9 +32,9 @@ export const gapMessages = {
   }),
   'no-seed-injected': entry<Texts<'faults'>>({
     en: ({ faults }) =>
-      `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try more --seeds or --nodes, or a longer --time-limit`,
+      `no seed injected ${faults}: the runs ended too early, or the targets did not exist. Try more --seeds or --nodes, or a longer --time-limit. If the system has no leader, aim no fault at one`,
     es: ({ faults }) =>
-      `ninguna semilla inyectó ${faults}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían. Prueba con más --seeds o --nodes, o con un --time-limit mayor`,
+      `ninguna semilla inyectó ${faults}: las ejecuciones terminaron demasiado pronto, o sus objetivos no existían. Prueba con más --seeds o --nodes, o con un --time-limit mayor. Si el sistema no tiene líder, no dirijas ningún fallo al líder`,
   }),
   'no-fault-claimed': entry<Texts<'faults'>>({
     en: ({ faults }) =>

@@ -26,6 +26,10 @@ export const verdictMessages = {
     en: ({ name, instead }) => `the workload ${name} has no checker for this guarantee${instead}`,
     es: ({ name, instead }) => `la carga de trabajo ${name} no puede comprobar esta garantía${instead}`,
   }),
+  'test-checks-no-guarantee': entry({
+    en: () => 'this directed test checks only the outcomes of its own steps: omit --guarantee',
+    es: () => 'esta prueba dirigida solo comprueba los resultados de sus propios pasos: omite --guarantee',
+  }),
   'convergence-unchecked': entry({
     en: () => 'this run does not check convergence',
     es: () => 'esta ejecución no comprueba la convergencia',

@@ -205,9 +205,9 @@ export const warningMessages = {
   }),
   'absent-nodes-fix': entry({
     en: () =>
-      "look in the nodes' logs for a refused request to join. If it came too early, retry it, or paste your start commands into `ordeal init`, which finds the pause that they need. If all have joined, check that they receive and apply the writes",
+      "look in the nodes' logs for a refused request to join. If it came too early, retry it, or give your start commands to ordeal init --start, which finds the pause that they need. If all have joined, check that they receive and apply the writes",
     es: () =>
-      'busca en los registros de los nodos una solicitud de unión rechazada. Si llegó demasiado pronto, reinténtala o pega tus comandos de arranque en `ordeal init`, que encuentra la pausa necesaria. Si todos se unieron, comprueba que reciben y aplican las escrituras',
+      'busca en los registros de los nodos una solicitud de unión rechazada. Si llegó demasiado pronto, reinténtala o pasa tus comandos de arranque a ordeal init --start, que encuentra la pausa necesaria. Si todos se unieron, comprueba que reciben y aplican las escrituras',
   }),
   'also-stalled': entry<Texts<'explanation'>>({
     en: ({ explanation }) => `the system also stalled: ${explanation}`,
