@@ -96,7 +96,10 @@ export function readingsOf(samples: readonly Shown[]): Readings {
   const logOffsets = (commitOffset: number): readonly number[] => {
     if (whole.length === logged.length) return [byStart ?? 0];
     const byLevel = clamped(commitOffset - (compactedGap ?? Infinity), offsetMin, byStart ?? logOffsetMax);
-    return range(byLevel, byStart ?? (isLevelSeen ? 0 : logOffsetMax));
+    if (byStart !== undefined) return range(byLevel, byStart);
+    if (!isLevelSeen) return range(byLevel, logOffsetMax);
+    // A cluster that stops committing may have no such moment. So `logFrom` may also count as the paper does, or as `commit` does.
+    return [...new Set([...range(byLevel, 0), Math.max(0, commitOffset)])];
   };
   const zeroes = meaningsOfZero(samples);
   const readingsWith = (commitOffset: number): readonly Reading[] =>

@@ -21,6 +21,19 @@ describe('a way of counting', () => {
     assert.equal(verdictOf(states, ({ compacted }) => shown[compacted]!).failure, null);
   });
 
+  it('gets no correct run accused that stops committing, if logFrom appears only after a snapshot', () => {
+    const style = snapshotStyles['logFrom from 0, only after a snapshot']!;
+    for (const seed of seeds)
+      for (let last = 1; last <= 10; last++) {
+        const stalled = runOf(seed).map((node) => ({
+          ...node,
+          commit: Math.min(node.commit, last),
+          compacted: Math.min(node.compacted, last),
+        }));
+        assert.equal(verdictOf(stalled, style).failure, null, `seed ${seed}, stalled at ${last}`);
+      }
+  });
+
   for (const { name, style, documented } of rows) {
     it(`gets no correct run accused, whichever samples are missed: ${name}`, () => {
       for (const seed of seeds) {
