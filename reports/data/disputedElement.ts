@@ -28,7 +28,9 @@ export function disputedElementIn(proof: readonly Operation[]): DisputedElement 
   if (update !== undefined) return { element: update.invocation.value, read, other: update };
   const other = others.findLast((operation) => listOf(operation) !== undefined);
   if (other === undefined) return undefined;
-  const [element] = [...onlyIn(other, read), ...onlyIn(read, other)];
+  // If the lists disagree on their order, what the later one has gained is not the contradiction.
+  const gained = haveSameOrder(read, other) ? onlyIn(read, other) : [];
+  const [element] = [...onlyIn(other, read), ...gained];
   return element === undefined ? undefined : { element, read, other };
 }
 
@@ -65,6 +67,13 @@ function namesIn(operation: Operation): ReadonlySet<string> {
 function onlyIn(one: Operation, other: Operation): readonly Json[] {
   const names = namesIn(other);
   return (listOf(one) ?? []).filter((element) => !names.has(nameOfValue(element)));
+}
+
+/** Whether the elements that both lists have are in the same order. */
+function haveSameOrder(one: Operation, other: Operation): boolean {
+  const [left, right] = [namesIn(one), namesIn(other)];
+  const shared = [...left].filter((name) => right.has(name));
+  return [...right].filter((name) => left.has(name)).every((name, at) => name === shared[at]);
 }
 
 const prepositions: ByLanguage<Readonly<Record<'present' | 'absent', string>>> = {

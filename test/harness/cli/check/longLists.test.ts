@@ -62,6 +62,15 @@ describe('long lists in a counterexample', () => {
     assert.doesNotMatch(stdout + diagram, /without 2/);
   });
 
+  it('blames no new element if two reads disagree on the order', async () => {
+    const appends = all.map((element): Step => ['append', element]);
+    const swapped = all.toSpliced(17, 2, all[18]!, all[17]!);
+    const steps = [...appends.toSpliced(25, 0, read(all.slice(0, 25))), read(swapped)];
+    const { stdout, diagram } = await shown(steps);
+    assert.match(diagram, /append[ (]element-17/);
+    assert.doesNotMatch(stdout + diagram, / with(out)? element-25/);
+  });
+
   it('says where two reads of a list diverge', async () => {
     const place = /at \[17\], one has element-1[78] and the other element-1[78]/;
     const appends = all.map((element): Step => ['txn', [['append', 'x', element]]]);
