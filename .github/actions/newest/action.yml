@@ -8,5 +8,5 @@ runs:
         tools="$RUNNER_TEMP/newest"
         "$CONDA/bin/conda" create -y -q -p "$tools" --override-channels -c conda-forge nodejs python go-nocgo openjdk gdb rust uv
         "$tools/bin/uv" venv --python "$tools/bin/python3" "$tools-venv"
-        "$tools/bin/uv" pip install --python "$tools-venv" gevent flask requests aiohttp fastapi uvicorn
+        "$tools/bin/uv" pip install --python "$tools-venv" gevent flask requests aiohttp fastapi uvicorn grpcio
         echo "ORDEAL_NEWEST=$tools-venv/bin:$tools/bin" >> "$GITHUB_ENV"
