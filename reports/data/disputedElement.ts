@@ -3,9 +3,11 @@
  * hide just that element, so they are labelled `with 150` or `without 150`.
  */
 import type { Json } from '../../harness/base/json.ts';
+import { orElse } from '../../harness/base/orElse.ts';
 import type { Operation } from '../../harness/contract/event.ts';
 import type { ByLanguage, Language } from '../../harness/contract/language.ts';
-import { describeValue, nameOfValue, sameValue } from '../../harness/specs/describe.ts';
+import { nameOfValue, sameValue } from '../../harness/specs/describe.ts';
+import { valueInWords } from './describe.ts';
 import { shortened } from './text.ts';
 
 export interface DisputedElement {
@@ -17,8 +19,13 @@ export interface DisputedElement {
 
 const updateNames: readonly string[] = ['add', 'append', 'broadcast', 'remove'];
 
-/** Compares the last list that was read with the other operations on its key. `proof` is in invocation order. */
+/** `proof` is in invocation order. Undefined also if its values are nested too deeply to compare. */
 export function disputedElementIn(proof: readonly Operation[]): DisputedElement | undefined {
+  return orElse(() => compareLastRead(proof), undefined);
+}
+
+/** Compares the last list that was read with the other operations on its key. */
+function compareLastRead(proof: readonly Operation[]): DisputedElement | undefined {
   const read = proof.findLast(
     (operation) => operation.invocation.f === 'read' && listOf(operation) !== undefined,
   );
@@ -93,7 +100,7 @@ export function withDisputedElement(
   const list = listOf(operation);
   if (disputed === undefined || list === undefined || !label.includes('…')) return label;
   if (operation.invocation.key !== disputed.read.invocation.key) return label;
-  const isPresent = list.some((element) => sameValue(element, disputed.element));
+  const isPresent = list.some((element) => orElse(() => sameValue(element, disputed.element), false));
   const preposition = prepositions[language][isPresent ? 'present' : 'absent'];
-  return `${label} ${preposition} ${shortened(describeValue(disputed.element), elementLengthMax)}`;
+  return `${label} ${preposition} ${shortened(valueInWords(disputed.element), elementLengthMax)}`;
 }

@@ -9,7 +9,7 @@ const english = {
   },
   title: { minimal: 'Minimal counterexample for violation', surroundings: 'Operations around violation' },
   minimal: (shown: number, all: number) =>
-    `${shown} of ${all} operations, one lane per process; these are enough to prove the violation.`,
+    `${shown} of ${all} operations, one lane per process${shown < all ? '' : '; these are enough to prove the violation'}.`,
   surroundings: (shown: number, outlined: number) =>
     `${shown} operations, one lane per process; the ${outlined} outlined ones prove the violation.`,
   onlyDeciding: 'Only the deciding operations are drawn. A wider window shows the others.',
@@ -33,7 +33,7 @@ export const laneWords: ByLanguage<typeof english> = {
       surroundings: 'Operaciones alrededor de la violación',
     },
     minimal: (shown, all) =>
-      `${shown} de ${all} operaciones, una fila por cliente. Bastan para demostrar la violación.`,
+      `${shown} de ${all} operaciones, una fila por cliente.${shown < all ? '' : ' Bastan para demostrar la violación.'}`,
     surroundings: (shown, outlined) =>
       `${shown} operaciones, una fila por cliente; las ${outlined} con borde demuestran la violación.`,
     onlyDeciding: 'Solo se dibujan las operaciones decisivas. Una ventana más ancha muestra las demás.',
