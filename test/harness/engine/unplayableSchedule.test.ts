@@ -169,6 +169,6 @@ describe('a stored run as a schedule', function () {
         gaps.map(({ code }) => code),
         ['no-fault'],
       );
-      if ('target' in entry.params) assert.match(gaps[0].text, /has no leader, aim no fault at one/);
+      if ('params' in entry) assert.match(gaps[0].text, /has no leader, aim no fault at one/);
     });
 });
