@@ -144,7 +144,10 @@ function commitOffsets(
     lowest > 0 && whole.some(({ hasPlaceholder, logFrom }) => hasPlaceholder && logFrom === 2);
   const mayBeAhead =
     mayStartAtPlaceholder || ((lowest > 0 || mayCountPlaceholder) && (smallestGap(whole, () => 1) ?? -1) < 0);
-  return { fitting, possible: mayBeAhead && !fitting.includes(offsetMin) ? [offsetMin] : [] };
+  // Samples that begin late have missed the -1 of a commit index that counts from 0.
+  const mayBeBehind = lowest > 0 && level.length === 0 && (smallestGap(whole, () => 1) ?? 0) > 0;
+  const possible = [...(mayBeAhead ? [offsetMin] : []), ...(mayBeBehind ? [commitOffsetMax] : [])];
+  return { fitting, possible: possible.filter((offset) => !fitting.includes(offset)) };
 }
 
 /** Samples whose commit index is within the log even if the program has a bug: a leader's, and each node's last. */

@@ -34,6 +34,17 @@ describe('a way of counting', () => {
       }
   });
 
+  it('gets no correct run accused that counts from 0 and is first seen after a snapshot', () => {
+    const style = snapshotStyles['logFrom from 0, only after a snapshot']!;
+    const blank = { life: 0, role: 'follower', term: 2, vote: null, log: [1, 1, 2, 2] };
+    const states = [
+      { ...blank, number: 2, commit: 3, compacted: 0 },
+      { ...blank, number: 1, commit: 4, compacted: 2, role: 'leader' },
+      { ...blank, number: 2, commit: 4, compacted: 2 },
+    ];
+    assert.equal(verdictOf(states, style).failure, null);
+  });
+
   for (const { name, style, documented } of rows) {
     it(`gets no correct run accused, whichever samples are missed: ${name}`, () => {
       for (const seed of seeds) {
