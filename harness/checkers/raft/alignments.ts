@@ -7,9 +7,13 @@
  *
  * - A term starts at the same index as when the log last matched. Compaction would have moved it.
  * - The log says that it is compacted, and such a log has matched. The program then reports its compactions.
+ *
+ * In a stall, uncommitted entries can pile up until a compacted log matches by chance. So no sign counts once a node has been
+ * seen to compact (hiddenCompaction.ts).
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Fact } from './facts.ts';
+import { HiddenCompaction } from './hiddenCompaction.ts';
 import type { Terms } from './terms.ts';
 
 interface Alignment {
@@ -19,18 +23,28 @@ interface Alignment {
   /** The log that last ended at the commit index, and that index. */
   matched?: Terms;
   matchedAt: number;
-  /** It has been shorter than the commit index since. */
+  /** It has been shorter than the commit index since, or has been seen to compact. */
   isShort: boolean;
   /** The commit index when it was first shorter. */
   firstShortAt?: number;
+  /** Its latest log has entries beyond the commit index. */
+  hasUncommitted: boolean;
+  readonly compaction: HiddenCompaction;
 }
 
 export class Alignments {
   private readonly nodes = new Map<NodeId, Alignment>();
   private reportsCompaction = false;
+  /** Some sample says where its log starts. */
+  private readonly givesLogFrom: boolean;
+
+  constructor({ givesLogFrom = false } = {}) {
+    this.givesLogFrom = givesLogFrom;
+  }
 
   /** Facts arrive in order of time. */
-  add({ node, timeNs, log }: Fact): void {
+  add(fact: Fact): void {
+    const { node, timeNs, log } = fact;
     if (log === undefined) return;
     const { terms, end, committed } = log;
     const alignment = this.nodes.get(node) ?? {
@@ -38,12 +52,16 @@ export class Alignments {
       confirmedNs: -1,
       matchedAt: 0,
       isShort: false,
+      hasUncommitted: false,
+      compaction: new HiddenCompaction(),
     };
     this.nodes.set(node, alignment);
     alignment.highestCommitted = Math.max(alignment.highestCommitted, committed);
     // A leader under load is rarely seen with every entry committed.
     const isLevel = committed > 0 && committed === alignment.highestCommitted && end <= committed + 1;
-    if (end < committed) {
+    alignment.hasUncommitted = end > committed;
+    if (!this.givesLogFrom) alignment.compaction.add({ ...fact, log });
+    if (end < committed || alignment.compaction.isSeen) {
       alignment.isShort = true;
       alignment.firstShortAt ??= committed;
     } else if (isLevel) {
@@ -65,13 +83,18 @@ export class Alignments {
   /**
    * The nodes that may have compacted, if some log ends short. Uncommitted entries can make a compacted log look whole, so
    * a node is cleared only if its log was never short, and was whole at a commit index at which that one no longer was.
+   * If the program is known to compact, the log must have been whole at a later index, and have no uncommitted entry in the end.
    */
   doubtfulNodes(): ReadonlySet<NodeId> {
     const all = [...this.nodes];
     const shortFrom = all.flatMap(([, { isShort, firstShortAt }]) => (isShort ? [firstShortAt!] : []));
     if (shortFrom.length === 0) return new Set();
-    const isWhole = ({ firstShortAt, matchedAt }: Alignment): boolean =>
-      firstShortAt === undefined && matchedAt >= Math.min(...shortFrom);
+    const earliest = Math.min(...shortFrom);
+    const compacts = all.some(([, { compaction }]) => compaction.isSeen);
+    const isWhole = ({ firstShortAt, matchedAt, hasUncommitted }: Alignment): boolean => {
+      if (firstShortAt !== undefined) return false;
+      return compacts ? matchedAt > earliest && !hasUncommitted : matchedAt >= earliest;
+    };
     return new Set(all.filter(([, alignment]) => !isWhole(alignment)).map(([node]) => node));
   }
 }

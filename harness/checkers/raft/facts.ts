@@ -125,3 +125,11 @@ function logOf(first: Read, second: Read, committed: number): LogFact | undefine
   if (one === undefined || other === undefined) return undefined;
   return { terms: one === other ? one : one.common(other), end: Math.max(one.last, other.last), committed };
 }
+
+/** The first of `had` that the log certainly lacks. */
+export function firstLost(had: Terms, { terms, end }: LogFact): number | undefined {
+  return (
+    had.firstDifference(terms) ??
+    (end < had.last && had.first <= had.last ? Math.max(end + 1, had.first) : undefined)
+  );
+}

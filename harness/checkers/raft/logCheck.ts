@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../base/ids.ts';
 import { listOf, message, type Phrase } from '../../contract/messages/index.ts';
-import type { Fact, LogFact, Logged } from './facts.ts';
+import { firstLost, type Fact, type Logged } from './facts.ts';
 import { Findings, type Check, type Finding, type InvariantName } from './finding.ts';
 import type { Terms } from './terms.ts';
 
@@ -208,12 +208,4 @@ export class LogCheck implements Check {
       }
     return found.all;
   }
-}
-
-/** The first of `had` that the log certainly lacks. */
-function firstLost(had: Terms, { terms, end }: LogFact): number | undefined {
-  return (
-    had.firstDifference(terms) ??
-    (end < had.last && had.first <= had.last ? Math.max(end + 1, had.first) : undefined)
-  );
 }

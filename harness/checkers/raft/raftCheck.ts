@@ -91,7 +91,8 @@ export class RaftCheck {
 
   private outcomeUnder(reading: Reading): Outcome {
     const nodes = new Map<NodeId, NodeFacts>();
-    const alignments = new Alignments();
+    const givesLogFrom = this.samples.some(({ logFrom }) => logFrom !== undefined);
+    const alignments = new Alignments({ givesLogFrom });
     const checkable: (readonly [fact: Fact, stored: Fact | undefined])[] = [];
     for (const [at, sample] of this.samples.entries()) {
       const facts = nodes.get(sample.node) ?? new NodeFacts(this.isExact);

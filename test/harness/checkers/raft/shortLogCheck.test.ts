@@ -19,7 +19,10 @@ function shownAs(
   counting: (node: Node) => JsonObject,
   dropped: readonly ((node: Node) => number)[],
 ): typeof plain {
-  return (node) => counting({ ...node, log: node.log.slice(dropped[node.number - 1]!(node)) });
+  return (node) => {
+    const log = node.log.slice(dropped[node.number - 1]!(node));
+    return { log, ...counting({ ...node, log }) };
+  };
 }
 
 /** Each state twice. Now and then, a sample between two states has the log of one and the commit index of the other. */
@@ -55,6 +58,38 @@ describe('a log that ends before its commit index', () => {
       if (verdict.mayBeCompacted && verdict.invariants.includes('log-matching')) checkedInPart++;
     }
     assert.ok(checkedInPart > 25, `${checkedInPart} runs`);
+  });
+
+  it('gets no correct run accused in which uncommitted entries pile up after a snapshot', () => {
+    for (let seed = 1; seed <= 40; seed++) {
+      const prng = createPrng(`piled/${seed}`);
+      const states = [...runOf(seed)];
+      const last = states.slice(-3);
+      const { commit, term } = last[0]!;
+      for (let piled = 1; piled <= commit + 3; piled++)
+        for (const node of last)
+          states.push({ ...node, log: [...node.log, ...Array<number>(piled).fill(term)] });
+      const dropped = prng.pick(Object.values(compactions).slice(1, 4));
+      const verdict = verdictOf(states, shownAs(prng.pick(countings), [dropped, dropped, dropped]));
+      assert.deepEqual([verdict.failure, verdict.mayBeCompacted], [null, true], `seed ${seed}`);
+    }
+  });
+
+  it('is no snapshot if a leader drops the end of its log', () => {
+    const leader = { number: 1, life: 0, role: 'leader', term: 2, vote: 1, compacted: 0 };
+    const log = [1, 1, 2, 2];
+    for (const [commit, kept] of [
+      [3, 3],
+      [4, 2],
+    ] as const) {
+      const states = [
+        { ...leader, commit, log },
+        { ...leader, commit, log: log.slice(0, kept) },
+        { ...leader, commit: 4, log },
+      ];
+      const kinds = verdictOf(states, plain).failures.map(({ kind }) => kind);
+      assert.ok(kinds.includes('leader-append-only'), `${kept} entries kept`);
+    }
   });
 
   it('hides no mistake that the other nodes show by themselves', () => {
