@@ -110,6 +110,8 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   /** The guests' work, as `CallLimit` counts it. */
   calls = 0;
   failure: InternalFailure | null = null;
+  /** Why a reference model's invariants were not checked to the end. */
+  whyUnchecked: Phrase | undefined;
   readonly cluster: Cluster;
   readonly feed: WatcherFeed | undefined;
   private readonly run: Run;
@@ -173,7 +175,10 @@ export class Simulation<Cluster extends VirtualCluster = VirtualCluster> {
   }
 
   result(): Simulated {
+    const { whyUnchecked } = this;
     const { caveats = [] } = this.run;
+    if (whyUnchecked !== undefined)
+      return { ...this.recorded(), warnings: [whyUnchecked], caveats: [...caveats, whyUnchecked] };
     return { ...this.recorded(), ...(caveats.length > 0 && { caveats }) };
   }
 
@@ -263,7 +268,9 @@ class Monitor implements ClusterObserver {
 
   /** The invariants assume that disks last. */
   erased(): void {
-    this.watch &&= () => null;
+    if (this.watch === null) return;
+    this.watch = () => null;
+    if (this.model.invariants.length > 0) this.simulation.whyUnchecked = message('model-invariants-ended');
   }
 
   probe(name: string): void {

@@ -6,6 +6,7 @@ import type { HostFlaw } from '../../../harness/simulator/flaws.ts';
 import { quietPersonality } from '../../../harness/simulator/personality.ts';
 import { simulate, StuckRun, type Simulated } from '../../../harness/simulator/simulation.ts';
 import { operationsOf } from '../../../harness/contract/event.ts';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
 import type { Run } from '../../../harness/contract/runtime.ts';
 import { toy, ToyRun } from './toy.ts';
 
@@ -98,6 +99,29 @@ describe('a simulation', () => {
 
   it('violates no invariant if the host obeys its laws', () => {
     for (const seed of seeds) assert.equal(simulateToy(seed).failure, null);
+  });
+
+  it('warns that it stopped checking invariants when a disk was erased', () => {
+    const erasing = (run: Run): Run => ({
+      on: (report, nowNs) =>
+        run.on(report, nowNs).map((command) => {
+          if (command.kind !== 'perform') return command;
+          const actions = command.actions.map((action) =>
+            action.kind === 'kill' ? { ...action, erases: true as const } : action,
+          );
+          return { ...command, actions };
+        }),
+    });
+    const { failure, warnings, caveats } = simulateToy(1, { run: erasing });
+    const expected = [
+      "the model's invariants were not checked after a node's data was erased, because they assume that stored data lasts",
+    ];
+    assert.deepEqual(
+      [failure, warnings?.map(inEnglish), caveats?.map(inEnglish)],
+      [null, expected, expected],
+    );
+    assert.equal(simulateToy(1).warnings, undefined);
+    assert.equal(simulateToy(1, { run: erasing, model: { ...toy, invariants: [] } }).warnings, undefined);
   });
 
   for (const flaw of ['early-output', 'lossy-disk'] as const) {

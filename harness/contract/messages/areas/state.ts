@@ -177,6 +177,12 @@ export const stateMessages = {
     es: () =>
       'los invariantes de Raft no se comprobaron desde que se borraron los datos de un nodo, porque entonces hasta un Raft correcto puede violarlos',
   }),
+  'model-invariants-ended': entry({
+    en: () =>
+      "the model's invariants were not checked after a node's data was erased, because they assume that stored data lasts",
+    es: () =>
+      'los invariantes del modelo no se comprobaron desde que se borraron los datos de un nodo, porque suponen que los datos guardados perduran',
+  }),
   'invariants-ended-not-durable': entry({
     en: () =>
       `Raft's invariants were not checked after a node first ended, because with "durable": false it loses its data. To check them throughout, also run without faults that end a node`,
