@@ -113,10 +113,13 @@ function gainIn(other: readonly ItemGrade[], grades: readonly ItemGrade[]): numb
 
 /** Withholds the failed items whose runs without crashes were inconclusive in `other`, since those runs decide what they keep. */
 function withUndecidedRuns(grades: readonly ItemGrade[], other: readonly ItemGrade[]): readonly ItemGrade[] {
-  return grades.map((grade, at) => {
+  const reopened: ItemGrade[] = [];
+  return grades.map((before, at) => {
+    const grade = withRaisedPrerequisite(before, reopened);
     const open = other[at]!;
     const trial = decidingTrial(open.trials, true);
     if (grade.status !== 'failed' || open.status !== 'withheld' || trial === undefined) return grade;
+    reopened.push(grade);
     const { uncharged: _, ...withheld } = open;
     const trials = [...new Set([...grade.trials, trial])];
     return { ...withheld, trials, ...(grade.uncharged && { uncharged: grade.uncharged }) };
@@ -142,7 +145,7 @@ function givenBack(
   });
 }
 
-/** An item that a prerequisite kept from running must not say that it earned nothing, once that one has been given points. */
+/** An item that a prerequisite kept from running must not say that it earned nothing, once that one has points or is withheld. */
 function withRaisedPrerequisite(grade: ItemGrade, raised: readonly ItemGrade[]): ItemGrade {
   const required = raised.find(({ id }) => id === grade.blockedBy);
   if (required === undefined || grade.trials.length > 0) return grade;

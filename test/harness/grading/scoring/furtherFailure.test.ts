@@ -106,6 +106,17 @@ describe('a failure that needs a crash', () => {
     );
   });
 
+  it('is not said to have earned nothing while it is withheld', () => {
+    const later = { id: 'later', title: 'Later', points: 3, tests: ['write-and-read'], requires: ['faults'] };
+    const late: Result = { outcome: 'undecided', why: 'out of time' };
+    const rubric = { ...raft, items: [...raft.items, later] };
+    const [faults, blocked] = marked(rubric, (trial) => (trial.crashes ? withCrashes(trial) : late)).slice(
+      -2,
+    );
+    assert.equal(faults!.status, 'withheld');
+    assert.match(textIn(blocked!.why!, 'en'), /^requires “.*”, which does not pass when nodes crash$/);
+  });
+
   it('costs the cheapest of 30 items for durability, without trying every subset', () => {
     const durable = Array.from({ length: 30 }, (_, at) => ({
       id: `d${at}`,
