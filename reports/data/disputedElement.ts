@@ -1,6 +1,6 @@
 /**
  * Finds the element on which the operations of a violation disagree. Long lists are shortened for display, which could
- * hide just that element, so they are labelled `with 150` or `without 150`.
+ * hide just that element, so they are labelled `with 150`, `without 150` or `with 150 at [7]`.
  */
 import type { Json } from '../../harness/base/json.ts';
 import { orElse } from '../../harness/base/orElse.ts';
@@ -15,17 +15,24 @@ export interface DisputedElement {
   readonly read: Operation;
   /** The update of that element, or another operation whose list differs in it. */
   readonly other: Operation;
+  /** If the lists disagree on the element's place: what `read` has there instead. */
+  readonly displacedBy?: Json;
 }
 
 const updateNames: readonly string[] = ['add', 'append', 'broadcast', 'remove'];
 
 /** `proof` is in invocation order. Undefined also if its values are nested too deeply to compare. */
-export function disputedElementIn(proof: readonly Operation[]): DisputedElement | undefined {
-  return orElse(() => compareLastRead(proof), undefined);
+export function disputedElementIn(
+  proof: readonly Operation[],
+  counterexample: readonly Operation[],
+): DisputedElement | undefined {
+  // A set may be read in any order.
+  const isOrdered = counterexample.some(({ invocation }) => invocation.f === 'append');
+  return orElse(() => compareLastRead(proof, isOrdered), undefined);
 }
 
 /** Compares the last list that was read with the other operations on its key. */
-function compareLastRead(proof: readonly Operation[]): DisputedElement | undefined {
+function compareLastRead(proof: readonly Operation[], isOrdered: boolean): DisputedElement | undefined {
   const read = proof.findLast(
     (operation) => operation.invocation.f === 'read' && listOf(operation) !== undefined,
   );
@@ -38,7 +45,30 @@ function compareLastRead(proof: readonly Operation[]): DisputedElement | undefin
   // If the lists disagree on their order, what the later one has gained is not the contradiction.
   const gained = haveSameOrder(read, other) ? onlyIn(read, other) : [];
   const [element] = [...onlyIn(other, read), ...gained];
-  return element === undefined ? undefined : { element, read, other };
+  if (element !== undefined) return { element, read, other };
+  return isOrdered ? displacedElement(read, other) : undefined;
+}
+
+/** The first element of `other` that has another place in `read`, which has them all. */
+function displacedElement(read: Operation, other: Operation): DisputedElement | undefined {
+  if (haveSameOrder(read, other)) return undefined;
+  const later = listOf(read) ?? [];
+  for (const [at, element] of (listOf(other) ?? []).entries()) {
+    const displacedBy = later[at];
+    if (displacedBy !== undefined && !sameValue(element, displacedBy))
+      return { element, read, other, displacedBy };
+  }
+  return undefined;
+}
+
+/** Whether the operation appends one of two elements whose order is disputed. */
+export function appendsDisplaced(
+  { invocation }: Operation,
+  { element, displacedBy, read }: DisputedElement,
+): boolean {
+  const { f, key, value } = invocation;
+  if (displacedBy === undefined || f !== 'append' || key !== read.invocation.key) return false;
+  return orElse(() => sameValue(value, element) || sameValue(value, displacedBy), false);
 }
 
 /** The update of the only element that is updated, or else one that the read should reflect and does not. */
@@ -83,14 +113,14 @@ function haveSameOrder(one: Operation, other: Operation): boolean {
   return [...right].filter((name) => left.has(name)).every((name, at) => name === shared[at]);
 }
 
-const prepositions: ByLanguage<Readonly<Record<'present' | 'absent', string>>> = {
-  en: { present: 'with', absent: 'without' },
-  es: { present: 'con', absent: 'sin' },
+const prepositions: ByLanguage<Readonly<Record<'present' | 'absent' | 'place', string>>> = {
+  en: { present: 'with', absent: 'without', place: 'at' },
+  es: { present: 'con', absent: 'sin', place: 'en' },
 };
 
 const elementLengthMax = 24;
 
-/** Adds to a label whether the operation's list has the disputed element, if the label is shortened. */
+/** Adds to a label whether or where the operation's list has the disputed element, if the label is shortened. */
 export function withDisputedElement(
   label: string,
   operation: Operation,
@@ -100,7 +130,10 @@ export function withDisputedElement(
   const list = listOf(operation);
   if (disputed === undefined || list === undefined || !label.includes('…')) return label;
   if (operation.invocation.key !== disputed.read.invocation.key) return label;
-  const isPresent = list.some((element) => orElse(() => sameValue(element, disputed.element), false));
-  const preposition = prepositions[language][isPresent ? 'present' : 'absent'];
-  return `${label} ${preposition} ${shortened(valueInWords(disputed.element), elementLengthMax)}`;
+  const at = list.findIndex((element) => orElse(() => sameValue(element, disputed.element), false));
+  const { present, absent, place } = prepositions[language];
+  const name = shortened(valueInWords(disputed.element), elementLengthMax);
+  if (at === -1) return `${label} ${absent} ${name}`;
+  if (disputed.displacedBy === undefined) return `${label} ${present} ${name}`;
+  return `${label} ${present} ${name} ${place} [${at}]`;
 }

@@ -7,7 +7,7 @@ import type { Json } from '../../harness/base/json.ts';
 import { isAssertion } from '../../harness/contract/functionEvents.ts';
 import { sameValue } from '../../harness/specs/describe.ts';
 import type { FoundAnomaly } from './anomalies.ts';
-import { disputedElementIn, type DisputedElement } from './disputedElement.ts';
+import { appendsDisplaced, disputedElementIn, type DisputedElement } from './disputedElement.ts';
 import { lastWriteBefore } from '../story/registers.ts';
 import { observationsOf } from '../story/witness.ts';
 import type { HistoryView, TimedOperation } from './view.ts';
@@ -66,8 +66,11 @@ export function violationWindowOf(view: HistoryView, found: FoundAnomaly): Viola
   return { shown, offending, culprit: isMutual(anomaly) ? undefined : culprit, ofKey, disputed };
 }
 
-function disputedIn({ offending }: FoundAnomaly): DisputedElement | undefined {
-  return disputedElementIn(offending.map(({ operation }) => operation));
+function disputedIn({ offending, minimal }: FoundAnomaly): DisputedElement | undefined {
+  return disputedElementIn(
+    offending.map(({ operation }) => operation),
+    minimal.map(({ operation }) => operation),
+  );
 }
 
 /** The two operations that disagree on the element. */
@@ -155,8 +158,9 @@ function decidingAmong(
   disputed: DisputedElement | undefined,
 ): readonly TimedOperation[] {
   if (disputed === undefined || isMutual(found.anomaly)) return minimal;
-  if (found.offending.length <= offendingMax) return found.offending;
-  return [...new Set([...mentionedIn(found), ...disagreeing(found, disputed)])];
+  const appends = minimal.filter(({ operation }) => appendsDisplaced(operation, disputed));
+  if (found.offending.length <= offendingMax) return [...new Set([...found.offending, ...appends])];
+  return [...new Set([...mentionedIn(found), ...disagreeing(found, disputed), ...appends])];
 }
 
 /** If the witness's read lacks an acknowledged write that the witness does not name: the last one before it. */

@@ -1,5 +1,9 @@
 /** Lists the operations of a counterexample that is too large to draw. */
-import { disputedElementIn, withDisputedElement } from '../../../reports/data/disputedElement.ts';
+import {
+  appendsDisplaced,
+  disputedElementIn,
+  withDisputedElement,
+} from '../../../reports/data/disputedElement.ts';
 import { laneName } from '../../../reports/drawing.ts';
 import { isKeyless, reference } from '../../checkers/describe.ts';
 import type { Operation } from '../../contract/event.ts';
@@ -21,10 +25,13 @@ export function listCounterexample(
   spec: SequentialSpec,
   language: Language,
 ): string[] {
-  const disputed = disputedElementIn(proof);
+  const disputed = disputedElementIn(proof, operations);
   const kept = [...operations.slice(0, listedFirst), ...operations.slice(-listedLast)];
   if (proof.length <= citedMax) kept.push(...proof);
-  if (disputed !== undefined) kept.push(disputed.read, disputed.other);
+  if (disputed !== undefined) {
+    const appends = operations.filter((operation) => appendsDisplaced(operation, disputed));
+    kept.push(disputed.read, disputed.other, ...appends.slice(0, citedMax));
+  }
   const keptIndices = new Set(kept.map(({ invocation }) => invocation.index));
 
   const lines: string[] = [];

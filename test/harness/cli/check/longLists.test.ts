@@ -71,6 +71,16 @@ describe('long lists in a counterexample', () => {
     assert.doesNotMatch(stdout + diagram, / with(out)? element-25/);
   });
 
+  it('shows two elements that have changed places, and where the read has the first', async () => {
+    const appends = all.map((element): Step => ['append', element]);
+    const swapped = all.toSpliced(17, 2, all[18]!, all[17]!);
+    const { stdout, diagram } = await shown([...appends, read(all), read(swapped)]);
+    for (const text of [stdout, diagram]) {
+      assert.match(text, /append[ (]element-17[^]*append[ (]element-18/);
+      assert.match(text, /read[^<\n]* with element-17 at \[18\]/);
+    }
+  });
+
   it('says where two reads of a list diverge', async () => {
     const place = /at \[17\], one has element-1[78] and the other element-1[78]/;
     const appends = all.map((element): Step => ['txn', [['append', 'x', element]]]);
