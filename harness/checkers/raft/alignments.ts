@@ -8,8 +8,8 @@
  * - A term starts at the same index as when the log last matched. Compaction would have moved it.
  * - The log says that it is compacted, and such a log has matched. The program then reports its compactions.
  *
- * In a stall, uncommitted entries can pile up until a compacted log matches by chance. So no sign counts once a node has been
- * seen to compact (hiddenCompaction.ts).
+ * In a stall, uncommitted entries can pile up until a compacted log matches by chance. So no sign counts while a node
+ * seems to have compacted (hiddenCompaction.ts).
  */
 import type { NodeId } from '../../base/ids.ts';
 import type { Fact } from './facts.ts';

@@ -24,7 +24,7 @@ export interface RaftVerdict {
   /** Every violation, in order of time. */
   readonly failures: readonly InternalFailure[];
   readonly invariants: readonly string[];
-  /** Some logs were checked only in part, because one ended before its commit index. */
+  /** Some logs were checked only in part, because one ended before its commit index or lost its first entries. */
   readonly mayBeCompacted: boolean;
   /** A commit index decreased without a restart. Raft's formal specification allows that. */
   readonly commitWentBack: boolean;

@@ -191,15 +191,15 @@ export const stateMessages = {
   }),
   'log-compacted': entry<Texts<'name'>>({
     en: ({ name }) =>
-      `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,
+      `the invariants on logs were not checked, because a "log" from ${name} ended before its commit index or lost its first entries. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,
     es: ({ name }) =>
-      `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
+      `no se comprobaron los invariantes de los logs, porque un "log" de ${name} terminaba antes de su índice de commit o perdió sus primeras entradas. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
   }),
   'some-logs-compacted': entry<Texts<'name'>>({
     en: ({ name }) =>
-      `the invariants on logs were checked only at some nodes, because a "log" from ${name} ended before its commit index. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,
+      `the invariants on logs were checked only at some nodes, because a "log" from ${name} ended before its commit index or lost its first entries. Either that node has lost committed entries, which is a bug, or it has taken a snapshot and must give the index of its first entry as "logFrom"`,
     es: ({ name }) =>
-      `los invariantes de los logs solo se comprobaron en algunos nodos, porque un "log" de ${name} terminaba antes de su índice de commit. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
+      `los invariantes de los logs solo se comprobaron en algunos nodos, porque un "log" de ${name} terminaba antes de su índice de commit o perdió sus primeras entradas. O bien ese nodo perdió entradas confirmadas, lo cual es un error, o bien tomó una instantánea y debe indicar el índice de su primera entrada en "logFrom"`,
   }),
   'record-incomplete': entry({
     en: () =>

@@ -92,6 +92,16 @@ describe('a log that ends before its commit index', () => {
     }
   });
 
+  it('is no snapshot if the commit index later rises to its end', () => {
+    const leader = { number: 1, life: 0, role: 'leader', term: 1, vote: 1, compacted: 0 };
+    const states = [
+      { ...leader, commit: 4, log: [1, 1, 1, 1] },
+      { ...leader, commit: 4, log: [1, 1, 1] },
+      { ...leader, commit: 5, log: [1, 1, 1, 1, 1] },
+    ];
+    assert.ok(verdictOf(states, plain).failures.some(({ kind }) => kind === 'leader-append-only'));
+  });
+
   it('hides no mistake that the other nodes show by themselves', () => {
     for (const mistake of mistakes) {
       // A log that has been short may have been compacted too.
