@@ -1,7 +1,7 @@
 /** Checks the statuses that real nodes have recorded (nodes/host/statusLog.ts), with the simulator's invariants. */
 import type { NodeModel, Released } from '../../../nodes/kernel/model.ts';
 import type { NodeId } from '../../base/ids.ts';
-import { message, withCoded } from '../../contract/messages/index.ts';
+import { message, withCoded, type Message } from '../../contract/messages/index.ts';
 import type { InvariantCheck, InvariantFindings } from '../../contract/state.ts';
 import { watchInvariants, type InvariantWatch } from '../../simulator/invariants.ts';
 import { StatusReader, type NodeLine } from './statusReader.ts';
@@ -29,7 +29,8 @@ export class StatusCheck implements InvariantCheck {
   private found: (Violation & { readonly node: NodeId; readonly atNs: number }) | undefined;
   /** The check ends at a violation, where some node's record does, or where a disk was erased: invariants assume that disks last. */
   private hasEnded = false;
-  private isIncomplete = false;
+  /** Why it ended early without a violation. */
+  private readonly warnings: Message[] = [];
 
   constructor(recorded: RecordedStatuses) {
     this.recorded = recorded;
@@ -53,8 +54,7 @@ export class StatusCheck implements InvariantCheck {
     const { model } = this.recorded;
     const names = [...model.invariants, ...(model.front?.model.invariants ?? [])].map(({ name }) => name);
     const invariants = names.filter((name) => this.tested.has(name));
-    if (this.found === undefined)
-      return { failure: null, invariants, warnings: this.isIncomplete ? [message('record-incomplete')] : [] };
+    if (this.found === undefined) return { failure: null, invariants, warnings: this.warnings };
     const { name: kind, node, atNs, explanation } = this.found;
     const timeNs = Math.max(0, atNs - startedNs);
     return { failure: withCoded({ kind, node, timeNs, explanation }), invariants, warnings: [] };
@@ -62,13 +62,15 @@ export class StatusCheck implements InvariantCheck {
 
   private add({ node, line }: NodeLine): void {
     if (line.kind === 'full') {
-      this.isIncomplete = true;
+      this.warnings.push(message('record-incomplete'));
       this.hasEnded = true;
     } else if (line.kind === 'start') {
       const { incarnation } = line;
       const wasErased = incarnation <= (this.lives.get(node)?.incarnation ?? 0);
-      if (wasErased) this.hasEnded = true;
-      else this.lives.set(node, { incarnation, decode: this.modelOf(node).statusCodec?.decoder() });
+      if (wasErased) {
+        if (this.recorded.model.invariants.length > 0) this.warnings.push(message('model-invariants-ended'));
+        this.hasEnded = true;
+      } else this.lives.set(node, { incarnation, decode: this.modelOf(node).statusCodec?.decoder() });
     } else {
       const violation =
         line.kind === 'assertion'

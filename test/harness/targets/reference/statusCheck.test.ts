@@ -122,6 +122,8 @@ describe('the statuses that reference nodes record', () => {
       live(1, 1, []);
       live(1, 2, []);
       assert.equal(broken(), undefined);
+      const { warnings } = new StatusCheck({ folder, model, fronts: [] }).findings(0);
+      assert.match(JSON.stringify(warnings), /model-invariants-ended/);
     });
 
     it('prove nothing after some file is full', () => {
