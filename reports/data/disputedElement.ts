@@ -15,8 +15,8 @@ export interface DisputedElement {
   readonly read: Operation;
   /** The update of that element, or another operation whose list differs in it. */
   readonly other: Operation;
-  /** If the lists disagree on the element's place: what `read` has there instead. */
-  readonly displacedBy?: Json;
+  /** If they disagree on the element's place: what `read` has before it, and at which index. */
+  readonly displaced?: { readonly by: Json; readonly at: number };
 }
 
 const updateNames: readonly string[] = ['add', 'append', 'broadcast', 'remove'];
@@ -41,7 +41,7 @@ function compareLastRead(proof: readonly Operation[], isOrdered: boolean): Dispu
   const update = disputedUpdate(read, others);
   if (update !== undefined) return { element: update.invocation.value, read, other: update };
   const other = others.findLast((operation) => listOf(operation) !== undefined);
-  if (other === undefined) return undefined;
+  if (other === undefined) return reversedAppend(read, others);
   // If the lists disagree on their order, what the later one has gained is not the contradiction.
   const gained = haveSameOrder(read, other) ? onlyIn(read, other) : [];
   const [element] = [...onlyIn(other, read), ...gained];
@@ -54,21 +54,32 @@ function displacedElement(read: Operation, other: Operation): DisputedElement | 
   if (haveSameOrder(read, other)) return undefined;
   const later = listOf(read) ?? [];
   for (const [at, element] of (listOf(other) ?? []).entries()) {
-    const displacedBy = later[at];
-    if (displacedBy !== undefined && !sameValue(element, displacedBy))
-      return { element, read, other, displacedBy };
+    const by = later[at];
+    if (by !== undefined && !sameValue(element, by)) return { element, read, other, displaced: { by, at } };
   }
   return undefined;
+}
+
+/** The earlier of just two appends, if the read has them the other way round. */
+function reversedAppend(read: Operation, others: readonly Operation[]): DisputedElement | undefined {
+  const [first, second, third] = others.filter(({ invocation }) => invocation.f === 'append');
+  if (first === undefined || second === undefined || third !== undefined) return undefined;
+  const element = first.invocation.value;
+  const by = second.invocation.value;
+  const names = (listOf(read) ?? []).map(nameOfValue);
+  const at = names.indexOf(nameOfValue(by));
+  if (at === -1 || names.indexOf(nameOfValue(element)) <= at) return undefined;
+  return { element, read, other: first, displaced: { by, at } };
 }
 
 /** Whether the operation appends one of two elements whose order is disputed. */
 export function appendsDisplaced(
   { invocation }: Operation,
-  { element, displacedBy, read }: DisputedElement,
+  { element, displaced, read }: DisputedElement,
 ): boolean {
   const { f, key, value } = invocation;
-  if (displacedBy === undefined || f !== 'append' || key !== read.invocation.key) return false;
-  return orElse(() => sameValue(value, element) || sameValue(value, displacedBy), false);
+  if (displaced === undefined || f !== 'append' || key !== read.invocation.key) return false;
+  return orElse(() => sameValue(value, element) || sameValue(value, displaced.by), false);
 }
 
 /** The update of the only element that is updated, or else one that the read should reflect and does not. */
@@ -130,10 +141,13 @@ export function withDisputedElement(
   const list = listOf(operation);
   if (disputed === undefined || list === undefined || !label.includes('…')) return label;
   if (operation.invocation.key !== disputed.read.invocation.key) return label;
-  const at = list.findIndex((element) => orElse(() => sameValue(element, disputed.element), false));
+  // A list may also have the same value before the place in dispute.
+  const from = disputed.displaced?.at ?? 0;
+  const at = list.findIndex(
+    (element, index) => index >= from && orElse(() => sameValue(element, disputed.element), false),
+  );
   const { present, absent, place } = prepositions[language];
   const name = shortened(valueInWords(disputed.element), elementLengthMax);
-  if (at === -1) return `${label} ${absent} ${name}`;
-  if (disputed.displacedBy === undefined) return `${label} ${present} ${name}`;
-  return `${label} ${present} ${name} ${place} [${at}]`;
+  if (disputed.displaced === undefined) return `${label} ${at === -1 ? absent : present} ${name}`;
+  return at === -1 ? label : `${label} ${present} ${name} ${place} [${at}]`;
 }

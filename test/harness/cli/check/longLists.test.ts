@@ -74,8 +74,9 @@ describe('long lists in a counterexample', () => {
   it('shows two elements that have changed places, and where the read has the first', async () => {
     const appends = all.map((element): Step => ['append', element]);
     const swapped = all.toSpliced(17, 2, all[18]!, all[17]!);
-    const { stdout, diagram } = await shown([...appends, read(all), read(swapped)]);
-    for (const text of [stdout, diagram]) {
+    const twice = await shown([...appends, read(all), read(swapped)]);
+    const once = await shown([...appends, read(swapped)]);
+    for (const text of [twice.stdout, twice.diagram, once.stdout, once.diagram]) {
       assert.match(text, /append[ (]element-17[^]*append[ (]element-18/);
       assert.match(text, /read[^<\n]* with element-17 at \[18\]/);
     }
