@@ -69,6 +69,13 @@ export function flagsFailure(body: Json): boolean {
   return Object.entries(fieldsOf(body)).some(([name, value]) => value === true && isFailureFlag(name));
 }
 
+/** Whether a flag such as `wrongLeader` is set. */
+export function deniesLeading(body: Json): boolean {
+  return Object.entries(fieldsOf(body)).some(
+    ([name, value]) => value === true && isFailureFlag(name) && clusterWords.test(name),
+  );
+}
+
 /** Whether the body reports a failure and has a leader field, like a follower's `{success: false, leader_id: 2}`. */
 export function defersToLeader(body: Json): boolean {
   return (

@@ -15,7 +15,8 @@
  * - Any other outcome is indeterminate if the request may have been sent.
  */
 import { errorKinds, isDefinite } from '../contract/errors.ts';
-import { encodeError } from '../contract/operationError.ts';
+import { encodeError, rejectionInBody } from '../contract/operationError.ts';
+import { applies } from '../contract/revisions.ts';
 import type { NodeId } from '../base/ids.ts';
 import { fieldsOf, isObject, type Json, type JsonObject } from '../base/json.ts';
 import {
@@ -25,7 +26,7 @@ import {
   lookupKinds,
   meaningOf,
 } from './responses.ts';
-import { doneStatus } from './foreignResponses.ts';
+import { deniesLeading, doneStatus } from './foreignResponses.ts';
 import { meaningOfText, plainTextOf } from './plainResponses.ts';
 import { keyOf, malformed, resultOf } from './profile.ts';
 import type { WireOutcome } from '../contract/runtime.ts';
@@ -71,8 +72,8 @@ export function attemptOutcome(
 }
 
 /** Whether users' code makes the requests. A `broken` outcome is then its exception, which may have any cause. */
-function recordsExceptions({ name, hidesExceptions }: ApiProfile): boolean {
-  return (name === 'operations' || name === 'adapter') && hidesExceptions !== true;
+function recordsExceptions({ name, revision }: ApiProfile): boolean {
+  return name === 'operations' || (name === 'adapter' && applies('adapter-exceptions', revision));
 }
 
 /**
@@ -139,9 +140,7 @@ function successOutcome(
   if (!isObject(body)) return textOutcome(profile, action, response);
   const meaning = meaningOf(profile, action.kind, body, keyOf(action));
   if (meaning === 'nothing') return { kind: 'ok', result: null };
-  if (meaning === 'fail' || meaning === 'mismatch')
-    return noEffect(`${statusCode} with ${textOf(body)}`, meaning === 'mismatch');
-  if (meaning === 'info') return indeterminate(`${statusCode} with ${textOf(body)}`);
+  if (meaning !== null && meaning !== 'ok') return failureInBody(profile, action, statusCode, body, meaning);
   const { error = null, status = null } = meaning === 'ok' ? {} : body;
   if (isError(error)) return indeterminate(`${statusCode} with error: ${textOf(error)}`);
   const isDone = isSuccess(status) || (profile.isForeign === true && doneStatus.test(textOf(status)));
@@ -162,6 +161,22 @@ function successOutcome(
   return indeterminate(
     `${statusCode} without the result${original === undefined ? '' : `; its "result" is ${textOf(JSON.stringify(original))}`}`,
   );
+}
+
+/** A lookup that a node declines is told apart from one whose result cannot be used, since a standby may decline them all. */
+function failureInBody(
+  { revision }: ApiProfile,
+  { kind }: Action,
+  status: number,
+  body: JsonObject,
+  meaning: 'fail' | 'mismatch' | 'info',
+): AttemptOutcome {
+  const isDeclined = lookupKinds.has(kind) && (meaning === 'fail' || deniesLeading(body));
+  const error =
+    isDeclined && applies('rejected-lookups', revision)
+      ? rejectionInBody(status, textOf(body))
+      : `${status} with ${textOf(body)}`;
+  return meaning === 'info' ? indeterminate(error) : noEffect(error, meaning === 'mismatch');
 }
 
 function textOutcome(profile: ApiProfile, { kind }: Action, response: ResponseOutcome): AttemptOutcome {

@@ -57,8 +57,8 @@ export interface ApiProfile {
    * users.
    */
   readonly isTranslated?: boolean;
-  /** Exceptions are recorded as broken connections, as an adapter's are under earlier revisions (revisions.ts). */
-  readonly hidesExceptions?: boolean;
+  /** The run's revision (revisions.ts). It decides how errors are worded, since the hash of a run covers them. */
+  readonly revision?: number;
   /** Written values are sent as JSON strings. */
   readonly hasStringValues?: boolean;
   /** Clients send updates only to the first node. */

@@ -64,6 +64,15 @@ export function notHeld(key: string, expected: Json): string {
   return `${key} does not hold ${JSON.stringify(expected)}`;
 }
 
+/** The error of a lookup that got a success status, and a body that rejects it. Stored histories have this form. */
+export function rejectionInBody(status: number, body: string): string {
+  return `${status} rejected with ${body}`;
+}
+
+export function isRejectionInBody(stored: string): boolean {
+  return /^\d{3} rejected with /.test(stored);
+}
+
 /** Whether the node responded with one of these statuses. */
 export function hasStatus(stored: string | undefined, ...statuses: readonly number[]): boolean {
   const error = decodeError(stored);

@@ -38,6 +38,8 @@ const since = {
   'assertion-callers': 2,
   /** An adapter's exception is recorded as a client error, and not as a broken connection. */
   'adapter-exceptions': 2,
+  /** The error of a lookup says so if the body of a successful response rejects it. */
+  'rejected-lookups': 2,
   /** A directed test that needs no restart does not restart a program that is not durable. */
   'no-needless-restart': 2,
   /** In rounds, the pace leaves out the time spent waiting for a leader that was not needed, or only not seen. */

@@ -1,7 +1,6 @@
 /** Builds the run of a plan, in the same way for every command and both runtimes. */
 import { hookedFault } from '../contract/memberHooks.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
-import { applies } from '../contract/revisions.ts';
 import { directedRun, directedTestNamed } from '../directed/index.ts';
 import { roundsRun } from '../directed/rounds/roundsRun.ts';
 import { holdMaxMs } from '../run/leader/failoverHold.ts';
@@ -36,12 +35,11 @@ export function runnerOf(
 ): PlannedRun {
   const { target, config, model, workload, profile, hasLiteralFaults = false, stalls, awaitsCatchUp } = plan;
   const { state } = target;
-  const hidesExceptions = profile.name === 'adapter' && !applies('adapter-exceptions', plan.revision);
   const options = {
     config,
     workload,
     model,
-    profile: hidesExceptions ? { ...profile, hidesExceptions } : profile,
+    profile: plan.revision === undefined ? profile : { ...profile, revision: plan.revision },
     state,
     hasLiteralFaults,
     revision: plan.revision,

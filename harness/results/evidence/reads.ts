@@ -4,6 +4,7 @@ import { quiescenceOf } from '../../checkers/objects/quiescence.ts';
 import { idsOf, nodeOf, rowsByKey } from '../../checkers/objects/rows.ts';
 import { followsSuccess } from '../../client/discarded.ts';
 import { listOf, message, withCoded } from '../../contract/messages/index.ts';
+import { isRejectionInBody } from '../../contract/operationError.ts';
 import type { Gap, Sighting } from '../../contract/results.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
@@ -23,15 +24,17 @@ export function usableReads({ history, plan }: RunScene): readonly Sighting[] {
   if (!reads.some((row) => isOk(history, row))) return [];
   return [...byNode(history, reads)].map(([node, rows]) => {
     const seen = rows.filter((row) => isOk(history, row)).length;
-    const discarded = rows.filter(
-      (row) => !isOk(history, row) && followsSuccess(errorOf(history, row) ?? ''),
-    );
+    const discarded = rows.filter((row) => !isOk(history, row) && isUnusable(errorOf(history, row) ?? ''));
     const sighting = { subject: node, seen, due: seen + discarded.length };
     if (seen > 0 || discarded.length === 0) return sighting;
     const cause = causeOf(history, discarded);
     const text = message('no-usable-read', { node, cause: quoted(cause) });
     return { ...sighting, otherwise: withCoded({ code: 'no-read', text, ...cause, nodes: [node] }) };
   });
+}
+
+function isUnusable(error: string): boolean {
+  return followsSuccess(error) && !isRejectionInBody(error);
 }
 
 /** The gap of a history in which some replicas gave final reads, and others that were asked did not. O(operations). */

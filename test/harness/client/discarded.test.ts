@@ -80,6 +80,22 @@ describe('a successful response', () => {
     }
   });
 
+  it('rejects a read if the profile or a flag about the leader says so, except under an earlier revision', () => {
+    const answers = { fail: { standby: true } };
+    const operations = { read: { method: 'GET', path: '/{key}', result: 'value', answers } } as const;
+    const errorOf = (body: Json, revision: number) => {
+      const attempt = attemptOutcome({ ...profile, operations, revision }, read, answer(body));
+      return attempt.kind === 'ok' ? undefined : attempt.error;
+    };
+    for (const body of [{ standby: true }, { wrongLeader: true }, { not_primary: true }]) {
+      assert.equal(errorOf(body, 2), `200 rejected with ${JSON.stringify(body)}`);
+      assert.equal(errorOf(body, 1), `200 with ${JSON.stringify(body)}`);
+    }
+    // These may also be how a replica says that it lacks the key.
+    for (const body of [{ failed: true }, { success: false, leader: 'n1' }])
+      assert.equal(errorOf(body, 2), `200 with ${JSON.stringify(body)}`);
+  });
+
   it('is counted and quoted', () => {
     const history = [completionOf(read, answer({ hits: 0 })), completionOf(read, answer({}))];
     assert.match(

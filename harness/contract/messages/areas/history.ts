@@ -78,6 +78,10 @@ export const historyMessages = {
     en: ({ status, body }) => `${status} with ${body}`,
     es: ({ status, body }) => `${status} con ${body}`,
   }),
+  'rejected-with-body': entry<Texts<'status' | 'body'>>({
+    en: ({ status, body }) => `${status} rejected with ${body}`,
+    es: ({ status, body }) => `${status} rechazada con ${body}`,
+  }),
   'still-starting': entry<Texts<'node'>>({
     en: ({ node }) => `node ${node} was still starting when the run was interrupted`,
     es: ({ node }) => `el nodo ${node} aún estaba arrancando cuando se interrumpió la ejecución`,

@@ -17,6 +17,7 @@ describe('the usable reads of each node', () => {
       ['are not due if no read succeeded anywhere', [], write(1), failed('n2', '200')],
       ['are due for each success status', [{ ...n1, due: 2 }], read(1), failed('n1', '200'), write(1)],
       ['are not due for a rejected or open read', [n1, n2], read(1), failed('n2'), unfinished(failed('n2'))],
+      ['are not due for a rejection in the body', [n1, n2], read(1), failed('n2', '200 rejected with {}')],
       [
         'quote only the discarded ones',
         [n1, { ...n2, due: 1, otherwise }],

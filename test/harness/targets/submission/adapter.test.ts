@@ -65,7 +65,7 @@ describe('a client adapter', () => {
 
   it('has its exception recorded as such, except under an earlier revision', () => {
     const profile = adapterProfile({ operations: {} }, crdtProfile);
-    const outcomes = [profile, { ...profile, hidesExceptions: true }].map((each) =>
+    const outcomes = [profile, { ...profile, revision: 1 }].map((each) =>
       attemptOutcome(each, { kind: 'count', key: 'k' }, { kind: 'broken', why: 'x is not defined' }),
     );
     assert.deepEqual(outcomes, [
