@@ -2,7 +2,7 @@
 import { message, type Phrase } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
 import type { Gap } from '../../contract/results.ts';
-import { decodeError, hasStatus } from '../../contract/operationError.ts';
+import { decodeError, hasStatus, isRejectionInBody } from '../../contract/operationError.ts';
 import type { History } from '../../history/columns/history.ts';
 import { noName } from '../../history/columns/interner.ts';
 import { noEvent } from '../../history/columns/operations.ts';
@@ -11,8 +11,11 @@ import { nodeOf } from '../../checkers/objects/rows.ts';
 export type Cause = Pick<Gap, 'nodes' | 'error'>;
 
 const lengthMax = 200;
+
 /** Followers outnumber their leader, so their redirects would hide its error. */
-const redirects = [421, 403];
+function isRedirect(error: string): boolean {
+  return hasStatus(error, 421, 403) || isRejectionInBody(error);
+}
 
 /** The most common error of these operations, and the nodes that gave it. Empty if none was recorded. O(rows). */
 export function causeOf(history: History, rows: readonly number[]): Cause {
@@ -25,7 +28,7 @@ export function causeOf(history: History, rows: readonly number[]): Cause {
     else group.push(row);
   }
   const ranked = [...byError].sort(([, a], [, b]) => b.length - a.length);
-  const [error, failed = []] = ranked.find(([text]) => !hasStatus(text, ...redirects)) ?? ranked[0] ?? [];
+  const [error, failed = []] = ranked.find(([text]) => !isRedirect(text)) ?? ranked[0] ?? [];
   if (error === undefined) return {};
   const ids = [...new Set(failed.map((row) => nodeOf(history, row)))].filter((id) => id !== noName);
   const nodes = ids.map((id) => history.events.nodeNames.get(id)).sort();

@@ -37,6 +37,13 @@ describe('the cause that a gap quotes', () => {
         write(1),
         failure('421'),
       ],
+      [
+        'is not a more common rejection in the body',
+        { nodes: ['n1'], error: '500' },
+        failure('200 rejected with {}'),
+        failure('200 rejected with {}'),
+        failure('500'),
+      ],
       ['has no nodes if none was recorded', { error: 'a' }, without('node', failure('a'))],
       ['is empty without an error', {}, write(1)],
     ],
