@@ -35,6 +35,8 @@ export interface MaelstromProgram {
   readonly isSubmission?: true;
   /** Its submission.json claims that it survives crashes. */
   readonly isDurable?: true;
+  /** It also claims that it survives power loss. */
+  readonly survivesPowerLoss?: true;
   /** It was selected with `--bin`. */
   readonly isBin?: true;
   readonly args: readonly string[];

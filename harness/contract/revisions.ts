@@ -67,6 +67,8 @@ const since = {
   'uncovered-rollbacks': 3,
   /** A workload's edge cases are played after the final reads (run/edgeCases.ts). */
   'edge-cases': 3,
+  /** Some timed seeds of a submission have a fault before the first write, or skewed clocks (engine/addedFaults.ts). */
+  'added-faults': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

@@ -21,6 +21,7 @@ export interface Manifest {
   /** The .proto file of its own gRPC service. */
   readonly proto?: string;
   readonly durable?: boolean;
+  readonly survivesPowerLoss?: boolean;
   readonly deduplicates?: boolean;
   /** Whether the network may deliver a UDP datagram twice. */
   readonly duplicates?: boolean;

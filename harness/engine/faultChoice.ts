@@ -37,6 +37,16 @@ export function untriedFaults(
   return [...known].filter((fault) => !tried.includes(fault) && isInjectable(fault, target, runtime));
 }
 
+/** Warns that a program's claim to survive power loss cannot be tested, and says what is missing. */
+export function missingPowerLoss(
+  { target, config }: { readonly target: FaultTarget; readonly config: Pick<RunConfig, 'test'> },
+  runtime: RuntimeAbilities,
+): readonly Phrase[] {
+  if (target.model.survivesPowerLoss !== true || config.test !== undefined) return [];
+  const why = whyNotInjectable('disk', target, runtime);
+  return why === undefined ? [] : [message('power-loss-left-out', { why })];
+}
+
 export function isInjectable(fault: string, target: Placement, runtime: RuntimeAbilities): boolean {
   return whyNotInjectable(fault, target, runtime) === undefined;
 }

@@ -255,7 +255,7 @@ function planFaults(
 
   const applicable = applicableFaults(target, options, runtime);
   const mix = settings.faults === undefined ? settings.mix : undefined;
-  const usual = usualFaults(decided.hasSituations && target.isSimulatable === true);
+  const usual = usualFaults(decided.hasSituations && target.isSimulatable === true, model.survivesPowerLoss);
   const wanted =
     mix?.faults.filter((fault) => isCoveredBy(applicable, fault)) ??
     chooseFaults(settings.faults, applicable, model, usual);

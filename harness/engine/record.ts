@@ -13,6 +13,8 @@ import type { PlannedRun } from '../run/plannedRun.ts';
 import { linkProbes } from '../runtime/process/linkReport.ts';
 import type { RunningSystem } from '../targets/systemUnderTest.ts';
 import type { NodeOutput } from './nodeOutput.ts';
+import { processRuntime } from '../runtime/process/abilities.ts';
+import { missingPowerLoss } from './faultChoice.ts';
 import type { Plan } from './plan.ts';
 
 /** A run on real processes that has just ended. Its system is still up. */
@@ -63,6 +65,7 @@ export async function recordedOf(
     ...(defaultFaults && { defaultFaults }),
     warnings: [
       ...(target.warnings?.(config) ?? []),
+      ...missingPowerLoss(plan, processRuntime),
       ...(config.scheduleFile === undefined ? [] : cutOffWarnings(config.schedule, config.timeLimitSeconds)),
       ...phrasesOf(view, view.warnings),
       ...undemandedProgress(plan),

@@ -5,6 +5,7 @@
  * the written data.
  */
 import type { NodeId } from '../base/ids.ts';
+import type { RunConfig } from '../contract/config.ts';
 import type { Fault, FaultEffect } from './fault.ts';
 import { choiceOf, namedNodes, pickWeighted, resolveTarget, targets, type Target } from './targets.ts';
 
@@ -40,6 +41,12 @@ export function damagedBy(effect: FaultEffect): readonly NodeId[] {
   return (effect.down ?? []).flatMap(({ node, by }) =>
     damages.some((damage) => damage === by) ? [node] : [],
   );
+}
+
+/** The fault with which rounds take a node down. Only a program that claims to survive power loss has `disk` in them. */
+export function crashOf({ faults, submission, maelstrom }: RunConfig): 'disk' | 'kill' {
+  const isClaimed = (submission?.manifest ?? maelstrom)?.survivesPowerLoss === true;
+  return isClaimed && losesPower(faults) ? 'disk' : 'kill';
 }
 
 /** Whether a run with these faults has power losses. */

@@ -36,8 +36,9 @@ export const faults: readonly Fault[] = [
 export const faultsDefault: readonly string[] = ['partition', 'kill', 'pause'];
 
 /** The situations of a reference model have more. Among a few timed faults, those would only displace the others. */
-export function usualFaults(isModelInSituations: boolean): readonly string[] {
-  return isModelInSituations ? [...faultsDefault, 'disk', 'slow', 'flaky'] : faultsDefault;
+export function usualFaults(isModelInSituations: boolean, claimsPowerLoss = false): readonly string[] {
+  if (isModelInSituations) return [...faultsDefault, 'disk', 'slow', 'flaky'];
+  return claimsPowerLoss ? [...faultsDefault, 'disk'] : faultsDefault;
 }
 
 /** The names of the faults of these kinds, grouped by kind. */

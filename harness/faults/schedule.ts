@@ -91,6 +91,12 @@ export function generateSchedule(prng: Prng, options: ScheduleOptions): Schedule
   return entries;
 }
 
+/** How long the fault lasts that strikes before the cluster's first write (engine/addedFaults.ts). Undefined if there is none. */
+export function openingMsOf(schedule: readonly ScheduleEntry[]): number | undefined {
+  const entry = schedule.find(({ params }) => params['beforeFirstWrite'] === true);
+  return entry && entry.atMs + entry.durationMs;
+}
+
 /** For leaderless systems: retargets entries from the leader to a random node. */
 export function withoutLeader(entries: readonly ScheduleEntry[]): readonly ScheduleEntry[] {
   return entries.map((entry) => {

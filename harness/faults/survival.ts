@@ -1,5 +1,5 @@
 /** Answers whether a system claims to survive a fault, for a planned run and a stored one alike. */
-import type { RunConfig } from '../contract/config.ts';
+import type { MaelstromProgram, RunConfig } from '../contract/config.ts';
 import type { FaultKind, System } from '../contract/system.ts';
 import { faultsOf, survivedBy } from './index.ts';
 import { isCoveredBy } from './triggered.ts';
@@ -15,7 +15,7 @@ export function claimsToSurvive({ config, model }: Claimant, fault: string): boo
   if (config.system !== undefined) return true;
   if (model !== undefined) return isCoveredBy(survivedBy(model, config.options), fault);
   if (config.maelstrom === undefined) return true;
-  return isCoveredBy(faultsOf(...maelstromSurvives(config.maelstrom.isDurable === true)), fault);
+  return isCoveredBy(faultsOf(...maelstromSurvives(config.maelstrom)), fault);
 }
 
 /** Whether the system has to recover from the run's faults. */
@@ -23,7 +23,12 @@ export function claimsToSurviveAll(run: Claimant & { readonly config: Pick<RunCo
   return run.config.faults.every((fault) => claimsToSurvive(run, fault));
 }
 
+export type Durability = Pick<MaelstromProgram, 'isDurable' | 'survivesPowerLoss'>;
+
 /** What a Maelstrom program claims to survive. */
-export function maelstromSurvives(isDurable: boolean): readonly FaultKind[] {
-  return ['partitions', 'poor-links', 'pauses', ...(isDurable ? (['crashes'] as const) : [])];
+export function maelstromSurvives({ isDurable, survivesPowerLoss }: Durability): readonly FaultKind[] {
+  const kinds: FaultKind[] = ['partitions', 'poor-links', 'pauses'];
+  if (isDurable) kinds.push('crashes');
+  if (survivesPowerLoss) kinds.push('disks');
+  return kinds;
 }

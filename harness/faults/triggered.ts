@@ -2,7 +2,8 @@
  * Faults that a message triggers, which only the simulator injects. An entry of the fault `message` sets a trap. Any other entry
  * with the parameter `after` waits until the trap with that id springs, and then hits the message's sender or receiver. With
  * `outlastsWriteMs`, it ends that long after another node has acknowledged a write, which is when the others have moved on,
- * whatever their timeouts are.
+ * whatever their timeouts are. An entry with `after: 'send'` is its own trap: while it lasts, the simulator picks messages whose
+ * senders may have unsynced data (guests/powerLossAfterSend.ts), and each time it strikes for `downMs`.
  *
  * The history has `start-message` only once a message was caught, so a trap that caught nothing is no evidence.
  */
@@ -12,9 +13,11 @@ import { createPrng } from '../base/prng.ts';
 import { nsPerMs, type NemesisEvent, type Op } from '../contract/event.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { trapModes, trapReleases, trapScopes, type Trap, type TrapReport } from '../contract/trap.ts';
-import { choiceOf } from './targets.ts';
+import { choiceOf, numberOf } from './targets.ts';
 
 export const messageFault = 'message';
+
+export const afterSend = 'send';
 
 export const triggerTargets = ['sender', 'receiver'] as const;
 
@@ -26,6 +29,10 @@ export function isTrap({ fault, params }: ScheduleEntry): boolean {
 /** What a trap does to a message, a flaky link may do too. So a system that survives those survives traps. */
 export function isCoveredBy(survived: readonly string[], fault: string): boolean {
   return survived.includes(fault) || (fault === messageFault && survived.includes('flaky'));
+}
+
+export function isAfterSend({ params }: ScheduleEntry): boolean {
+  return params['after'] === afterSend;
 }
 
 export function isTriggered(entry: ScheduleEntry): boolean {
@@ -78,7 +85,7 @@ export class TriggeredFaults {
   /** Throws MalformedEntry. */
   constructor(schedule: readonly ScheduleEntry[]) {
     this.schedule = schedule;
-    this.traps = schedule.filter(isTrap).map(trapOf);
+    this.traps = [...schedule.filter(isTrap).map(trapOf), ...schedule.filter(isAfterSend).map(sendTrapOf)];
   }
 
   on(report: TrapReport, nowMs: number): Triggered {
@@ -98,6 +105,8 @@ export class TriggeredFaults {
         entries: [],
       };
     }
+    const repeating = this.schedule.find((one) => one.id === entry && isAfterSend(one));
+    if (repeating !== undefined) return { events: [], entries: [strikeAfterSend(repeating, from, nowMs)] };
     const entries = this.schedule
       .filter(
         ({ params, fault }) => params['after'] === entry && nowMs >= (this.strikes.get(fault)?.endMs ?? 0),
@@ -128,6 +137,16 @@ export class TriggeredFaults {
     this.started.clear();
     return events;
   }
+}
+
+function strikeAfterSend(entry: ScheduleEntry, sender: NodeId, nowMs: number): ScheduleEntry {
+  const durationMs = numberOf(entry.params, 'downMs', 1, Number.MAX_SAFE_INTEGER);
+  return { ...entry, atMs: nowMs, durationMs, params: { ...entry.params, nodes: [sender] } };
+}
+
+/** It only tells the simulator when the entry applies, so it waits for a kind that no message has. */
+function sendTrapOf(entry: ScheduleEntry): Trap {
+  return trapOf({ ...entry, params: { kind: '\0', mode: 'pass', scope: 'one', until: 'end' } });
 }
 
 function trapOf({ id, atMs, durationMs, params, seed }: ScheduleEntry): Trap {

@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
-import { cutPower, type FileAtRisk, type PowerCut } from './powerCut.ts';
+import { cutPower, holdsUnsyncedData, type FileAtRisk, type PowerCut } from './powerCut.ts';
 
 /** Finds an offset from which an open file holds only zeros. A database reserves far more for its log than it writes in a run. */
 export type EndOfData = (descriptor: number, size: number) => number;
@@ -94,6 +94,11 @@ export class DurableFiles {
   /** Exempts these real paths from power loss. They belong to a database whose syncs cannot be seen on this machine. */
   keepSynced(paths: readonly string[]): void {
     for (const path of paths) this.alwaysSynced.add(path);
+  }
+
+  /** O(data). */
+  hasUnsyncedData(): boolean {
+    return holdsUnsyncedData(this.filesAtRisk());
   }
 
   losePower(cut: PowerCut): DiskLoss {

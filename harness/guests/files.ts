@@ -11,7 +11,7 @@ import { basename, dirname, resolve, sep } from 'node:path';
 import { orElse } from '../base/orElse.ts';
 import type { DiskLoss } from '../simulator/virtualCluster.ts';
 import type { FileUse } from './fileLimits.ts';
-import { cutPower, type FileAtRisk, type PowerCut } from './powerCut.ts';
+import { cutPower, holdsUnsyncedData, type FileAtRisk, type PowerCut } from './powerCut.ts';
 
 export class VirtualFile {
   /** Its permissions, unless they are the default ones. */
@@ -177,6 +177,10 @@ export class VirtualFiles {
       const size = entry instanceof VirtualFile ? entry.content.length : 0;
       return { path, size, usedBytes: size };
     });
+  }
+
+  hasUnsyncedData(): boolean {
+    return holdsUnsyncedData(this.filesAtRisk());
   }
 
   losePower(cut: PowerCut): DiskLoss {

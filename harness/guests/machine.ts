@@ -80,6 +80,8 @@ export interface Guest {
   ended?(): void;
   /** For a guest that keeps its files itself: undoes unsynced writes after `ended`. */
   losePower?(cut: PowerCut): DiskLoss;
+  /** For such a guest, between its steps: whether a power loss would undo something. */
+  hasUnsyncedData?(): boolean;
   /** For a guest that keeps its files itself, and is not remote: makes all of them durable. */
   syncDisk?(): void;
   /** For a guest that keeps its files itself. It also works after `ended`. */

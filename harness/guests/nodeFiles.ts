@@ -108,6 +108,10 @@ export class NodeFiles {
 
   readonly peek: Peek = (name, rest) => peekOnDisk((name === 'data' ? this.data : this.folder) + rest);
 
+  hasUnsyncedData(): boolean {
+    return this.durable?.hasUnsyncedData() === true;
+  }
+
   /** The process must have ended. */
   losePower(cut: PowerCut): DiskLoss {
     return this.durable?.losePower(cut) ?? { count: 0 };

@@ -21,6 +21,11 @@ export interface FileAtRisk extends UnsyncedFile {
   settle(content: Buffer): void;
 }
 
+export function holdsUnsyncedData(files: Iterable<UnsyncedFile>): boolean {
+  for (const { synced, current } of files) if (!synced.equals(current)) return true;
+  return false;
+}
+
 /** The files must come in the same order in equal runs. */
 export function cutPower(files: Iterable<FileAtRisk>, { damage, seed }: PowerCut): DiskLoss {
   const prng = createPrng(seed);

@@ -30,10 +30,13 @@ import { stateCall, type SampledStates } from '../contract/state.ts';
 import { ClientProcess } from './clientProcess.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { applies } from '../contract/revisions.ts';
+import { crashOf } from '../faults/disk.ts';
 import { faultNamed } from '../faults/index.ts';
 import { Executed } from './source/executed.ts';
 import { OwnFiles } from './source/ownFiles.ts';
 import { timePowerLoss } from './fileCallTrap.ts';
+import { PowerLossAfterSend, type AfterSendSetup } from './powerLossAfterSend.ts';
+import { isAfterSend } from '../faults/triggered.ts';
 
 type LoadedNode = Pick<
   ProcessSetup,
@@ -284,7 +287,7 @@ function disksOf(
   program: VirtualProgram,
   config: RunConfig,
 ): Pick<ProcessSetup, 'losesPower' | 'sharedFolder'> {
-  const losesPower = config.schedule.some(isPowerLoss);
+  const losesPower = config.schedule.some(isPowerLoss) || crashOf(config) === 'disk';
   const sharedFolder = program.sharesFolder === true ? {} : undefined;
   if (losesPower && sharedFolder) throw new Unsupported(message('disk-with-shared-folder'));
   return { losesPower, sharedFolder };
@@ -362,6 +365,7 @@ function clusterOf(
     });
   }
 
+  const afterSend = afterSendOf(config, network, { processes, run, simulation });
   const ask = askOf(processes, transport, { program, config, client });
   const awaitWrite = (ready: () => void): void =>
     run.firstWrite === undefined ? ready() : wait.start(run.firstWrite, { ask }, scheduler, ready);
@@ -369,12 +373,15 @@ function clusterOf(
     network,
     applied: actions.applied,
     perform(list, done, damaged) {
+      if (afterSend) afterSend.openBatches++;
       const onDone = (problems: readonly string[]): void => {
+        if (afterSend) afterSend.openBatches--;
         for (const action of list) if (action.kind === 'start') sampler?.soon(action.node);
         done(problems);
       };
       const strike = (): void => actions.perform(list, onDone, damaged);
-      if (applies('broken-files', revision)) timePowerLoss(list, processes, { scheduler, prng }, strike);
+      const mayWait = applies('broken-files', revision) && afterSend?.isStriking !== true;
+      if (mayWait) timePowerLoss(list, processes, { scheduler, prng }, strike);
       else strike();
     },
     ask,
@@ -388,6 +395,19 @@ function clusterOf(
       startFrom(0, () => (client ? client.start(() => awaitWrite(ready)) : awaitWrite(ready)));
     },
   };
+}
+
+function afterSendOf(
+  { schedule }: RunConfig,
+  network: VirtualCluster['network'],
+  parts: Omit<AfterSendSetup, 'entry' | 'traps'>,
+): PowerLossAfterSend | undefined {
+  const entry = schedule.find(isAfterSend);
+  const { traps } = network;
+  if (entry === undefined || traps === undefined) return undefined;
+  const afterSend = new PowerLossAfterSend({ ...parts, entry, traps });
+  network.onSend = (sent) => afterSend.onSend(sent);
+  return afterSend;
 }
 
 /** The parts of a personality that act inside a process. */

@@ -43,6 +43,10 @@ export class SlowDisk {
     return stall !== undefined && this.nowUs <= stall.waitedUs + settlingUs;
   }
 
+  get isStalled(): boolean {
+    return this.latest !== undefined && this.nowUs < this.latest.untilUs;
+  }
+
   /** How long a new sync waits before it asks for `furtherDelayUs`. 0 lets it go on. */
   firstDelayUs(): number {
     if (!mayHoldUp(this.setup) || !this.hasRested || !this.setup.prng.chance(this.setup.share)) return 0;

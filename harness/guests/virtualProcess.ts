@@ -144,6 +144,14 @@ export class VirtualProcess implements VirtualNode, GuestProcess {
     return this.instance?.guest?.isMidUpdate === true || this.setup.slowDisk?.isBehind === true;
   }
 
+  get hasUnsyncedData(): boolean {
+    return this.lastGuest?.hasUnsyncedData?.() ?? this.files.hasUnsyncedData();
+  }
+
+  get hasStalledSync(): boolean {
+    return this.setup.slowDisk?.isStalled === true;
+  }
+
   /** Marks the start of a request for its state at this path, or with null its end. */
   observe(path: string | null): void {
     this.observedAt = path;

@@ -19,6 +19,7 @@ import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { injectedFaults } from './evidence/faults.ts';
 import { withFailure } from './internalFailure.ts';
+import { untestedSyncs } from './untestedSyncs.ts';
 
 /** The parts of a plan that say what a run has to show. */
 export interface JudgedPlan extends Pick<
@@ -49,7 +50,13 @@ export function judge(plan: JudgedPlan, recorded: Recorded, effort: JudgeEffort)
 export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEffort): Judgement {
   if (recorded.problem !== undefined) return untested(plan, recorded, recorded.problem, effort);
   const { results, outcome } = checkHistory(plan, recorded, effort);
-  return { results: withoutDoubtOfPass(withObservations(results, plan, recorded)), outcome };
+  const observed = withoutDoubtOfPass(withObservations(results, plan, recorded));
+  return { results: withLimitsOfPass(observed, plan), outcome };
+}
+
+function withLimitsOfPass(results: Results, { config }: ClaimedPlan): Results {
+  const limits = results.valid === true ? untestedSyncs(config) : [];
+  return limits.length === 0 ? results : withCoded({ ...results, warnings: [...results.warnings, ...limits] });
 }
 
 /** After a violation, it does not matter that a stall could have passed. */

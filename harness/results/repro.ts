@@ -28,6 +28,7 @@ export type ModelDefaults = Pick<
   | 'options'
   | 'sized'
   | 'survives'
+  | 'survivesPowerLoss'
   | 'defaultsFor'
   | 'situationDefaults'
   | 'leaderless'
@@ -108,7 +109,10 @@ function faultFlags(
   model: ModelDefaults | undefined,
   flagOrDefault: typeof flag,
 ): string[] {
-  const { scheduleFile, schedule, faults, faultIntervalSeconds, tornWrites, options } = config;
+  const { scheduleFile, schedule, faultIntervalSeconds, tornWrites, options } = config;
+  // The seed adds these again (engine/addedFaults.ts).
+  const added = schedule.filter(({ params }) => params['isAdded'] === true).map(({ fault }) => fault);
+  const faults = config.faults.filter((fault) => !added.includes(fault));
   if (scheduleFile !== undefined) return [flag('schedule', scheduleFile)];
   const hasSituations = schedule.some(isOfSituation);
   const timeLimitSeconds = config.timeLimitSeconds / stretchOf(paceOf(config));
@@ -117,7 +121,7 @@ function faultFlags(
     !hasSituations &&
     schedule.some(({ fault }) => makesSituations(fault)) &&
     suitsSituations({ ...config, timeLimitSeconds });
-  const usual = usualFaults(hasSituations && testsReferenceModel(config));
+  const usual = usualFaults(hasSituations && testsReferenceModel(config), model?.survivesPowerLoss);
   const survived = model === undefined ? usual : survivedBy(model, options);
   const defaultFaults = model?.faultsDefault ?? usual.filter((fault) => survived.includes(fault));
   return [

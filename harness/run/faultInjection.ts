@@ -19,6 +19,7 @@ import { FailedStarts, withFailures } from '../faults/failedStarts.ts';
 import { exitWarning, losesMemory, problemWarning } from '../faults/faultReports.ts';
 import { isHeld } from '../faults/heldFault.ts';
 import { Nemesis, type NemesisStep } from '../faults/nemesis.ts';
+import { openingMsOf } from '../faults/schedule.ts';
 import { isOfSituation } from '../faults/situationEntries.ts';
 import { isTriggered, TriggeredFaults } from '../faults/triggered.ts';
 import type { BackgroundRequests } from './backgroundRequests.ts';
@@ -74,6 +75,7 @@ export class FaultInjection implements DirectedFaults {
   private knownNodes: readonly NodeId[];
   private downNodes: readonly NodeId[] = [];
   private leaderAwaitedUntilNs = 0;
+  private isBeforeFirstWrite: boolean;
   /** When the actions began whose events are still to come. */
   private actingSinceNs: number | undefined;
 
@@ -83,6 +85,7 @@ export class FaultInjection implements DirectedFaults {
     const membership = memberHooks ? hookRequests : options.membership;
     this.options = options;
     this.knownNodes = nodes;
+    this.isBeforeFirstWrite = openingMsOf(schedule) !== undefined;
     const timed = schedule.filter((entry) => !isTriggered(entry) && !isHeld(entry) && !isOfSituation(entry));
     this.triggered = schedule.some(isTriggered) ? new TriggeredFaults(schedule) : null;
     this.leaderWatch = new LeaderWatch({
@@ -261,6 +264,11 @@ export class FaultInjection implements DirectedFaults {
     return this.batches.isBusy;
   }
 
+  /** Whether the fault that has to precede the first write is still taking effect. */
+  get isOpening(): boolean {
+    return this.isBeforeFirstWrite && this.isBusy;
+  }
+
   get restartsDueNs(): number {
     return this.batches.restartsDueNs;
   }
@@ -297,6 +305,7 @@ export class FaultInjection implements DirectedFaults {
 
   private completeBatch({ problems, down }: Performed, starting: readonly NodeId[]): void {
     this.downNodes = down;
+    this.isBeforeFirstWrite = false;
     this.warnings.push(...problems.map(problemWarning));
     this.follow(this.nemesis.performed(problems, starting));
   }

@@ -24,8 +24,8 @@ export class FaultSteps {
     return this.run.faults.restartsDueNs > 0;
   }
 
-  /** No action may be in flight: see `settle`. */
   *start({ fault, params }: DeclaredFault): Waits<StartedFault> {
+    yield* this.settle();
     const started = { fault, name: `step ${this.started++}` };
     this.active.add(started);
     this.run.faults.inject(fault, { ...params, as: started.name });

@@ -8,6 +8,7 @@ import { decodeFaultEvent } from '../contract/faultEvent.ts';
 import type { Phrase } from '../contract/messages/index.ts';
 import { applies } from '../contract/revisions.ts';
 import type { FirstWrite } from '../contract/runtime.ts';
+import { openingMsOf } from '../faults/schedule.ts';
 import { specOfWorkload } from '../generator/workload.ts';
 import { implies } from '../verdict/levels.ts';
 import { RefusalProbes } from './refusalProbes.ts';
@@ -51,6 +52,9 @@ export class RunRefusals {
   }
 
   get caveats(): readonly Phrase[] {
+    // A seed that opens with a fault has no probes, and leaves the refusals to the other seeds of its campaign.
+    const { config, isLive } = this.options;
+    if (isLive !== true && openingMsOf(config.schedule) !== undefined) return [];
     return this.isProbed ? (this.reader?.warnings ?? []) : [];
   }
 }

@@ -182,7 +182,7 @@ export class Runner implements Run {
 
   private onWrite(node: NodeId, isAccepted: boolean): void {
     this.faults.leaderWatch.onWrite(node, isAccepted);
-    if (isAccepted) this.progress.onWriteAccepted();
+    if (isAccepted) this.progress.onWriteAccepted(node);
   }
 
   private onResponse(response: NodeResponse): void {
@@ -390,6 +390,7 @@ export class Runner implements Run {
     switch (this.phase) {
       case 'warm-up':
       case 'faults':
+        if (this.faults.isOpening) return;
         if (this.situations !== undefined) this.port.timers.set('situation', this.situations.advance());
         return this.scheduleNext((this.director ?? this.clients).dispatch(this.port.nowNs), () =>
           this.stall === undefined ? this.heal() : this.finish(),

@@ -9,6 +9,7 @@ import { fieldsOf, type Json } from '../base/json.ts';
 import type { MessageRecord, SocketDetails } from '../contract/messageRecord.ts';
 import type { Leg, Legs, NetworkLatency } from '../contract/latency.ts';
 import { type LinkRule, openLink } from '../contract/runtime.ts';
+import type { TrappedMessage } from '../contract/trap.ts';
 import { sampleUs as sampleTravelUs } from '../latency/sample.ts';
 import { legsBetween } from '../latency/networks.ts';
 import type { MessageGate } from './messageGate.ts';
@@ -139,6 +140,8 @@ export class SimNetwork {
   flights: Flights | undefined;
   /** Called for each message that arrives. */
   onArrival: ((from: NodeId, to: NodeId, message: unknown, sentUs: number) => void) | undefined;
+  /** Called for each message that a trap could catch, and by the sockets on this network for each response to a client. */
+  onSend: ((message: TrappedMessage) => void) | undefined;
   /** Called by the sockets on this network for all bytes that are sent, to clients too. */
   onOutput: ((from: NodeId, to: NodeId, bytes: Uint8Array) => void) | undefined;
   /** Called by the sockets on this network, for each connection between nodes that cannot be made. */
@@ -173,6 +176,7 @@ export class SimNetwork {
     const kind = this.traps && trappedKindOf(content);
     if (kind !== undefined) {
       this.traps?.onSend({ kind, from, to });
+      this.onSend?.({ kind, from, to });
       this.watcher?.onSend(from, to, kind, content instanceof Opaque && content.kind !== undefined);
     }
     const packet: Packet = { link, content, leg, sentUs: this.scheduler.nowUs, arrive, kind };

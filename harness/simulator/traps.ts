@@ -48,6 +48,10 @@ export class Traps {
       });
   }
 
+  isArmed(entry: number): boolean {
+    return [...this.armed].some(({ trap }) => trap.entry === entry);
+  }
+
   onSend({ kind, from, to }: TrappedMessage): void {
     this.counts.add(kind);
     this.lastSent.set(`${from}>${to}`, kind);

@@ -7,6 +7,7 @@ import { Groups } from '../../directed/rounds/groups.ts';
 import { Operations, type Order } from '../../directed/rounds/operations.ts';
 import { RoundsDirector } from '../../directed/rounds/roundsDirector.ts';
 import { awaitSeenLeader } from '../../directed/rounds/seenLeader.ts';
+import { crashOf } from '../../faults/disk.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import { Backlogs } from '../../run/progress/backlogs.ts';
 import { Runner } from '../../run/runner.ts';
@@ -52,7 +53,7 @@ class LaggardsDirector implements Director {
     this.options = options;
     this.operations = operations;
     this.opening = new RoundsDirector({ rounds: [], hasEnding: false }, run, operations, options);
-    this.groups = new Groups(run);
+    this.groups = new Groups(run, crashOf(options.config));
     this.backlogs = new Backlogs(run.progress);
     this.leader = run.members[0]!;
     this.waits = this.steps(lapses);

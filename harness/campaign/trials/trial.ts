@@ -38,6 +38,7 @@ import { withoutFailure } from '../../results/internalFailure.ts';
 import { judge, type JudgedPlan } from '../../results/judge.ts';
 import { isVacuous, type RunOutcome } from '../../results/manyRuns.ts';
 import { decidingVerdicts, standingOf } from '../../results/standing.ts';
+import { untestedSyncs } from '../../results/untestedSyncs.ts';
 
 export type StallShape = 'no-write' | 'left-behind';
 
@@ -165,6 +166,11 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
   const isRounds = plan.config.test === undefined && isScripted(plan);
   const aim =
     isRounds || plan.config.failover === 'fixed-leader' ? 'none' : leaderAimOf(plan.config, plan.model);
+  const faults = seedFaults(plan, history, results.ledger);
+  const outcome = outcomeOfRun(results, simulated, {
+    hasFault: faults.injected.length > 0,
+    isGenerated: plan.actions !== undefined,
+  });
   const caveats = [
     ...events.flatMap(hiddenReplicaWarnings),
     ...unknownLeaderWarnings(events, aim),
@@ -177,13 +183,9 @@ export function trialOf(plan: TrialPlan, simulated: Simulated, results = judgeTr
     ...(sampled?.warnings ?? []),
     ...(simulated.caveats ?? []),
     ...(plan.inCampaign && standingOf(results) === 'held' ? undemandedProgress(plan) : []),
+    ...(plan.inCampaign && outcome === 'passed' ? untestedSyncs(plan.config) : []),
     ...(simulated.isNative && standingOf(results) === 'held' ? [message('native-blind-spots')] : []),
   ];
-  const faults = seedFaults(plan, history, results.ledger);
-  const outcome = outcomeOfRun(results, simulated, {
-    hasFault: faults.injected.length > 0,
-    isGenerated: plan.actions !== undefined,
-  });
   return withCoded({
     seed: plan.config.seed,
     profile: plan.simProfile.name,

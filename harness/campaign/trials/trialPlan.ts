@@ -9,6 +9,12 @@ import { searchName } from '../../contract/statement.ts';
 import type { System } from '../../contract/system.ts';
 import { applies, newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
+import {
+  withOpeningFault,
+  withPowerLossesAfterSends,
+  withSkewedClocks,
+  withTimedPowerLosses,
+} from '../../engine/addedFaults.ts';
 import { planSearch } from '../../engine/searchPlan.ts';
 import { networkNamed } from '../../latency/networks.ts';
 import { simRuntime } from '../../simulator/abilities.ts';
@@ -29,7 +35,7 @@ import { busier, randomRounds } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile, syncsProfile } from './roundsProfile.ts';
 import { claimsToSurviveAll } from '../../faults/survival.ts';
 import { faultyPhase } from '../../faults/schedule.ts';
-import { isTrap } from '../../faults/triggered.ts';
+import { isAfterSend, isTrap } from '../../faults/triggered.ts';
 import { atTimes, burstTimesNs } from '../../generator/bursts.ts';
 import type { Workload } from '../../generator/workload.ts';
 import { planDirected } from '../../engine/directedPlan.ts';
@@ -126,11 +132,40 @@ export function planTrial<Model extends System>(campaign: Campaign<Model>, seed:
 function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number): TrialPlan<Model> {
   if (campaign.test !== undefined) return planTest(campaign.target, campaign.test, seed);
   const profile = profileOf(campaign, seed);
-  if (profile === roundsProfile) return planRounds(campaign, seed);
-  if (profile === syncsProfile) return withSlowSyncs(planRounds(campaign, seed), campaign);
-  if (profile === laggardsProfile) return withSlowSyncs(planLaggards(campaign, seed), campaign);
-  const plan = planProfile(campaign, seed);
+  if (profile === roundsProfile) return withPowerLosses(planRounds(campaign, seed));
+  if (profile === syncsProfile) return withSlowSyncs(withPowerLosses(planRounds(campaign, seed)), campaign);
+  if (profile === laggardsProfile) return withSlowSyncs(withPowerLosses(planLaggards(campaign, seed)), campaign);
+  const plan = withAddedFaults(planProfile(campaign, seed), campaign);
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
+}
+
+/** For a timed seed. A given schedule stays as it is, and given faults get no others. */
+function withAddedFaults<Model extends System>(
+  drawn: TrialPlan<Model>,
+  { settings, revision }: Campaign<Model>,
+): TrialPlan<Model> {
+  if (settings.entries !== undefined) return withKinds(drawn);
+  const prng = drawn.prng.fork('added-faults');
+  const isMixed = settings.faults === undefined;
+  let plan = drawn;
+  if (applies('added-faults', revision)) {
+    plan = withOpeningFault(plan, prng.fork('opening'));
+    if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'));
+  }
+  if (!isMixed || plan.model.survivesPowerLoss !== true) return plan;
+  return withPowerLosses(withTimedPowerLosses(plan, prng.fork('power')));
+}
+
+function withPowerLosses<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
+  if (plan.model.survivesPowerLoss !== true) return plan;
+  return withKinds(withPowerLossesAfterSends(plan, plan.prng.fork('after-sends')));
+}
+
+/** Power losses after sends favour rare kinds of message, so the network has to tell kinds apart. */
+function withKinds<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
+  if (!plan.config.schedule.some(isAfterSend)) return plan;
+  const network = { ...plan.personality.network, hasTraps: true, learnsKinds: true } as const;
+  return { ...plan, personality: { ...plan.personality, network } };
 }
 
 /** A slow sync or a paused thread stops a part of a node, so it needs the same claim as a pause. */

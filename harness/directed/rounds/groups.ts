@@ -23,8 +23,11 @@ export class Groups {
   private started: StartedFault | undefined;
   private readonly run: DirectedRun;
   private readonly steps: FaultSteps;
+  private readonly crash: string;
 
-  constructor(run: DirectedRun) {
+  /** `crash` is the fault that takes a node down. */
+  constructor(run: DirectedRun, crash: string) {
+    this.crash = crash;
     this.run = run;
     this.steps = new FaultSteps(run);
   }
@@ -66,7 +69,7 @@ export class Groups {
   *leaveOut(absent: readonly NodeId[], absence: Absence): Waits {
     const { progress } = this.run;
     if (absence === this.absence && absent.join() === this.absent.join()) return;
-    const fault = faultOfAbsence[absence];
+    const fault = absence === 'kill' ? this.crash : faultOfAbsence[absence];
     const params = { nodes: absent, ...(fault === 'partition' && { mode: absence }) };
     const previous = this.started;
     this.started = absent.length > 0 ? yield* this.steps.start({ fault, params }) : undefined;
@@ -80,7 +83,7 @@ export class Groups {
 
   *restart(node: NodeId): Waits {
     const { progress } = this.run;
-    const down = yield* this.steps.start({ fault: 'kill', params: { nodes: [node] } });
+    const down = yield* this.steps.start({ fault: this.crash, params: { nodes: [node] } });
     yield* this.takeEffect();
     progress.watch.onKilled(node);
     yield* this.steps.stop(down);

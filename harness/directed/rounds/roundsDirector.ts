@@ -5,6 +5,7 @@ import { testsReferenceModel } from '../../contract/config.ts';
 import type { Op } from '../../contract/event.ts';
 import { applies } from '../../contract/revisions.ts';
 import { roundEvents, type Round, type RoundStart } from '../../contract/round.ts';
+import { crashOf } from '../../faults/disk.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
 import type { Waits } from '../../run/waits.ts';
@@ -53,7 +54,7 @@ export class RoundsDirector implements Director {
     this.run = run;
     this.options = options;
     this.operations = operations;
-    this.groups = new Groups(run);
+    this.groups = new Groups(run, crashOf(options.config));
     this.members = membership && new MemberRequests(run, membership);
     this.leader = run.members[0]!;
     this.waits = this.steps(script);

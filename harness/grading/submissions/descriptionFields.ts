@@ -32,6 +32,7 @@ const owners: Readonly<Record<keyof Manifest, Owner>> = {
   nodes: 'both',
   options: 'rubric',
   durable: 'rubric',
+  survivesPowerLoss: 'rubric',
   deduplicates: 'rubric',
   duplicates: 'rubric',
   readySeconds: 'rubric',

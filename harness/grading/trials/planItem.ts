@@ -74,11 +74,13 @@ function overridesFor(
   crashes: boolean,
 ): Partial<Manifest> {
   const durability = crashes ? {} : { durable: false };
-  if (teacher === undefined) return durability;
+  // A student's own claim must not add faults. A rubric may make it for everyone.
+  const unclaimed = declared.survivesPowerLoss === true ? { survivesPowerLoss: false } : {};
+  if (teacher === undefined) return { ...unclaimed, ...durability };
   const { client, ...rules } = rulesFor(rubric, item);
   const adapter = client === undefined ? {} : { client: resolve(teacher.source, client) };
   const options = { ...rules.options, ...item.options };
-  return requiredFields(declared, { ...rules, ...adapter, ...durability, options }, item);
+  return requiredFields(declared, { ...unclaimed, ...rules, ...adapter, ...durability, options }, item);
 }
 
 /** What the program offers and claims under the rubric's settings. Undefined if those are invalid, which its trials will report. */

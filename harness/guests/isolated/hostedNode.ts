@@ -67,6 +67,7 @@ export class HostedNode {
       else if (latest?.guest === undefined) return;
       else if (kind === 'ended') end(latest);
       else if (kind === 'losePower') this.result = losePower(latest, first as PowerCut);
+      else if (kind === 'hasUnsyncedData') this.result = hasUnsyncedData(latest);
       else if (kind === 'copyData') this.result = copyData(latest, first as DataLimits);
       else if (kind === 'peek') this.result = peek(latest, first as FolderName, second as string);
       else {
@@ -195,6 +196,10 @@ function end(incarnation: Incarnation): void {
   incarnation.isAlive = false;
   incarnation.timers.clear();
   incarnation.guest?.ended?.();
+}
+
+function hasUnsyncedData({ guest, files }: Incarnation): boolean {
+  return guest?.hasUnsyncedData?.() ?? files.hasUnsyncedData();
 }
 
 function losePower({ guest, files }: Incarnation, cut: PowerCut): DiskLoss {

@@ -83,6 +83,10 @@ export class RemoteGuest implements Guest {
     this.call(['ended']);
   }
 
+  hasUnsyncedData(): boolean {
+    return this.call(['hasUnsyncedData']) === true;
+  }
+
   losePower(cut: PowerCut): DiskLoss {
     const { count, broken } = fieldsOf(this.call(['losePower', cut]));
     return {

@@ -82,6 +82,10 @@ export class RemotePython implements PythonProcess {
 
   readonly peek: Peek = (folder, rest) => this.hosted.peek(folder, rest);
 
+  hasUnsyncedData(): boolean {
+    return this.hosted.hasUnsyncedData();
+  }
+
   losePower(cut: PowerCut): DiskLoss {
     return this.hosted.losePower(cut);
   }

@@ -132,6 +132,10 @@ export class NativeGuest implements Guest {
     this.kernel.disk.files.durable?.sync(null);
   }
 
+  hasUnsyncedData(): boolean {
+    return this.kernel.disk.files.hasUnsyncedData();
+  }
+
   losePower(cut: PowerCut): DiskLoss {
     return this.kernel.disk.files.losePower(cut);
   }

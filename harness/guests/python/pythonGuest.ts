@@ -132,6 +132,10 @@ export class PythonGuest implements Guest {
     this.process.syncDisk?.();
   }
 
+  hasUnsyncedData(): boolean {
+    return this.process.hasUnsyncedData();
+  }
+
   losePower(cut: PowerCut): DiskLoss {
     return this.process.losePower(cut);
   }

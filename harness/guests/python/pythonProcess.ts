@@ -41,6 +41,7 @@ export interface PythonProcess {
   /** As in `Guest`. */
   readonly peek: Peek;
   copyData(limits: DataLimits): DataCopy;
+  hasUnsyncedData(): boolean;
   losePower(cut: PowerCut): DiskLoss;
   syncDisk?(): void;
 }
@@ -110,6 +111,10 @@ export class ForkedProcess implements PythonProcess {
   }
 
   readonly peek: Peek = (folder, rest) => this.files.peek(folder, rest);
+
+  hasUnsyncedData(): boolean {
+    return this.files.hasUnsyncedData();
+  }
 
   losePower(cut: PowerCut): DiskLoss {
     return this.files.losePower(cut);

@@ -402,6 +402,7 @@ export class SocketNetwork {
     const { simulation, personality, trace } = this.parts;
     simulation.hash.number(bytes?.length ?? 0);
     if (bytes !== null && to !== observer) this.network.onOutput?.(from, to, bytes);
+    if (bytes !== null && this.isClient(to)) this.network.onSend?.({ kind: 'response', from, to });
     if (this.hasLink(from, to)) {
       const sent = packet();
       trace?.source.sent(from, to, sent.shown, site);

@@ -31,6 +31,8 @@ export interface PreflightOptions {
   readonly printed: (node: NodeId) => string;
   /** How long a node that accepts connections may take to respond. */
   readonly readyMs: number;
+  /** How long the run's opening fault lasts. An error during it says nothing about the API. */
+  readonly openingMs?: number | undefined;
 }
 
 /** A request that the program did not understand, or whose response we did not. */
@@ -117,7 +119,7 @@ export class Preflight implements Run {
   }
 
   on(report: Report, nowNs: number): readonly Command[] {
-    const { run } = this.options;
+    const { run, openingMs = 0 } = this.options;
     if (this.hasEnded || (this.evidence.size === 0 && nowNs > watchDurationNs)) return run.on(report, nowNs);
     if (report.kind === 'exited') this.silence.exited(report.node);
     if (report.kind === 'outcome') {
@@ -130,7 +132,7 @@ export class Preflight implements Run {
         return [];
       }
       const sent = this.tracker.onOutcome(id, outcome);
-      if (sent !== null) this.recordOutcome(sent, outcome, nowNs);
+      if (sent !== null && nowNs >= openingMs * 1e6) this.recordOutcome(sent, outcome, nowNs);
     }
     const commands = run.on(report, nowNs);
     for (const command of commands) {

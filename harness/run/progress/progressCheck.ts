@@ -12,8 +12,9 @@ import { paceOf, slowestMsOf } from '../../contract/pace.ts';
 import { replicationOf, whyNoProgress, type Claimant } from '../../contract/replication.ts';
 import { stallKind, type InternalFailure } from '../../contract/results.ts';
 import { rosterOf, type Roster } from '../../contract/roster.ts';
-import type { FirstWrite } from '../../contract/runtime.ts';
+import type { FirstWrite, WireOutcome } from '../../contract/runtime.ts';
 import type { StateSource } from '../../contract/state.ts';
+import { openingMsOf } from '../../faults/schedule.ts';
 import type { Workload } from '../../generator/workload.ts';
 import type { BackgroundRequests } from '../backgroundRequests.ts';
 import type { RuntimePort } from '../runtimePort.ts';
@@ -53,6 +54,8 @@ const hurriedShare = 0.125;
 const probesPerPace = 3;
 /** After this many paces, what remains of the faults has arrived, and the messages are those of the stall. */
 const usualPaces = 2;
+/** A try may meet a fault. A program that rejects this many does not take the write's key. */
+const postponedTriesMax = 10;
 const stateLengthMax = 200;
 /** A node that runs and answers is sampled several times within this. */
 const currentStateNs = 2e9;
@@ -71,6 +74,7 @@ export class ProgressCheck {
   private readonly options: ProgressCheckOptions;
   private readonly roster: Roster;
   private isPaceKnown: boolean;
+  private postponed: { readonly write: FirstWrite; triesLeft: number } | undefined;
   private waits = 0;
   private sent = 0;
 
@@ -93,9 +97,16 @@ export class ProgressCheck {
     this.isPaceKnown = leadership !== 'elected' || pace.failoverSeconds !== undefined;
   }
 
-  /** The same write. If it is accepted, the system also understands probes. */
+  /**
+   * The same write. If it is accepted, the system also understands probes. Undefined if the run opens with a fault, which no write
+   * may precede: it then follows the first writes of the workload.
+   */
   observing(write: FirstWrite | undefined): FirstWrite | undefined {
     if (write === undefined) return undefined;
+    if (openingMsOf(this.options.config.schedule) !== undefined) {
+      this.postponed = { write, triesLeft: postponedTriesMax };
+      return undefined;
+    }
     const isAccepted: FirstWrite['isAccepted'] = (outcome) => {
       this.hasServed = write.isAccepted(outcome);
       return this.hasServed;
@@ -104,8 +115,21 @@ export class ProgressCheck {
   }
 
   /** A test or a database gets no first write. Its client has no routes to misunderstand, so until a probe is sent, any write counts. */
-  onWriteAccepted(): void {
+  onWriteAccepted(node: NodeId): void {
     this.hasServed ||= this.options.config.system !== undefined && this.sent === 0;
+    if (!this.hasServed) this.sendPostponed(node);
+  }
+
+  private sendPostponed(node: NodeId): void {
+    const { postponed } = this;
+    const { requests, port } = this.options;
+    if (postponed === undefined || postponed.triesLeft === 0) return;
+    const { request, timeoutMs, isAccepted } = postponed.write;
+    const onOutcome = (outcome: WireOutcome): void => {
+      postponed.triesLeft = Math.max(0, postponed.triesLeft - 1);
+      this.hasServed ||= isAccepted(outcome);
+    };
+    requests.request({ purpose: 'first write', node, request, timeoutMs, onOutcome }, port.nowNs);
   }
 
   /** How long a group may take to serve. */

@@ -6,13 +6,19 @@ import { operationsProfile } from '../../client/profiles/operations.ts';
 import type { ActionKind } from '../../contract/action.ts';
 import type { ApiOperation, ApiProfile } from '../../contract/apiProfile.ts';
 import type { Dialect } from './dialects.ts';
-import { maelstromSurvives } from '../../faults/survival.ts';
+import type { Manifest } from '../../contract/submission.ts';
+import { maelstromSurvives, type Durability } from '../../faults/survival.ts';
 
 /** Maelstrom numbers nodes from n0, and many programs make n0 their leader. */
 export const firstNumber = 0;
 
-/** `isDurable`: acknowledged operations survive a kill. */
-export function systemOf({ name, workload, claim, templates }: Dialect, isDurable = false): System {
+/** What a program's submission.json claims about its data. */
+export function durabilityOf(manifest?: Pick<Manifest, 'durable' | 'survivesPowerLoss'>): Durability {
+  if (manifest?.durable !== true) return {};
+  return { isDurable: true, ...(manifest.survivesPowerLoss === true && { survivesPowerLoss: true }) };
+}
+
+export function systemOf({ name, workload, claim, templates }: Dialect, durability: Durability = {}): System {
   return {
     name,
     summary: `a Maelstrom program for the workload ${name}`,
@@ -27,7 +33,8 @@ export function systemOf({ name, workload, claim, templates }: Dialect, isDurabl
     firstNumber,
     claim: () => claim,
     // Most programs keep their state in memory, which Maelstrom allows.
-    survives: () => maelstromSurvives(isDurable),
+    survives: () => maelstromSurvives(durability),
+    survivesPowerLoss: durability.survivesPowerLoss === true,
   };
 }
 

@@ -17,6 +17,7 @@ export interface MaelstromSubmission {
     readonly build?: readonly string[];
     readonly run: readonly string[];
     readonly durable?: boolean;
+    readonly survivesPowerLoss?: boolean;
   };
 }
 

@@ -14,7 +14,7 @@ import { Survivors } from '../../run/preflight/survivors.ts';
 import { missedThresholds, parseThreshold, trafficOf } from '../../results/traffic.ts';
 import { isFile } from '../submission/manifestFile.ts';
 import type { Preflight, RunPlan, SystemUnderTest } from '../systemUnderTest.ts';
-import { profileOf, systemOf } from './asSystem.ts';
+import { profileOf, durabilityOf, systemOf } from './asSystem.ts';
 import { unmetSettings } from './challenges.ts';
 import type { Dialect } from './dialects.ts';
 import { commandFor } from './scripts.ts';
@@ -70,7 +70,8 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
   );
   const thresholds = [...failIf, ...(challenge?.failIf ?? [])].map(parseThreshold);
   const alwaysDrops = (identity.isBin === true || challenge !== undefined) && given.schedule === undefined;
-  const model = systemOf(dialect, submission?.manifest.durable === true);
+  const durability = durabilityOf(submission?.manifest);
+  const model = systemOf(dialect, durability);
   return {
     model,
     baseModel: model,
@@ -84,7 +85,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
         ...{ ...identity, workload: dialect.name, topology },
         ...(challenge && { challenge: challenge.name }),
         ...(failIf.length > 0 && { failIf }),
-        ...(submission?.manifest.durable === true && { isDurable: true }),
+        ...durability,
         claim: dialect.claim,
       },
     }),

@@ -23,7 +23,7 @@ import { allowsFaultKind, limitedClaim } from './randomRuns.ts';
 /** The default cluster size. */
 export const nodesDefault = 3;
 
-/** `durable` promises only that data survives a crash of the process, and manifests cannot describe membership changes. */
+/** Not taken over from the model: power loss is a claim of its own, and manifests cannot describe membership changes. */
 const unclaimedFaults: readonly FaultKind[] = ['disks', 'members'];
 const linkFaults: readonly FaultKind[] = ['partitions', 'poor-links'];
 
@@ -54,6 +54,15 @@ export function modelOf(manifest: Manifest, base: System): System {
   const { front: _front, membership: _membership, ...inherited } = base;
   const given = declaredOptions(manifest, base);
   const isDurable = manifest.durable !== false;
+  const survivesPowerLoss = isDurable && manifest.survivesPowerLoss === true;
+  const survives = (options: OptionValues): readonly FaultKind[] => [
+    ...base
+      .survives(options)
+      .filter((kind) => allowsFaultKind(kind, manifest.random))
+      .filter((kind) => !unclaimedFaults.includes(kind) && (isDurable || kind !== 'crashes'))
+      .filter((kind) => kind !== 'clocks' || !mayOrderByClock(manifest, base)),
+    ...(survivesPowerLoss ? (['disks'] as const) : []),
+  ];
   return {
     ...inherited,
     ...(manifest.proxy && {
@@ -71,12 +80,9 @@ export function modelOf(manifest: Manifest, base: System): System {
     toleratesDuplicateDatagrams: manifest.duplicates === true,
     claim: (options) =>
       atPace(limitedClaim(claimOf(manifest, base, options), manifest.random), manifest.pace),
-    survives: (options) =>
-      base
-        .survives(options)
-        .filter((kind) => allowsFaultKind(kind, manifest.random))
-        .filter((kind) => !unclaimedFaults.includes(kind) && (isDurable || kind !== 'crashes'))
-        .filter((kind) => kind !== 'clocks' || !mayOrderByClock(manifest, base)),
+    survives,
+    survivesPowerLoss,
+    toleratesSkew: (options) => survives(options).includes('clocks') && !mayRelyOnClocks(options),
     defaultsFor: (workload) => {
       const needed = Object.entries(base.defaultsFor?.(workload) ?? {});
       return Object.fromEntries(needed.filter(([name]) => manifest.options?.[name] === undefined));
@@ -87,6 +93,11 @@ export function modelOf(manifest: Manifest, base: System): System {
 /** Assume wall-clock timestamps, which clock faults break, unless the `timestamps` option is set. */
 function mayOrderByClock({ options = {} }: Manifest, base: System): boolean {
   return base.options.some(({ name }) => name === 'timestamps') && options['timestamps'] === undefined;
+}
+
+/** The reference models have leases and last-writer-wins without wall clocks, but textbooks build both on synchronised ones. */
+function mayRelyOnClocks({ reads, resolve, type }: OptionValues): boolean {
+  return reads === 'lease' || resolve === 'lww' || String(type).startsWith('lww');
 }
 
 /** Siblings are claimed only if writes carry a context; without one, a write cannot resolve them. */

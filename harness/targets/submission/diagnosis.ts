@@ -5,6 +5,7 @@
 import type { NodeId } from '../../base/ids.ts';
 import type { NetworkKind } from '../../contract/config.ts';
 import { joined, message, phrase, withCoded, type Phrase } from '../../contract/messages/index.ts';
+import { openingMsOf } from '../../faults/schedule.ts';
 import { rosterOf } from '../../contract/roster.ts';
 import { transportOf } from '../../contract/transport.ts';
 import { serviceOf } from '../../client/profile.ts';
@@ -70,6 +71,7 @@ export function submissionPreflight(
     actionOf,
     printed: (node) => printedBy(paths.nodes, node),
     readyMs: readyMsOf(manifest),
+    openingMs: openingMsOf(config.schedule),
   });
 
   const needed = workload.needs.find((kinds) => kinds.every((kind) => service.supports(kind))) ?? [];

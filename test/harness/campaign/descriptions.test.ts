@@ -103,9 +103,9 @@ describe('a test of Raft', function () {
       return new ProgressCheck({ ...plan, port: new RuntimePort(), requests, timings: timingsDefault });
     };
     const [idle, written, probed] = [newCheck(), newCheck(), newCheck()];
-    written.onWriteAccepted();
+    written.onWriteAccepted('n1');
     probed.flood(nodes[0]!, 1, 1);
-    probed.onWriteAccepted();
+    probed.onWriteAccepted('n1');
     assert.deepEqual(
       [idle, written, probed].map((check) => check.isDemandedOf(nodes)),
       [false, true, false],

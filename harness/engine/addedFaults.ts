@@ -1,0 +1,99 @@
+/**
+ * The faults that a user's program gets on top of a drawn schedule, unless the user chose the faults: one before the first write,
+ * skewed clocks, and power losses. Each has a random stream of its own, so the rest of the schedule stays as it was drawn.
+ */
+import type { Prng } from '../base/prng.ts';
+import type { RunConfig } from '../contract/config.ts';
+import { paceOf, stretchOf } from '../contract/pace.ts';
+import type { ScheduleEntry } from '../contract/schedule.ts';
+import { faultyPhase, type FaultyPhase } from '../faults/schedule.ts';
+import { afterSend } from '../faults/triggered.ts';
+import type { Plan } from './planner.ts';
+
+type Entry = Omit<ScheduleEntry, 'id' | 'seed'>;
+
+/** The other runs begin with healthy writes, from which Ordeal learns the leader and the refusals. */
+const openingShare = 0.25;
+/** The faults that keep a node from hearing of a write. A pause would only delay it. */
+const openingFaults = ['partition', 'kill'];
+const skewedShare = 0.25;
+/** Longer than the gap between two writes. A larger step would also stop the timers that a program runs on the wall clock. */
+const skewMs = { min: 200, max: 2000 };
+/** The others stay kills, after which a node may read data that it has not synced. */
+const killsToPowerLossShare = 0.7;
+/** The other seeds remain for the bugs that need a node to keep its memory. */
+const afterSendShare = 0.7;
+
+/** In some runs, one node is away from the start. Workloads that open with a set-up operation need all nodes for it. */
+export function withOpeningFault<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+  const { config, workload } = plan;
+  const possible = openingFaults.filter((fault) => config.faults.includes(fault));
+  if (config.submission === undefined || config.nodes < 2 || workload.precondition !== undefined) return plan;
+  if (possible.length === 0 || !prng.chance(openingShare)) return plan;
+  const fault = prng.pick(possible);
+  const aim = fault === 'kill' ? { target: 'one' } : { shape: 'one', mode: prng.pick(['drop', 'reset']) };
+  const params = { ...aim, beforeFirstWrite: true };
+  // It takes the place of the warm-up.
+  return withEntry(plan, { fault, atMs: 0, durationMs: Math.round(phaseOf(config).startMs), params }, prng);
+}
+
+/** In some runs, every node's wall clock is off by its own amount, for half of the time. */
+export function withSkewedClocks<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+  const { config, model } = plan;
+  if (model.toleratesSkew?.(config.options) !== true || config.faults.includes('clock')) return plan;
+  if (config.nodes < 2 || !prng.chance(skewedShare)) return plan;
+  const { startMs, endMs } = phaseOf(config);
+  const durationMs = Math.floor((endMs - startMs) / 2);
+  const atMs = Math.round(startMs + prng.next() * durationMs);
+  const params = { target: 'all', offsetMs: prng.int(skewMs.min, skewMs.max), driftMs: 0, isAdded: true };
+  return withEntry(plan, { fault: 'clock', atMs, durationMs, params }, prng);
+}
+
+/** For a timed seed of a program that claims to survive them: most kills become power losses, and at least one comes on time. */
+export function withTimedPowerLosses<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+  const { config } = plan;
+  const schedule = config.schedule.map((entry) =>
+    entry.fault === 'kill' && prng.chance(killsToPowerLossShare)
+      ? { ...entry, fault: 'disk', params: { ...entry.params, damage: damageOf(config) } }
+      : entry,
+  );
+  const { startMs, endMs } = phaseOf(config);
+  const atMs = Math.round(startMs + prng.next() * (endMs - startMs));
+  const params = { target: prng.pick(['one', 'majority', 'all']), damage: damageOf(config) };
+  const loss = { fault: 'disk', atMs, durationMs: prng.int(20, 150), params };
+  return withEntry({ ...plan, config: { ...config, schedule } }, loss, prng);
+}
+
+/** For any seed of such a program. In most, nodes also lose power just after they send (guests/powerLossAfterSend.ts). */
+export function withPowerLossesAfterSends<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+  const config = { ...plan.config, faults: [...new Set([...plan.config.faults, 'disk'])] };
+  if (!prng.chance(afterSendShare)) return { ...plan, config };
+  const params = {
+    after: afterSend,
+    hits: 'sender',
+    // Back before its peers notice, or only after they have moved on.
+    downMs: prng.pick([5, 20, 100, 500]),
+    damage: damageOf(config),
+  };
+  const entry = { fault: 'disk', atMs: 0, durationMs: Math.floor(phaseOf(config).endMs), params };
+  return withEntry({ ...plan, config }, entry, prng);
+}
+
+function damageOf({ tornWrites }: RunConfig): string {
+  return tornWrites === true ? 'tear' : 'cut';
+}
+
+/** A slow program's schedule has been stretched as a whole. */
+function phaseOf(config: RunConfig): FaultyPhase {
+  const stretch = stretchOf(paceOf(config));
+  const { startMs, endMs } = faultyPhase(config.timeLimitSeconds / stretch);
+  return { startMs: startMs * stretch, endMs: endMs * stretch };
+}
+
+function withEntry<Planned extends Plan>(plan: Planned, entry: Entry, prng: Prng): Planned {
+  const { config } = plan;
+  const id = Math.max(-1, ...config.schedule.map((one) => one.id)) + 1;
+  const schedule = [...config.schedule, { id, ...entry, seed: String(prng.next()) }];
+  const faults = [...new Set([...config.faults, entry.fault])];
+  return { ...plan, config: { ...config, faults, schedule } };
+}
