@@ -6,14 +6,19 @@ import { checkerOf } from '../harness/verdict/levels.ts';
 import { setFull } from '../harness/checkers/objects/index.ts';
 import { fromState, type Generator } from '../harness/generator/index.ts';
 import { set as setSpec } from '../harness/specs/set.ts';
-import type { Workload } from '../harness/generator/workload.ts';
+import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
 import { assert } from '../harness/base/assert.ts';
 import { finalReads, onKeys, type OnlyReads } from './singleKey.ts';
-import type { Service } from '../harness/contract/action.ts';
+import { applies } from '../harness/contract/revisions.ts';
 import { removedElement } from './edgeCases.ts';
 
 /** A key is retired after about this many operations, which keeps sets small. */
 const operationsMax = 120;
+/**
+ * The elements are 0, 3, 6 … A program may take 0 for no value, and Maelstrom always broadcasts it. The gaps expose a program that
+ * returns positions instead of elements.
+ */
+const spacing = 3;
 
 export const set: Workload = {
   name: 'set',
@@ -24,7 +29,7 @@ export const set: Workload = {
     onKeys(
       {
         key: (index) => `s${index}`,
-        generator: (onlyReads) => oneSet(onlyReads, options.service),
+        generator: (onlyReads) => oneSet(onlyReads, options),
         operationsMax,
         onlyKey: options.service?.hasKeys('add') === false ? 'set' : null,
       },
@@ -48,13 +53,14 @@ export const set: Workload = {
 
 /** The generator's state for one set. */
 interface SetState {
-  /** The elements 1 … added have been used. */
+  /** How many elements have been used. */
   readonly added: number;
   /** Elements with an acknowledged add and no attempted remove. No element is removed twice. */
   readonly present: readonly number[];
 }
 
-function oneSet(onlyReads: OnlyReads, service?: Service): Generator {
+function oneSet(onlyReads: OnlyReads, { service, revision }: WorkloadOptions): Generator {
+  const isSpaced = applies('spaced-elements', revision);
   const removes = service?.supports('remove') ?? true;
   return fromState<SetState>(
     { added: 0, present: [] },
@@ -71,7 +77,8 @@ function oneSet(onlyReads: OnlyReads, service?: Service): Generator {
           return { op: { f: 'remove', value: element, thread }, state: { ...state, present } };
         }
         const added = state.added + 1;
-        return { op: { f: 'add', value: added, thread }, state: { ...state, added } };
+        const value = isSpaced ? spacing * state.added : added;
+        return { op: { f: 'add', value, thread }, state: { ...state, added } };
       },
       update: (state, { type, f, value }) =>
         type === 'ok' && f === 'add' && typeof value === 'number'

@@ -69,6 +69,14 @@ const since = {
   'edge-cases': 3,
   /** Some timed seeds of a submission have a fault before the first write, or skewed clocks (engine/addedFaults.ts). */
   'added-faults': 3,
+  /** Every node gets every kind of operation, also while it is cut off and after a restart (client/coverage.ts). */
+  'every-node-asked': 3,
+  /** Rounds also read and write at the nodes that do not lead. */
+  'asked-followers': 3,
+  /** Seeds vary the rate and the number of clients, and each node of a Maelstrom program has one (campaign/trials/load.ts). */
+  'varied-load': 3,
+  /** The elements of a set start at 0, and have gaps between them. */
+  'spaced-elements': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {
