@@ -5,7 +5,8 @@
  */
 import { logOffsets } from '../harness/checkers/objects/index.ts';
 import { fromState, perKeyGroups, type Generator, type Invocation } from '../harness/generator/index.ts';
-import type { Workload } from '../harness/generator/workload.ts';
+import type { Workload, WorkloadOptions } from '../harness/generator/workload.ts';
+import { applies } from '../harness/contract/revisions.ts';
 import { log } from '../harness/specs/log.ts';
 import { jsonOf, moved, offsetOf, pageOf, type Offset } from '../harness/specs/offsets.ts';
 import { checkerOf } from '../harness/verdict/levels.ts';
@@ -28,7 +29,7 @@ export const kafka: Workload = {
     perKeyGroups({
       groups: groupsOf(options),
       key: (index) => `k${index}`,
-      generator: () => fromState(initialState, { next: nextOperation, update: afterEvent }),
+      generator: () => oneLog(options),
       operationsMax,
     }),
   finalGenerator: finalPolls,
@@ -45,7 +46,7 @@ export const kafka: Workload = {
   always: [logOffsets({ hasAllCommits: true })],
 };
 
-/** `next` is each thread's consumer position: it polls from that offset and commits the one before. */
+/** `next` is each consumer's position: it polls from that offset and commits the one before. */
 interface Progress {
   readonly sent: number;
   readonly next: ReadonlyMap<number, Offset>;
@@ -55,12 +56,29 @@ const initialState: Progress = { sent: 0, next: new Map() };
 
 type Context = Parameters<Generator['next']>[0];
 
+function oneLog({ revision }: WorkloadOptions): Generator {
+  // A new process may be at another node, which need not know the offsets that its predecessor saw.
+  const isPerProcess = applies('every-node-asked', revision);
+  return fromState(initialState, {
+    next: (state, context) => {
+      const thread = context.prng.pick(context.free);
+      return nextOperation(state, thread, isPerProcess ? context.processOf(thread) : thread, context);
+    },
+    update: (state, event, context) => {
+      const { process } = event;
+      if (process === 'nemesis') return state;
+      return afterEvent(state, event, isPerProcess ? process : context.threadOf(process));
+    },
+  });
+}
+
 function nextOperation(
   state: Progress,
-  { prng, free }: Context,
+  thread: number,
+  consumer: number,
+  { prng }: Context,
 ): { readonly op: Invocation; readonly state: Progress } {
-  const thread = prng.pick(free);
-  const next = state.next.get(thread) ?? 0;
+  const next = state.next.get(consumer) ?? 0;
   const choice = prng.next();
   const invoke = (f: string, value: Json): ReturnType<typeof nextOperation> => ({
     op: { f, value, thread },
@@ -79,12 +97,12 @@ function nextOperation(
  */
 function afterEvent(
   state: Progress,
-  { f, type, value, process }: Parameters<Generator['update']>[1],
-  context: Context,
+  { f, type, value }: Parameters<Generator['update']>[1],
+  consumer: number,
 ): Progress {
-  if (type !== 'ok' || process === 'nemesis' || (f !== 'poll' && f !== 'committed')) return state;
+  if (type !== 'ok' || (f !== 'poll' && f !== 'committed')) return state;
   const last = pageOf(value)?.at(-1)?.[0];
   const next = f === 'committed' ? (offsetOf(value) ?? 0) : last === undefined ? undefined : moved(last, 1);
   if (next === undefined) return state;
-  return { ...state, next: new Map(state.next).set(context.threadOf(process), next) };
+  return { ...state, next: new Map(state.next).set(consumer, next) };
 }

@@ -130,9 +130,9 @@ const outcomeGraceMs = 500;
 export class Client {
   /** When to call `onTimer`. */
   timerNs: number | null = null;
+  readonly choice: NodeChoice;
   private readonly options: ClientOptions;
   private nodes: readonly NodeId[];
-  private readonly choice: NodeChoice;
   private readonly contexts: Contexts;
   private readonly routes: Set<string>;
   private current: PendingOperation | null = null;

@@ -18,11 +18,12 @@ import { SparedKeys } from '../generator/sparedKeys.ts';
 import { LatencyWindow } from './latencyWindow.ts';
 import { serviceOf } from './profile.ts';
 import type { RefusalReader } from './refusals.ts';
+import { Routing } from './routing.ts';
 import { SideChoice, type Sides } from './sides.ts';
 import type { RunView } from '../contract/runView.ts';
 import { specOfWorkload, type Workload, type WorkloadOptions } from '../generator/workload.ts';
 import type { NemesisEvent, Op } from '../contract/event.ts';
-import type { WireOutcome } from '../contract/runtime.ts';
+import type { ClusterAction, WireOutcome } from '../contract/runtime.ts';
 import { isObserver, type Action, type ActionKind, type Service } from '../contract/action.ts';
 import type { ApiProfile } from '../contract/apiProfile.ts';
 
@@ -37,6 +38,8 @@ export interface ClientPoolOptions {
   /** Without it, a refusal is an ordinary failure. */
   readonly refusals?: RefusalReader | undefined;
   readonly sessions: Sessions;
+  /** Whether the workload's operations are shared out so that every node gets each kind (coverage.ts). */
+  readonly asksEveryNode?: boolean;
   /** The system's convergence claim, if any. */
   readonly converges?: ConvergenceTiming | undefined;
   /** Whether some keys that are written during each fault are then left alone until the final reads. */
@@ -107,6 +110,7 @@ export class ClientPool {
   private diverted = 0;
   private sides: SideChoice | null = null;
   private readonly sidesPrng: Prng;
+  private readonly routing: Routing | undefined;
 
   constructor(options: ClientPoolOptions) {
     const { config, workload, prng } = options;
@@ -140,6 +144,8 @@ export class ClientPool {
       hasChanged: false,
       endsSession: false,
     }));
+    const choices = this.threads.map(({ client }) => client.choice);
+    this.routing = options.asksEveryNode === true ? new Routing(options.nodes, choices) : undefined;
   }
 
   /** Number of operations in flight. */
@@ -183,12 +189,18 @@ export class ClientPool {
   /** Applies a membership change. A process bound to a node that has left is retired. */
   setNodes(nodes: readonly NodeId[]): void {
     this.nodes = nodes;
+    this.routing?.coverage.setNodes(nodes);
     this.divide(null);
     for (const [number, thread] of this.threads.entries()) {
       if (!thread.client.setNodes(nodes, homeOf(number, nodes))) continue;
       if (thread.dispatch === null) this.interpreter.renewProcess(number);
       else thread.endsSession = true;
     }
+  }
+
+  /** Called with the actions of faults, once they have taken effect. */
+  onPerformed(actions: readonly ClusterAction[]): void {
+    this.routing?.coverage.onPerformed(actions);
   }
 
   /**
@@ -330,12 +342,19 @@ export class ClientPool {
     this.threadOf(thread).client.keepTo(side);
   }
 
+  /** The node to try first. Only the workload's own generator leaves the choice to the routing. */
+  private chooseNode({ thread, invocation }: Dispatch): NodeId {
+    const isReadOnly = this.observers.includes(invocation.f);
+    const usual = invocation.node ?? invocation.entry ?? this.threadOf(thread).client.entryNode(isReadOnly);
+    if (this.routing === undefined || this.suspended !== undefined) return usual;
+    return this.routing.route(thread, invocation, isReadOnly, usual);
+  }
+
   private invoke(dispatch: Dispatch, nowNs: number): void {
     const { invocation, op } = dispatch;
     const thread = this.threadOf(dispatch.thread);
     this.chooseSide(dispatch);
-    const node =
-      invocation.node ?? invocation.entry ?? thread.client.entryNode(this.observers.includes(invocation.f));
+    const node = this.chooseNode(dispatch);
     thread.dispatch = dispatch;
     thread.sinceNs = nowNs;
     thread.results = [];
@@ -399,6 +418,8 @@ export class ClientPool {
     }
     thread.dispatch = null;
     this.sides?.onCompleted(number);
+    const hasTimedOut = nowNs - thread.sinceNs >= this.options.attemptTimeoutMs * 1e6;
+    if (this.routing?.onCompleted(number, result.node, hasTimedOut) === true) thread.endsSession = true;
     this.complete(thread, dispatch, result, nowNs);
   }
 

@@ -11,15 +11,15 @@ import type { NodeId } from '../base/ids.ts';
 import type { Sessions } from '../contract/claim.ts';
 import type { Prng } from '../base/prng.ts';
 
-/**
- * Fraction of operations sent to the home node instead of the remembered one, so that every node keeps getting
- * requests.
- */
+/** Fraction of operations sent to the home node instead of the remembered one, so that clients spread out again. */
 const homeRatio = 0.02;
 const pauseMinMs = 5;
 const pauseMaxMs = 200;
 /** A client that keeps to one side of a cut is there to meet a new leader in its first moments. */
 const sidePauseMaxMs = 40;
+
+/** When an operation may go to another node than its client's: at `any` time, only in a new session, or never. */
+export type Freedom = 'any' | 'between-sessions' | 'none';
 
 export class NodeChoice {
   /** The only nodes that the current operation may go to, unless it is bound to a node (sides.ts). */
@@ -36,6 +36,8 @@ export class NodeChoice {
   private readonly writer: NodeId | undefined;
   /** Consecutive failed attempts. */
   private failures = 0;
+  /** What the client returns to after a visit. */
+  private beforeVisit: { readNode: NodeId; writeNode: NodeId; failures: number } | null = null;
 
   constructor(
     nodes: readonly NodeId[],
@@ -61,6 +63,9 @@ export class NodeChoice {
     const isGone = (node: NodeId | null): boolean => node !== null && !nodes.includes(node);
     const isStranded = isGone(this.boundNode) || (this.sessions === 'reads-at-one-node' && isGone(this.home));
     this.nodes = nodes;
+    const { beforeVisit } = this;
+    if (beforeVisit !== null && [beforeVisit.readNode, beforeVisit.writeNode].some(isGone))
+      this.beforeVisit = null;
     if (isGone(this.home)) this.home = home;
     if (isGone(this.readNode)) this.readNode = this.home;
     if (isGone(this.writeNode)) this.writeNode = this.home;
@@ -92,6 +97,46 @@ export class NodeChoice {
   /** Whether operations of this kind are bound to one node. */
   isSticky(isObserver: boolean): boolean {
     return this.boundNode !== null || (isObserver && this.sessions === 'reads-at-one-node');
+  }
+
+  freedom(isObserver: boolean): Freedom {
+    if (this.sessions === 'one-node') return this.writer === undefined ? 'between-sessions' : 'none';
+    if (isObserver) return this.sessions === 'roaming' ? 'any' : 'between-sessions';
+    return this.writer === undefined ? 'any' : 'none';
+  }
+
+  /** The node of a session that stays at one, or at which the next will start. */
+  get sessionNode(): NodeId {
+    return this.sessions === 'one-node' ? (this.boundNode ?? this.readNode) : this.home;
+  }
+
+  /** Whether the latest attempt was executed, even if its precondition failed. */
+  get wasServed(): boolean {
+    return this.failures === 0;
+  }
+
+  /** Until `endVisit`, nothing is learnt. So a client neither loses the leader, nor leaves a deposed one that it reads from. */
+  startVisit(): void {
+    const { readNode, writeNode, failures } = this;
+    this.beforeVisit = { readNode, writeNode, failures };
+    this.failures = 0;
+  }
+
+  endVisit(): void {
+    if (this.beforeVisit === null) return;
+    this.readNode = this.beforeVisit.readNode;
+    this.writeNode = this.beforeVisit.writeNode;
+    this.failures = this.beforeVisit.failures;
+    this.beforeVisit = null;
+  }
+
+  /** Makes a node the client's home. The session must then end. Returns false if the node is no longer a member. */
+  moveTo(node: NodeId): boolean {
+    if (!this.nodes.includes(node)) return false;
+    this.home = node;
+    this.failures = 0;
+    this.remember(true, node);
+    return true;
   }
 
   /** Called when a new process takes over the thread. */

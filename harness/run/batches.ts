@@ -20,6 +20,8 @@ export interface BatchesOptions {
   readonly timeoutMs: number;
   /** A batch includes its restarts, for nodes that start at once and need nothing from each other. */
   readonly awaitsRestarts: boolean;
+  /** These actions of a batch are complete. */
+  readonly onActions: (actions: readonly ClusterAction[]) => void;
   /** The batch has taken effect, except on the nodes that are still `starting`. */
   readonly onBatch: (performed: Performed, starting: readonly NodeId[]) => void;
   /** A node did not start. Precedes `onBatch` or `onRestart`. */
@@ -120,6 +122,7 @@ export class Batches {
       const part = waiting?.open.get(id);
       if (waiting === null || part === undefined) continue;
       waiting.open.delete(id);
+      this.options.onActions(part.actions);
       if (problems.length > 0) for (const node of notStartedBy(part, down)) this.options.onStartFailed(node);
       waiting.problems.push(...problems);
       waiting.down.push(...down);

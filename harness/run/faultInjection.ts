@@ -51,8 +51,8 @@ export interface FaultInjectionOptions {
   readonly awaitsRestarts: boolean;
   /** Whether the start of a crash and the end of a partition say how long they took. */
   readonly timesActions?: boolean;
-  /** The client pool records events and must know the current nodes. */
-  readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes'>;
+  /** The client pool records events and must know the current nodes and what happens to them. */
+  readonly clients: Pick<ClientPool, 'recordNemesis' | 'setNodes' | 'onPerformed'>;
   readonly onHealed: () => void;
   readonly onStatus?: LeaderWatchOptions['onStatus'];
 }
@@ -119,6 +119,7 @@ export class FaultInjection implements DirectedFaults {
       port,
       timeoutMs: timings.performTimeoutMs,
       awaitsRestarts: options.awaitsRestarts,
+      onActions: (actions) => options.clients.onPerformed(actions),
       onBatch: (performed, starting) => this.completeBatch(performed, starting),
       onStartFailed: (node) => this.nemesis.startFailed(node),
       onRestart: (node, performed) => this.completeRestart(node, performed),

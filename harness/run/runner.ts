@@ -16,6 +16,7 @@ import type { NodeId } from '../base/ids.ts';
 import { createPrng } from '../base/prng.ts';
 import type { RunObservations } from '../contract/evidence.ts';
 import { message, withCoded, type Phrase } from '../contract/messages/index.ts';
+import { applies } from '../contract/revisions.ts';
 import { rosterOf } from '../contract/roster.ts';
 import { roundEvents } from '../contract/round.ts';
 import { entranceEventOf } from '../checkers/objects/behindProxy.ts';
@@ -122,6 +123,7 @@ export class Runner implements Run {
       deduplicates:
         typeof model.deduplicates === 'function' ? model.deduplicates(config.options) : model.deduplicates,
       sessions: sessionsFor(claim, config.guarantee),
+      asksEveryNode: options.lead === undefined && applies('every-node-asked', options.revision),
       converges: this.settling,
       ...(options.lead === undefined && sparingFor(claim, config.guarantee, options.revision)),
       attemptTimeoutMs,
