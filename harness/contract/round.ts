@@ -35,11 +35,15 @@ export interface Round {
   readonly messagesBefore?: number;
   readonly changes?: number;
   readonly writes?: number;
-  /** Waits for the responses to those writes. */
+  /** Each of these goes to a node that does not lead, in the group or outside it. */
+  readonly followerWrites?: number;
+  /** Waits for the responses to the leader's writes. */
   readonly awaitsWrites?: boolean;
   readonly messagesAfter?: number;
   /** A read at every node that may believe that it leads. */
   readonly reads?: boolean;
+  /** A read at every other node. */
+  readonly followerReads?: boolean;
   /** The group has to accept a write, if the system claims that it can. Removed members are taken back instead. */
   readonly demands?: boolean;
 }

@@ -48,6 +48,8 @@ export interface SystemUnderTest<Model extends System = System> {
    * Set if the system must tolerate duplicated messages. Other programs may rely on TCP never delivering duplicates.
    */
   readonly toleratesDuplicates?: true;
+  /** Set if a campaign must give it at least as many clients as nodes. */
+  readonly needsClientPerNode?: true;
   /** Set for a test from `defineReplicas`. */
   readonly isLibrary?: true;
   /** Set if the simulator's profiles must choose among these faults. */

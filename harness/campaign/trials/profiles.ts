@@ -25,6 +25,7 @@ const defaultConcurrency = 6;
 export const swarm: SimProfile = {
   name: 'swarm',
   meaning: 'a random subset of all faults, with random network conditions',
+  variesLoad: true,
   generate: (prng) => ({
     nodes: prng.chance(0.4) ? 3 : 5,
     faults: [...randomSubset(prng, simulated('often')), ...rareFaults(prng.fork('seldom'))],
@@ -40,6 +41,7 @@ export const swarm: SimProfile = {
 const crash: SimProfile = {
   name: 'crash',
   meaning: 'three nodes that crash and restart within milliseconds, sometimes all at once',
+  variesLoad: true,
   generate: (prng) => ({
     nodes: 3,
     faults: ['kill'],
@@ -61,6 +63,7 @@ const crash: SimProfile = {
 const partition: SimProfile = {
   name: 'partition',
   meaning: 'network partitions only',
+  variesLoad: true,
   generate: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,
     faults: ['partition'],
@@ -75,6 +78,7 @@ const partition: SimProfile = {
 const slow: SimProfile = {
   name: 'slow',
   meaning: 'lost, duplicated, reordered and delayed messages, and paused nodes',
+  variesLoad: true,
   generate: (prng) => ({
     nodes: prng.chance(0.5) ? 3 : 5,
     faults: randomSubset(prng, ['slow', 'flaky', 'pause']),
@@ -105,6 +109,7 @@ const leaders: SimProfile = {
 const members: SimProfile = {
   name: 'members',
   meaning: 'bursts of membership changes, during partitions and crashes',
+  variesLoad: true,
   changesMembers: true,
   generate: (prng) => ({
     nodes: prng.chance(0.3) ? 3 : 5,
@@ -121,6 +126,7 @@ const members: SimProfile = {
 const messages: SimProfile = {
   name: 'messages',
   meaning: 'rare messages are held, repeated or lost, and nodes crash or are isolated just after them',
+  variesLoad: true,
   generate: (prng) => ({
     nodes: prng.chance(0.7) ? 3 : 5,
     faults: ['partition', 'kill', messageFault],

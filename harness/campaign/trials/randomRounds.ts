@@ -93,6 +93,8 @@ const members: Theme = (prng, nodes, index) => {
 const themes = { logs, elections, reads };
 const themeWeights = { logs: 4, elections: 1, reads: 1 };
 const busyWrites = 5;
+/** The share of seeds with writes at followers. A forwarded write may reach a later leader that was to get none. */
+const followerWritesShare = 0.4;
 
 export function randomRounds(
   prng: Prng,
@@ -114,6 +116,18 @@ export function busier(rounds: readonly Round[], prng: Prng): readonly Round[] {
     const messagesAfter = (round.messagesAfter ?? 0) + prng.int(0, 2 * busyWrites);
     return withoutIdleFields({ ...round, writes: busyWrites, messagesAfter });
   });
+}
+
+/** The same rounds, in which the nodes that do not lead are asked too. */
+export function withFollowers(rounds: readonly Round[], prng: Prng): readonly Round[] {
+  const hasWrites = prng.chance(followerWritesShare);
+  return rounds.map((round) =>
+    withoutIdleFields({
+      ...round,
+      followerWrites: hasWrites && round.writes !== undefined ? 1 : 0,
+      followerReads: round.reads === true,
+    }),
+  );
 }
 
 function fewMessages(prng: Prng, nodes: number): number {

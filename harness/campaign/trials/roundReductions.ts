@@ -25,6 +25,8 @@ export const fewerRounds: Reduction = (current) =>
 
 /** Those that remove operations and faults come first. */
 const simplifications: readonly Partial<Round>[] = [
+  { followerReads: false },
+  { followerWrites: 0 },
   { reads: false },
   { restarts: false },
   { earlyWrites: 0 },

@@ -25,6 +25,8 @@ export interface SimProfile {
   readonly holdsFault?: true;
   /** Its seeds last only this share of the time limit, unless their schedule is given. */
   readonly timeShare?: number;
+  /** Its seeds multiply its rate and clients by a random load (load.ts). The other profiles need the load that they have. */
+  readonly variesLoad?: true;
   /** Its seeds draw the same as this profile's, so they differ only in a program that notices what is added. */
   readonly base?: SimProfile;
   /** Its seeds learn the kinds of binary messages. The older profiles do not, since that would change their runs. */

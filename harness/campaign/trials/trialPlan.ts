@@ -29,9 +29,10 @@ import { laggardsRun } from '../laggards/laggardsRun.ts';
 import { randomLapses, type Lapse } from '../laggards/lapse.ts';
 import { laggardsProfile } from '../laggards/profile.ts';
 import type { Session } from '../session/session.ts';
-import type { SimProfile } from './simProfile.ts';
+import type { RunParameters, SimProfile } from './simProfile.ts';
+import { randomLoad, usualLoad, type Load } from './load.ts';
 import { faultsOfSeed } from './ownFaults.ts';
-import { busier, randomRounds } from './randomRounds.ts';
+import { busier, randomRounds, withFollowers } from './randomRounds.ts';
 import { networkFor, roundCount, roundsProfile, syncsProfile } from './roundsProfile.ts';
 import { claimsToSurviveAll } from '../../faults/survival.ts';
 import { faultyPhase } from '../../faults/schedule.ts';
@@ -217,7 +218,10 @@ function planRounds<Model extends System>(
   const { config, model, personality } = plan;
   const changesMembers = wantsChanges && model.survives(config.options).includes('members');
   const drawn = randomRounds(prng.fork('rounds'), { ...config, count, changesMembers });
-  const rounds = profileOf(campaign, seed) === syncsProfile ? busier(drawn, prng.fork('busier')) : drawn;
+  const busy = profileOf(campaign, seed) === syncsProfile ? busier(drawn, prng.fork('busier')) : drawn;
+  const rounds = applies('asked-followers', campaign.revision)
+    ? withFollowers(busy, prng.fork('followers'))
+    : busy;
   const network = networkFor(target, personality.network, prng);
   return {
     ...plan,
@@ -270,13 +274,15 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     ...drawn
   } = simProfile.generate(prng.fork('character'));
   const faults = faultsOfSeed(target, simProfile, wanted, prng.fork('own-faults'));
+  const load = loadOf(campaign, simProfile, prng.fork('load'));
+  const isShrunk = burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare);
+  const nodes = settings.nodes ?? (isShrunk ? 3 : drawn.nodes);
   const plan = planRun(
     target,
     {
-      ...drawn,
-      concurrency: target.model.concurrencyDefault ?? drawn.concurrency,
-      ...(burstSeconds !== undefined && { rate: 0 }),
-      ...(burstSeconds !== undefined && prng.fork('size').chance(shrunkClusterShare) && { nodes: 3 }),
+      nodes,
+      concurrency: clientsOf(campaign, drawn.concurrency, load, nodes),
+      rate: burstSeconds === undefined ? Math.round(load.rate * drawn.rate) : 0,
       faultInterval: faultIntervalSeconds,
       ...settings,
       ...shortenedBy(simProfile, settings),
@@ -308,7 +314,7 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     ...plan,
     ...(flaw !== undefined && { flaw }),
     ...(burstSeconds !== undefined && {
-      workload: inBursts(plan, burstSeconds, prng.fork('bursts')),
+      workload: inBursts(plan, burstSeconds, load, prng.fork('bursts')),
     }),
     simProfile,
     inCampaign: true,
@@ -316,6 +322,26 @@ function planProfile<Model extends System>(campaign: Campaign<Model>, seed: numb
     personality: { ...world, network },
     prng: prng.fork('world'),
   };
+}
+
+function loadOf(campaign: Campaign<System>, { variesLoad }: SimProfile, prng: Prng): Load {
+  const { settings, burstSeconds, revision } = campaign;
+  if (variesLoad !== true || !applies('varied-load', revision)) return usualLoad;
+  return randomLoad(prng, burstSeconds ?? settings.timeLimit ?? Infinity);
+}
+
+/** The number of clients, unless the user has set it. */
+function clientsOf(
+  { target, revision }: Campaign<System>,
+  drawn: RunParameters['concurrency'],
+  load: Load,
+  nodes: number,
+): RunParameters['concurrency'] {
+  if (target.model.concurrencyDefault !== undefined) return target.model.concurrencyDefault;
+  if (typeof drawn !== 'number') return drawn;
+  const clients = Math.round(load.clients * drawn);
+  const isPerNode = target.needsClientPerNode === true && applies('varied-load', revision);
+  return isPerNode ? Math.max(clients, nodes) : clients;
 }
 
 function shortenedBy(
@@ -355,9 +381,10 @@ export function planTest<Model extends System>(
   };
 }
 
-function inBursts({ workload, config }: Plan, seconds: number, prng: Prng): Workload {
+function inBursts({ workload, config }: Plan, seconds: number, load: Load, prng: Prng): Workload {
   const stretch = stretchOf(paceOf(config));
-  const timesNs = burstTimesNs(prng, Math.ceil(burstRate * seconds), faultyPhase(seconds).endMs * stretch);
+  const count = Math.ceil(load.rate * burstRate * seconds);
+  const timesNs = burstTimesNs(prng, count, faultyPhase(seconds).endMs * stretch);
   return {
     ...workload,
     generator: (options) => atTimes(timesNs, stretch * seconds * 1e9, workload.generator(options)),

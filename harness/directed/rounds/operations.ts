@@ -35,6 +35,7 @@ export class Operations implements Generator {
   private readonly observers: readonly string[];
   /** The invocation in flight of each process. */
   private readonly open = new Map<Op['process'], Op>();
+  private readonly succeeded = new WeakSet<Op>();
   private latest: Op | undefined;
   /** Whether each kind of operation that was tried has ever succeeded. */
   private readonly successes = new Map<string, boolean>();
@@ -64,6 +65,10 @@ export class Operations implements Generator {
     return invocation !== undefined && this.open.get(invocation.process) === invocation;
   }
 
+  hasSucceeded(invocation: Op): boolean {
+    return this.succeeded.has(invocation);
+  }
+
   /** Returns undefined if the node's clients are all busy, or the workload is waiting. */
   invoke({ clients, entrances, port }: DirectedRun, order: Order): Op | undefined {
     const before = this.latest;
@@ -90,6 +95,8 @@ export class Operations implements Generator {
   update(context: GeneratorContext, event: Op): Generator {
     this.generator = this.generator.update(context, event);
     this.successes.set(event.f, event.type === 'ok' || this.successes.get(event.f) === true);
+    const invocation = this.open.get(event.process);
+    if (event.type === 'ok' && invocation !== undefined) this.succeeded.add(invocation);
     if (event.type === 'invoke') {
       this.open.set(event.process, event);
       this.latest = event;

@@ -9,6 +9,7 @@ import { crashOf } from '../../faults/disk.ts';
 import type { DirectedRun, Director, Next } from '../../run/director.ts';
 import type { RunnerOptions } from '../../run/runnerOptions.ts';
 import type { Waits } from '../../run/waits.ts';
+import { FollowerRequests } from './followers.ts';
 import { Groups } from './groups.ts';
 import { MemberRequests } from './memberRequests.ts';
 import type { Operations, Order } from './operations.ts';
@@ -43,6 +44,8 @@ export class RoundsDirector implements Director {
   private readonly operations: Operations;
   private readonly groups: Groups;
   private readonly members: MemberRequests | undefined;
+  private readonly followerReads: FollowerRequests;
+  private readonly followerWrites: FollowerRequests;
   private readonly waits: Waits;
   /** The last node that was seen to lead or to serve. */
   private leader: NodeId;
@@ -56,6 +59,8 @@ export class RoundsDirector implements Director {
     this.operations = operations;
     this.groups = new Groups(run, crashOf(options.config));
     this.members = membership && new MemberRequests(run, membership);
+    this.followerReads = new FollowerRequests(operations);
+    this.followerWrites = new FollowerRequests(operations);
     this.leader = run.members[0]!;
     this.waits = this.steps(script);
     run.progress.watch.isWatching = true;
@@ -130,10 +135,12 @@ export class RoundsDirector implements Director {
     if (this.follow(server)) {
       this.changeMembers(round.changes);
       const writes = this.write(round.writes);
+      this.writeAtFollowers(round.followerWrites);
       if (round.awaitsWrites === true) yield* this.responses(writes, paces.responses);
       yield* watch.messages(round.messagesAfter ?? 0, this.ms(paces.messages));
     }
     if (round.reads === true) yield* this.read();
+    if (round.followerReads === true) this.readAtFollowers();
     if (round.demands !== true) return;
     if (this.members !== undefined) yield* this.members.restore();
     if (this.mustServe) this.follow(yield* this.awaitService());
@@ -255,6 +262,29 @@ export class RoundsDirector implements Director {
     else
       for (const node of this.prng.shuffle(members))
         yield* this.responses([this.invoke(node, isRead)], paces.messages);
+  }
+
+  /** Where no leader is seen, `read` has asked every node. */
+  private readAtFollowers(): void {
+    const { followerReads, operations } = this;
+    const { watch } = this.run.progress;
+    if (!watch.seesLeaders || !followerReads.areWorthwhile) return;
+    for (const node of this.followers(watch.claimants))
+      followerReads.add(this.invoke(node, operations.isRead));
+  }
+
+  private writeAtFollowers(count = 0): void {
+    const { followerWrites, operations, prng } = this;
+    if (count === 0 || this.options.profile?.writesAtFirst === true || !followerWrites.areWorthwhile) return;
+    for (const node of prng.shuffle(this.followers([this.leader])).slice(0, count))
+      followerWrites.add(this.invoke(node, operations.isUpdate));
+  }
+
+  /** The other running nodes that clients can reach. */
+  private followers(leaders: readonly NodeId[]): readonly NodeId[] {
+    const { members, entrances } = this.run;
+    const isAvailable = (node: NodeId): boolean => entrances.includes(node) && !this.groups.isDown(node);
+    return members.filter((node) => !leaders.includes(node) && isAvailable(node));
   }
 
   private invoke(wanted: NodeId, suits: Order['suits']): Op | undefined {

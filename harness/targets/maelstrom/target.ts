@@ -78,6 +78,7 @@ function targetOf({ command, submission, identity, defaults }: Program, given: R
     settings,
     network: 'links',
     access,
+    needsClientPerNode: true,
     profile: () => profileOf(dialect),
     ...(alwaysDrops && { adaptSchedule: (schedule) => schedule.map(withDropMode) }),
     describe: () => ({
