@@ -5,12 +5,14 @@
 import type { Prng } from '../base/prng.ts';
 import type { RunConfig } from '../contract/config.ts';
 import { paceOf, stretchOf } from '../contract/pace.ts';
+import { rosterOf } from '../contract/roster.ts';
 import type { ScheduleEntry } from '../contract/schedule.ts';
 import { faultyPhase, type FaultyPhase } from '../faults/schedule.ts';
 import { afterSend } from '../faults/triggered.ts';
 import type { Plan } from './planner.ts';
 
 type Entry = Omit<ScheduleEntry, 'id' | 'seed'>;
+type Span = Pick<ScheduleEntry, 'atMs' | 'durationMs'>;
 
 /** The other runs begin with healthy writes, from which Ordeal learns the leader and the refusals. */
 const openingShare = 0.25;
@@ -26,13 +28,16 @@ const afterSendShare = 0.7;
 
 /** In some runs, one node is away from the start. Workloads that open with a set-up operation need all nodes for it. */
 export function withOpeningFault<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
-  const { config, workload } = plan;
+  const { config, model, workload } = plan;
   const possible = openingFaults.filter((fault) => config.faults.includes(fault));
   if (config.submission === undefined || config.nodes < 2 || workload.precondition !== undefined) return plan;
   if (possible.length === 0 || !prng.chance(openingShare)) return plan;
   const fault = prng.pick(possible);
-  const aim = fault === 'kill' ? { target: 'one' } : { shape: 'one', mode: prng.pick(['drop', 'reset']) };
-  const params = { ...aim, beforeFirstWrite: true };
+  const { nodes } = rosterOf(model, config.options, config.nodes);
+  // Without a fixed leader there would be no write to miss.
+  const node = prng.pick(config.failover === 'fixed-leader' ? nodes.slice(1) : nodes);
+  const mode = fault === 'partition' ? { mode: prng.pick(['drop', 'reset']) } : {};
+  const params = { nodes: [node], ...mode, beforeFirstWrite: true };
   // It takes the place of the warm-up.
   return withEntry(plan, { fault, atMs: 0, durationMs: Math.round(phaseOf(config).startMs), params }, prng);
 }
@@ -42,14 +47,12 @@ export function withSkewedClocks<Planned extends Plan>(plan: Planned, prng: Prng
   const { config, model } = plan;
   if (model.toleratesSkew?.(config.options) !== true || config.faults.includes('clock')) return plan;
   if (config.nodes < 2 || !prng.chance(skewedShare)) return plan;
-  const { startMs, endMs } = phaseOf(config);
-  const durationMs = Math.floor((endMs - startMs) / 2);
-  const atMs = Math.round(startMs + prng.next() * durationMs);
+  const span = partOfPhase(config, 1 / 2, prng);
   const params = { target: 'all', offsetMs: prng.int(skewMs.min, skewMs.max), driftMs: 0, isAdded: true };
-  return withEntry(plan, { fault: 'clock', atMs, durationMs, params }, prng);
+  return withEntry(plan, { fault: 'clock', ...span, params }, prng);
 }
 
-/** For a timed seed of a program that claims to survive them: most kills become power losses, and at least one comes on time. */
+/** For a timed seed of a program that claims to survive them. Most kills become power losses, and there is at least one. */
 export function withTimedPowerLosses<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
   const { config } = plan;
   const schedule = config.schedule.map((entry) =>
@@ -57,26 +60,32 @@ export function withTimedPowerLosses<Planned extends Plan>(plan: Planned, prng: 
       ? { ...entry, fault: 'disk', params: { ...entry.params, damage: damageOf(config) } }
       : entry,
   );
-  const { startMs, endMs } = phaseOf(config);
-  const atMs = Math.round(startMs + prng.next() * (endMs - startMs));
+  const { atMs } = partOfPhase(config, 1 / 10, prng);
   const params = { target: prng.pick(['one', 'majority', 'all']), damage: damageOf(config) };
   const loss = { fault: 'disk', atMs, durationMs: prng.int(20, 150), params };
-  return withEntry({ ...plan, config: { ...config, schedule } }, loss, prng);
+  const timed = withEntry({ ...plan, config: { ...config, schedule } }, loss, prng);
+  // They can keep a cluster from serving, and a short seed needs time in which operations succeed.
+  return withAfterSends(timed, partOfPhase(config, 1 / 4, prng), prng);
 }
 
-/** For any seed of such a program. In most, nodes also lose power just after they send (guests/powerLossAfterSend.ts). */
-export function withPowerLossesAfterSends<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
+/** For rounds and lapses of such a program. With `disk` among the faults, their kills are power losses. */
+export function withScriptedPowerLosses<Planned extends Plan>(plan: Planned, prng: Prng): Planned {
   const config = { ...plan.config, faults: [...new Set([...plan.config.faults, 'disk'])] };
-  if (!prng.chance(afterSendShare)) return { ...plan, config };
+  const span = { atMs: 0, durationMs: Math.floor(phaseOf(config).endMs) };
+  return withAfterSends({ ...plan, config }, span, prng);
+}
+
+/** In most seeds, nodes also lose power just after they send (guests/powerLossAfterSend.ts). */
+function withAfterSends<Planned extends Plan>(plan: Planned, span: Span, prng: Prng): Planned {
+  if (!prng.chance(afterSendShare)) return plan;
   const params = {
     after: afterSend,
     hits: 'sender',
     // Back before its peers notice, or only after they have moved on.
     downMs: prng.pick([5, 20, 100, 500]),
-    damage: damageOf(config),
+    damage: damageOf(plan.config),
   };
-  const entry = { fault: 'disk', atMs: 0, durationMs: Math.floor(phaseOf(config).endMs), params };
-  return withEntry({ ...plan, config }, entry, prng);
+  return withEntry(plan, { fault: 'disk', ...span, params }, prng);
 }
 
 function damageOf({ tornWrites }: RunConfig): string {
@@ -88,6 +97,12 @@ function phaseOf(config: RunConfig): FaultyPhase {
   const stretch = stretchOf(paceOf(config));
   const { startMs, endMs } = faultyPhase(config.timeLimitSeconds / stretch);
   return { startMs: startMs * stretch, endMs: endMs * stretch };
+}
+
+function partOfPhase(config: RunConfig, share: number, prng: Prng): Span {
+  const { startMs, endMs } = phaseOf(config);
+  const durationMs = Math.floor(share * (endMs - startMs));
+  return { atMs: Math.floor(startMs + prng.next() * (endMs - startMs - durationMs)), durationMs };
 }
 
 function withEntry<Planned extends Plan>(plan: Planned, entry: Entry, prng: Prng): Planned {

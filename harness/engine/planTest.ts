@@ -37,6 +37,7 @@ function withAddedFaults(drawn: Plan): Plan {
 
 /** Only then is libfaketime known to reach every node. A fault without effect would withhold the pass. */
 function isInterpreted(manifest: Manifest | undefined): boolean {
-  if (manifest === undefined || (manifest.processes ?? manifest.proxy ?? manifest.leader) !== undefined) return false;
+  if (manifest === undefined || (manifest.processes ?? manifest.proxy ?? manifest.leader) !== undefined)
+    return false;
   return /^(?:python[\d.]*|node)$/.test(basename(manifest.run[0] ?? ''));
 }

@@ -93,9 +93,11 @@ export class PowerLossAfterSend {
       end();
       if (!this.mayStrike) return false;
       scheduler.after(0, () => {
+        const { openBatches } = this;
         this.strike(message, kind);
         // The node ends at its call. A run that has begun to heal at this very moment would never start it again.
-        if (!traps.isArmed(entry.id)) sender.start(() => undefined);
+        const isIgnored = this.openBatches === openBatches && !traps.isArmed(entry.id);
+        if (isIgnored) sender.start(() => undefined);
       });
       return true;
     };

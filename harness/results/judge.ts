@@ -56,7 +56,9 @@ export function judgement(plan: ClaimedPlan, recorded: Recorded, effort: JudgeEf
 
 function withLimitsOfPass(results: Results, { config }: ClaimedPlan): Results {
   const limits = results.valid === true ? untestedSyncs(config) : [];
-  return limits.length === 0 ? results : withCoded({ ...results, warnings: [...results.warnings, ...limits] });
+  return limits.length === 0
+    ? results
+    : withCoded({ ...results, warnings: [...results.warnings, ...limits] });
 }
 
 /** After a violation, it does not matter that a stall could have passed. */

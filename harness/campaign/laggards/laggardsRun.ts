@@ -78,6 +78,8 @@ class LaggardsDirector implements Director {
       isServing = (yield* this.leave(lapse)) && (yield* this.bringBack(lapse));
     }
     if (run.progress.stall !== undefined || this.groups.isStarting) return;
+    // This ends the power losses after sends.
+    run.port.setTraps([]);
     yield* this.connect(run.members, 'hold');
     if (!(yield* this.awaitService())) return;
     // A run in which some kind of operation never succeeded is vacuous.

@@ -11,7 +11,7 @@ import { applies, newestRevision } from '../../contract/revisions.ts';
 import type { SearchAction } from '../../directed/search/actions.ts';
 import {
   withOpeningFault,
-  withPowerLossesAfterSends,
+  withScriptedPowerLosses,
   withSkewedClocks,
   withTimedPowerLosses,
 } from '../../engine/addedFaults.ts';
@@ -135,7 +135,8 @@ function planSeed<Model extends System>(campaign: Campaign<Model>, seed: number)
   const profile = profileOf(campaign, seed);
   if (profile === roundsProfile) return withPowerLosses(planRounds(campaign, seed));
   if (profile === syncsProfile) return withSlowSyncs(withPowerLosses(planRounds(campaign, seed)), campaign);
-  if (profile === laggardsProfile) return withSlowSyncs(withPowerLosses(planLaggards(campaign, seed)), campaign);
+  if (profile === laggardsProfile)
+    return withSlowSyncs(withPowerLosses(planLaggards(campaign, seed)), campaign);
   const plan = withAddedFaults(planProfile(campaign, seed), campaign);
   return claimsToSurviveAll(plan) ? { ...plan, stalls: { atEnd: 'if-stuck' }, awaitsCatchUp: true } : plan;
 }
@@ -154,12 +155,13 @@ function withAddedFaults<Model extends System>(
     if (isMixed) plan = withSkewedClocks(plan, prng.fork('skew'));
   }
   if (!isMixed || plan.model.survivesPowerLoss !== true) return plan;
-  return withPowerLosses(withTimedPowerLosses(plan, prng.fork('power')));
+  return withKinds(withTimedPowerLosses(plan, prng.fork('power')));
 }
 
+/** For a seed of rounds or lapses. */
 function withPowerLosses<Model extends System>(plan: TrialPlan<Model>): TrialPlan<Model> {
   if (plan.model.survivesPowerLoss !== true) return plan;
-  return withKinds(withPowerLossesAfterSends(plan, plan.prng.fork('after-sends')));
+  return withKinds(withScriptedPowerLosses(plan, plan.prng.fork('after-sends')));
 }
 
 /** Power losses after sends favour rare kinds of message, so the network has to tell kinds apart. */

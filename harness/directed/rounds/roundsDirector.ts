@@ -149,6 +149,8 @@ export class RoundsDirector implements Director {
   /** Reconnects all nodes, and lets each kind of operation succeed, so that the run has something to check. */
   private *end(number: number): Waits {
     const { operations } = this;
+    // This ends the power losses after sends.
+    this.run.port.setTraps([]);
     yield* this.connect({ pick: 0, group: 'all', absence: 'hold' }, number);
     if (this.members !== undefined) yield* this.members.restore();
     this.follow(yield* this.awaitLeader());

@@ -160,7 +160,8 @@ export class ProgressCheck {
 
   /** Whether progress would be demanded of the whole cluster, had it accepted a probe. */
   get lacksOnlyProbe(): boolean {
-    return this.canProbe && !this.hasServed && whyNoProgress(this.options) === undefined;
+    const wasNeverSent = this.postponed?.triesLeft === postponedTriesMax;
+    return this.canProbe && !this.hasServed && !wasNeverSent && whyNoProgress(this.options) === undefined;
   }
 
   /** Learns from the time that a group took to serve. */

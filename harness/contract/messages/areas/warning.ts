@@ -222,13 +222,15 @@ export const warningMessages = {
       `${name} declara que pierde sus datos al caer (durable: false), pero los fallos de esta ejecución incluyen ${faults}`,
   }),
   'syncs-untested': entry({
-    en: () => 'syncs were not tested. To test them by power losses, set "survivesPowerLoss": true in submission.json',
+    en: () =>
+      'syncs were not tested. To test them by power losses, set "survivesPowerLoss": true in submission.json',
     es: () =>
       'no se probó la sincronización con el disco. Para probarla con cortes de corriente, pon "survivesPowerLoss": true en submission.json',
   }),
   'power-loss-left-out': entry<Texts<'why'>>({
     en: ({ why }) => `the program claims to survive power loss, but this run had none: ${why}`,
-    es: ({ why }) => `el programa declara que sobrevive a un corte de corriente, pero esta ejecución no tuvo ninguno: ${why}`,
+    es: ({ why }) =>
+      `el programa declara que sobrevive a un corte de corriente, pero esta ejecución no tuvo ninguno: ${why}`,
   }),
   'syncs-left-out': entry({
     en: () => 'syncs were not tested, because the faults did not include disk',

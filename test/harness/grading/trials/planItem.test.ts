@@ -37,6 +37,22 @@ describe('the plan of an item', () => {
     return { nodes: config.nodes, faults: config.faults, claim: model.claim(config.options).guarantees };
   }
 
+  it('takes the claim to survive power loss from the rubric, and never from the student', async () => {
+    const rubric: Rubric = {
+      title: 'Lab',
+      model: 'raft',
+      items: [{ id: 'faults', title: 'Faults', points: 1, random: {} }],
+    };
+    submit({ model: 'raft', survivesPowerLoss: true });
+    assert.ok(!(await randomRunOf(rubric)).faults.includes('disk'));
+    const { program } = planItem({ folder: ana(), rubric }, rubric.items[0]!, 'netns');
+    assert.match(program.rules ?? '', /"survivesPowerLoss":false/);
+
+    submit({ model: 'raft' });
+    const demanded = await planOf({ ...rubric, survivesPowerLoss: true }, 'faults');
+    assert.match(demanded.program.rules ?? '', /"survivesPowerLoss":true/);
+  });
+
   describe('for a manifest that was written for another model or size', () => {
     const ports = [5001, 5002, 5003];
     const rubricOf = (rules: Partial<Rubric>, test = 'write-and-read'): Rubric => ({

@@ -1,0 +1,69 @@
+/** Default campaigns of one small store (anyMoment/store.mjs), with and without its mistakes. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { simulate } from '../../../harness/campaign/simulate.ts';
+import { readScenario } from '../../../harness/campaign/stored/scenarioFile.ts';
+import { isAfterSend } from '../../../harness/faults/triggered.ts';
+import { runCommand } from '../../command.ts';
+import { temporaryFolder } from '../../e2e/folder.ts';
+
+const submission = 'test/harness/campaign/anyMoment';
+
+function campaign(fields: object, flags: object): ReturnType<typeof simulate> {
+  return simulate({ submission, rules: JSON.stringify(fields), jobs: 1, rate: 10, seed: 1, ...flags });
+}
+
+describe('a follower that never recovers from missing the very first write', function () {
+  this.timeout(120_000);
+  const mistake = { env: { MISTAKE: 'starts-anywhere' } };
+  const range = { seed: 15, seeds: 2, rate: undefined };
+
+  it('is found by a default campaign, in which the correct store passes', async () => {
+    const { failures } = await campaign(mistake, range);
+    assert.equal(failures[0]?.kind, 'convergence');
+    assert.match(failures[0].repro, /@3/);
+    const { valid, caveats } = await campaign({}, range);
+    assert.equal(valid, true);
+    assert.doesNotMatch(caveats.join(), /progress was not checked/);
+  });
+});
+
+describe('a store that claims to survive power loss', function () {
+  this.timeout(120_000);
+  const folder = temporaryFolder();
+  const saving = (WAY: string): object => ({ survivesPowerLoss: true, env: { WAY } });
+
+  for (const way of ['append', 'rename'])
+    it(`passes if it syncs (${way})`, async () => {
+      const { valid, caveats } = await campaign(saving(way), { seeds: 3 });
+      assert.equal(valid, true);
+      assert.doesNotMatch(caveats.join(), /syncs were not tested/);
+    });
+
+  for (const way of ['append-unsynced', 'rename-unsynced'])
+    it(`fails without an excuse if it does not (${way})`, async () => {
+      const { valid, caveats } = await campaign(saving(way), { seeds: 1 });
+      assert.equal(valid, false);
+      assert.doesNotMatch(caveats.join(), /does not claim/);
+    });
+
+  it('loses power between a response and the sync that follows it, and again in a replay', async () => {
+    const rules = JSON.stringify({ ...saving('append-replies-first'), nodes: 1 });
+    const flags = '--profile partition@3 --seed 1 --seeds 4 --jobs 1 --fail-fast --no-shrink'.split(' ');
+    const found = await runCommand(['sim', submission, '--rules', rules, ...flags, '--out', folder()], 100);
+    assert.equal(found.code, 1, found.stdout + found.stderr);
+    const latest = join(folder(), 'latest');
+    const { id } = readScenario(latest).scenario.schedule.find(isAfterSend)!;
+    const history = readFileSync(join(latest, 'history.jsonl'), 'utf8');
+    assert.match(history, new RegExp(`"disk-damaged".*"entry":${id}\\b`));
+    const replay = await runCommand(['sim', '--replay', latest, '--exact', '--no-store']);
+    assert.equal(replay.code, 1, replay.stdout + replay.stderr);
+  });
+
+  it('is told that its syncs were not tested if it makes no such claim', async () => {
+    const { valid, caveats } = await campaign({ env: { WAY: 'append-unsynced' } }, { seeds: 1 });
+    assert.equal(valid, true);
+    assert.match(caveats.join(), /syncs were not tested.*survivesPowerLoss/);
+  });
+});

@@ -1,0 +1,122 @@
+import assert from 'node:assert/strict';
+import { openProgram } from '../../../harness/campaign/programCampaign.ts';
+import { simProfiles } from '../../../harness/campaign/trials/profiles.ts';
+import { planTrial, type TrialPlan } from '../../../harness/campaign/trials/trialPlan.ts';
+import type { RuntimeAbilities } from '../../../harness/contract/injection.ts';
+import { inEnglish } from '../../../harness/contract/messages/index.ts';
+import { missingPowerLoss } from '../../../harness/engine/faultChoice.ts';
+import { planRun, type Plan } from '../../../harness/engine/plan.ts';
+import { planTest } from '../../../harness/engine/planTest.ts';
+import { openingMsOf } from '../../../harness/faults/schedule.ts';
+import { claimsToSurviveAll } from '../../../harness/faults/survival.ts';
+import { isAfterSend } from '../../../harness/faults/triggered.ts';
+import { reproLine } from '../../../harness/results/repro.ts';
+import { untestedSyncs } from '../../../harness/results/untestedSyncs.ts';
+import { simRuntime } from '../../../harness/simulator/abilities.ts';
+import { openTarget } from '../../../harness/targets/index.ts';
+
+const submission = 'test/harness/campaign/anyMoment';
+const claim = { survivesPowerLoss: true };
+const seeds = Array.from({ length: 30 }, (_, at) => at + 1);
+
+async function seedsOf(fields: object, flags: object = {}): Promise<readonly TrialPlan[]> {
+  const rules = JSON.stringify(fields);
+  const { campaign } = await openProgram({ submission, rules, set: [], timeLimit: 10, ...flags });
+  return seeds.map((seed) => planTrial(campaign, seed));
+}
+
+const opens = ({ config }: Plan): boolean => openingMsOf(config.schedule) !== undefined;
+const isSkewed = ({ config }: Plan): boolean => config.schedule.some(({ params }) => params['isAdded']);
+
+describe('a claim to survive power loss', () => {
+  for (const { name } of simProfiles)
+    it(`brings power losses into the profile ${name}, and still demands progress`, async () => {
+      const plans = await seedsOf(claim, { profile: name });
+      for (const plan of plans) {
+        assert.ok(plan.config.faults.includes('disk'));
+        assert.ok(claimsToSurviveAll(plan));
+        assert.notEqual(plan.stalls, undefined);
+      }
+      assert.ok(plans.some(({ config }) => config.schedule.some(isAfterSend)));
+    });
+
+  it('brings none if it is absent, if the program is not durable, or if the user chose the faults', async () => {
+    const plans = [
+      ...(await seedsOf({})),
+      ...(await seedsOf({ ...claim, durable: false })),
+      ...(await seedsOf(claim, { faults: 'kill' })),
+    ];
+    assert.ok(plans.every(({ config }) => !config.faults.includes('disk')));
+  });
+
+  it('adds disk to the default faults of a real run, or says what the machine lacks', async () => {
+    const target = await openTarget({ submission, rules: JSON.stringify(claim) });
+    const able = planRun(target, target.settings, simRuntime);
+    assert.deepEqual(able.config.faults, ['partition', 'kill', 'pause', 'disk']);
+    assert.deepEqual(missingPowerLoss(able, simRuntime), []);
+    assert.doesNotMatch(reproLine(able.config, able.model), /--faults/);
+
+    const lacking: RuntimeAbilities = {
+      ...simRuntime,
+      whyNotHere: (kind) => (kind === 'disks' ? 'apt-get install gcc' : undefined),
+    };
+    const unable = planRun(target, target.settings, lacking);
+    assert.deepEqual(unable.config.faults, ['partition', 'kill', 'pause']);
+    assert.match(missingPowerLoss(unable, lacking).map(inEnglish).join(), /had none: apt-get install gcc/);
+  });
+
+  it('is named by a pass of a durable program that had no power loss', async () => {
+    const said = async (fields: object, flags = {}): Promise<string> =>
+      untestedSyncs((await seedsOf(fields, flags))[0]!.config)
+        .map(inEnglish)
+        .join();
+    assert.match(await said({}), /syncs were not tested.*"survivesPowerLoss": true/);
+    assert.match(await said(claim, { faults: 'kill' }), /did not include disk/);
+    assert.equal(await said(claim), '');
+    assert.equal(await said({}, { faults: 'disk' }), '');
+    assert.equal(await said({ durable: false }), '');
+  });
+});
+
+describe('a fault before the first write', () => {
+  it('opens some seeds, only from revision 3 on, and spares a fixed leader', async () => {
+    const opening = (await seedsOf({}, { profile: 'partition@3' })).filter(opens);
+    assert.ok(opening.length > 0 && opening.length < seeds.length / 2);
+    for (const { config } of opening) assert.notDeepEqual(config.schedule.at(-1)!.params['nodes'], ['n1']);
+    assert.ok(!(await seedsOf({}, { profile: 'partition@2' })).some(opens));
+  });
+
+  it('is one of the faults that the user chose', async () => {
+    assert.ok(!(await seedsOf({}, { faults: 'pause' })).some(opens));
+  });
+
+  it('opens some default runs on real processes, and their commands repeat them', async () => {
+    const plans = await Promise.all(seeds.map((seed) => planTest({ submission, seed })));
+    assert.ok(plans.some(opens) && !plans.every(opens));
+    for (const { config, model } of plans) assert.doesNotMatch(reproLine(config, model), /--fault/);
+  });
+});
+
+describe('skewed clocks', () => {
+  const skews = async (model: string, options: object, flags = {}): Promise<boolean> =>
+    (await seedsOf({ model, options, api: {} }, { profile: 'partition@3', ...flags })).some(isSkewed);
+
+  it('come in some seeds of a program whose claim needs no clocks', async () => {
+    assert.ok(await skews('raft', {}));
+    assert.ok(await skews('quorum', { timestamps: 'logical' }));
+    assert.ok(await skews('eventual', { resolve: 'siblings' }));
+    assert.ok(await skews('crdt', {}));
+  });
+
+  it('spare leases and last-writer-wins', async () => {
+    assert.ok(!(await skews('raft', { reads: 'lease' })));
+    assert.ok(!(await skews('quorum', {})));
+    assert.ok(!(await skews('eventual', {})));
+    assert.ok(!(await skews('crdt', {}, { workload: 'register' })));
+  });
+
+  it('are not added to chosen faults, or under revision 2', async () => {
+    assert.ok(!(await skews('raft', {}, { faults: 'partition' })));
+    assert.ok(!(await skews('raft', {}, { profile: 'partition@2' })));
+  });
+});
