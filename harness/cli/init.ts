@@ -104,7 +104,7 @@ async function init(folder: string, { language, rubric, ...flags }: Flags): Prom
 
 /** Throws ProgramError if the manifest does not work yet. */
 function report(folder: string, file: string, result: InitResult, language: Language): void {
-  const { manifest, failure, adapter } = result;
+  const { manifest, failure } = result;
   const notes = result.notes.map((line) => phrase`  ${line}`);
   // Hard-coded ports can be partitioned only in namespaces, which hosts turn on.
   const network = manifest.ports === undefined || manifest.hosts !== undefined ? '' : ' --network netns';
@@ -114,14 +114,7 @@ function report(folder: string, file: string, result: InitResult, language: Lang
   );
   if (failure !== undefined) {
     const again = commandIn(`${spelled('npm run init --')} ${shellQuote(folder)}`, language);
-    const { client } = manifest;
-    const next =
-      client === undefined
-        ? message('init.untested', { file, command })
-        : message(adapter === undefined ? 'init.check-adapter' : 'init.fill-in', {
-            file: resolve(folder, client),
-            command: isUneditedDraft(file) ? again : `${again} --force`,
-          });
+    const next = adviceAfter(result, folder, file, again) ?? message('init.untested', { file, command });
     throw new ProgramError(
       withCoded({
         kind: result.gap === undefined ? 'start' : 'api',
@@ -136,6 +129,19 @@ function report(folder: string, file: string, result: InitResult, language: Lang
   ];
   print(legible(phraseIn(joined(lines, '\n'), language)));
   process.exitCode = exitCodes.valid;
+}
+
+/** How to go on through the manifest's adapter, if it has one. `again` is the command that does so. */
+function adviceAfter(result: InitResult, folder: string, file: string, again: string): Phrase | undefined {
+  const { manifest, gap, adapter } = result;
+  if (manifest.client === undefined) return undefined;
+  const forced = `${again} --force`;
+  // No request was sent, so the adapter is not the cause. Once the manifest is edited, it is no draft any more.
+  if (gap === undefined) return message('init.check-start', { file, command: forced });
+  return message(adapter === undefined ? 'init.check-adapter' : 'init.fill-in', {
+    file: resolve(folder, manifest.client),
+    command: isUneditedDraft(file) ? again : forced,
+  });
 }
 
 async function draftFor(

@@ -37,6 +37,8 @@ export interface Demonstration {
   readonly takes: readonly (readonly Conversation[])[];
   /** The client's commands, with the end of their output. */
   readonly clientOutput: readonly Phrase[];
+  /** The last exception that each start command had printed once the client had run. */
+  readonly exceptions: readonly { readonly command: string; readonly line: string }[];
 }
 
 export interface Invocation {

@@ -8,7 +8,16 @@ export type Part =
   | { readonly kind: 'time'; readonly digits: number }
   /** A random identifier. */
   | { readonly kind: 'id'; readonly example: string }
-  | Length;
+  | Length
+  | Padding;
+
+/** A run of one byte that fills these fields up to `width`. It may stand before or after them. */
+export interface Padding {
+  readonly kind: 'padding';
+  readonly fill: string;
+  readonly width: number;
+  readonly of: Length['of'];
+}
 
 /** `base` plus the lengths of these fields. */
 export interface Length {

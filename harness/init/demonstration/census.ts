@@ -2,6 +2,7 @@
 import { orElse } from '../../base/orElse.ts';
 import type { Invocation, Listener, Server } from '../../contract/demonstration.ts';
 import { parseCommand } from '../../text/commandText.ts';
+import { withExecutable } from './executable.ts';
 import { invocationOf, isFed, processes, tcpSockets, writableBy, type Process } from './processes.ts';
 import type { Shell } from './shell.ts';
 
@@ -46,8 +47,8 @@ export class Census {
       const isShared = ordered.filter((server) => server.session === session).length > 1;
       return isShared ? undefined : shells.find((shell) => shell.session === session)?.command;
     };
-    return ordered.map(({ pid, parent, session, listeners, startedMs }) => ({
-      ...withoutTitle(invocationOf(pid), ownCommandOf(session)),
+    return ordered.map(({ pid, name, parent, session, listeners, startedMs }) => ({
+      ...withoutTitle(withExecutable(invocationOf(pid), pid, name), ownCommandOf(session)),
       parent: this.ours.has(parent) ? undefined : invocationOf(parent),
       childPorts: this.portsOf(descendantsOf(pid, all)),
       feeder: isFed(pid) ? ownCommandOf(session) : undefined,

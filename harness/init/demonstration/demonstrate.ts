@@ -20,7 +20,7 @@ import { http2Preface } from '../protocol.ts';
 import { builtInApis, updateRouteOf } from '../builtInApis.ts';
 import { joined, message, withCoded, type Phrase } from '../../contract/messages/index.ts';
 import { adapterText, isUsable, type SetupRequest } from '../replay/adapterText.ts';
-import { isHttp } from '../replay/templates.ts';
+import { isHttp, returnsValue } from '../replay/templates.ts';
 import { layoutOf } from './cluster.ts';
 import { fixedFilesOf, launchOf, type Stage } from './launch.ts';
 import { isRequest, joins, paced, withContext } from './pasted.ts';
@@ -176,25 +176,33 @@ function isRepeatable({ process, sent, received }: SetupRequest): boolean {
   return process >= 0 && !sent.startsWith(http2Preface) && (!isHttp(sent) || /^\S+ [25]/.test(received));
 }
 
+/** Padding is counted, so that what follows it fits. */
 function excerpt(bytes: string): string {
-  return JSON.stringify(bytes.slice(0, 100));
+  const counted = (run: string): string => `<${run.length} NULs>`;
+  return JSON.stringify(bytes.replaceAll(/\0{4,}/g, counted).slice(0, 100));
 }
 
 /** Undefined if the trial has another way to a mapping. Throws ProgramError if other client commands would help. */
-function whyUnmappable({ takes, clientOutput }: Demonstration, { model }: InitSettings): Phrase | undefined {
+function whyUnmappable(seen: Demonstration, { model }: InitSettings): Phrase | undefined {
+  const { takes, clientOutput, exceptions } = seen;
   const conversations = takes.at(-1)!.filter(({ sent }) => sent !== '');
   if (model === 'crdt' || conversations.some(({ sent }) => sent.startsWith(http2Preface))) return undefined;
   const isBuiltIn = (sent: string): boolean =>
     builtInApis.some((api) => sent.startsWith(`${updateRouteOf(api)} `));
   if (conversations.some(({ sent }) => isBuiltIn(sent))) return undefined;
   const foreign = conversations.filter(({ sent }) => !isHttp(sent));
-  if (foreign.length > 0) {
+  const printed = exceptions.map(({ command, line }) => message('init.printed', { node: command, line }));
+  // A server that throws usually just closes the connection. No adapter would get further.
+  const hasThrown =
+    printed.length > 0 && foreign.some(({ received }) => received === '') && !returnsValue(conversations);
+  if (foreign.length > 0 && !hasThrown) {
     const lines = foreign
       .slice(0, conversationsShown)
       .map(({ sent, received }) => `${excerpt(sent)} → ${excerpt(received)}`);
-    return joined([message('demo.other-protocol'), ...lines], '\n  ');
+    return joined([message('demo.other-protocol'), ...lines, ...printed], '\n  ');
   }
-  const why = message(conversations.length === 0 ? 'demo.no-server' : 'demo.no-pair');
-  const explanation = joined([message('demo.failed', { why }), ...clientOutput], '\n  ');
+  const lack = message(conversations.length === 0 ? 'demo.no-server' : 'demo.no-pair');
+  const why = hasThrown ? message('demo.server-threw') : lack;
+  const explanation = joined([message('demo.failed', { why }), ...printed, ...clientOutput], '\n  ');
   throw new ProgramError(withCoded({ kind: 'api', explanation }));
 }

@@ -13,6 +13,21 @@ const relayAddress = '127.77.0.1';
 const bytesMax = 64 * 1024;
 const conversationsMax = 200;
 
+/**
+ * Call it before the servers start. Linux tracks and translates connections only while some NAT rule exists. A connection
+ * that is older than the first rule would be taken for a new one, and one that outlives the last would lose its relay.
+ * Either would be reset. The rule itself matches nothing, since no server listens on port 0.
+ */
+export function trackConnections(): void {
+  const table = `table inet tracking {
+    chain outgoing {
+      type nat hook output priority -100;
+      tcp dport 0 dnat ip to ${relayAddress};
+    }
+  }`;
+  execFileSync('nft', [table]);
+}
+
 export class Recorder {
   /** The session of the client's processes. What the nodes say to each other is only relayed. */
   session: number | undefined;

@@ -50,12 +50,17 @@ export class Shell {
     return !this.isRunning && this.child.exitCode !== 0;
   }
 
+  /** The end of what it has printed. */
+  get output(): string {
+    return tailOf(this.log);
+  }
+
   /** The command, and the end of its output. */
   describe(): readonly Phrase[] {
     const end = this.hasFailed
       ? phrase` (${this.child.signalCode ?? message('demo.exit-code', { code: this.child.exitCode! })})`
       : '';
-    const output = tailOf(this.log).split('\n').filter(Boolean).slice(-linesShown);
+    const output = this.output.split('\n').filter(Boolean).slice(-linesShown);
     return [
       phrase`$ ${this.command}${end}`,
       ...output.map((line) => `  ${line.split('\r').findLast(Boolean) ?? ''}`),

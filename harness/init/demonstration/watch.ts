@@ -12,13 +12,14 @@ import {
   type Server,
 } from '../../contract/demonstration.ts';
 import { Interrupted, ProgramError } from '../../contract/exit.ts';
+import { lastExceptionIn } from '../nodeErrors.ts';
 import { http2Preface, protocolAt } from '../protocol.ts';
 import { counterpartsOf, learnReplay } from '../replay/learn.ts';
 import { returnsValue } from '../replay/templates.ts';
 import { joined, message, phrase, withCoded } from '../../contract/messages/index.ts';
 import { Census } from './census.ts';
 import { isRequest, staysConnected } from './pasted.ts';
-import { Recorder } from './recorder.ts';
+import { Recorder, trackConnections } from './recorder.ts';
 import { openSandbox } from './sandbox.ts';
 import { Shell } from './shell.ts';
 
@@ -37,6 +38,7 @@ const searchRounds = 2;
 /** Throws ProgramError if the cluster does not start, or Interrupted. */
 export async function watch(given: DemonstrationRequest, signal: AbortSignal): Promise<Demonstration> {
   prepareNamespaces(given);
+  if (given.client.length > 0 || given.start.some(isRequest)) trackConnections();
   const request = given.isSandboxed === true ? { ...given, prefix: await openSandbox(given) } : given;
   const census = new Census();
   const { shells, requests } = await startCluster(request, census, signal);
@@ -46,7 +48,7 @@ export async function watch(given: DemonstrationRequest, signal: AbortSignal): P
     .filter((shell) => shell.isRunning || servers.every(({ listenedMs }) => listenedMs <= shell.startedMs))
     .filter((shell) => !census.listening.some(({ session }) => session === shell.session))
     .map(({ command }) => command);
-  const recorded = await recordClient(request, servers, signal);
+  const recorded = await recordClient(request, servers, shells, signal);
   const setup = [...requests.values()].flat();
   // Last, since a request in the wrong protocol may crash a server.
   return { ...recorded, portless, setup, servers: await Promise.all(servers.map(withProtocols)) };
@@ -149,9 +151,10 @@ function startFailure(
 async function recordClient(
   request: DemonstrationRequest,
   servers: readonly Server[],
+  started: readonly Shell[],
   signal: AbortSignal,
-): Promise<Pick<Demonstration, 'takes' | 'clientOutput' | 'replay'>> {
-  if (request.client.length === 0) return { takes: [], clientOutput: [], replay: undefined };
+): Promise<Pick<Demonstration, 'takes' | 'clientOutput' | 'exceptions' | 'replay'>> {
+  if (request.client.length === 0) return { takes: [], clientOutput: [], exceptions: [], replay: undefined };
   const recorder = new Recorder();
   await recorder.intercept(servers.flatMap(({ listeners }) => listeners));
   let shells: Shell[] = [];
@@ -176,6 +179,11 @@ async function recordClient(
   }
   const takes = [first, await record(request.client)];
   const clientOutput = shells.flatMap((shell) => shell.describe());
+  // Later ones may be due to requests that only Ordeal would send.
+  const exceptions = started.flatMap(({ command, output }) => {
+    const line = lastExceptionIn(output);
+    return line === undefined ? [] : [{ command, line }];
+  });
   const recording = {
     commands: request.client,
     takes,
@@ -185,7 +193,7 @@ async function recordClient(
   const mayBeEarly = performance.now() < electedMs;
   let replay = await learnReplay(recording, signal);
   if (mayBeEarly) replay ??= await learnReplay(recording, signal);
-  return { takes, clientOutput, replay };
+  return { takes, clientOutput, exceptions, replay };
 }
 
 /**

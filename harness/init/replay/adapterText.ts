@@ -1,6 +1,7 @@
 /** Writes an adapter that repeats what the user's commands sent. It runs outside any sandbox, so all data is escaped. Pure. */
 import { unknownReplyCode } from '../../contract/operationError.ts';
-import type { Call, Part, Replay, Turn } from '../../contract/replay.ts';
+import type { Call, Length, Part, Replay, Turn } from '../../contract/replay.ts';
+import { roomFor } from './padding.ts';
 import { endOf, hasShape, isGeneralError, lengthByteOf, shapesOf } from './shapes.ts';
 import { bytesOf, isHttp, withoutFraming } from './templates.ts';
 import { imports, overHttp, overTcp, quoted } from './transports.ts';
@@ -20,6 +21,12 @@ const byte = `// The lowest byte of a length. How the protocol encodes one beyon
 function byte(length, limit) {
   if (length > limit) throw new NotApplied('the key or the value is too long for this adapter');
   return String.fromCharCode(length);
+}`;
+
+const padding = `// Fills fields of this length up to their width. One byte is left to end them, as C needs.
+function padding(fill, width, length) {
+  if (length >= width) throw new NotApplied('the key or the value is too long for its field');
+  return fill.repeat(width - length);
 }`;
 
 const newId = String.raw`// The example with a count in its last characters. A repeated id could make a correct program drop a write.
@@ -42,7 +49,7 @@ function match(shapes, reply, key, value = '([\\w.:-]+)') {
 
 // The error for a reply that is not a success. By its code, Ordeal counts and quotes those that no pattern matches.
 function failure(Type, reply, key, value) {
-  const quoted = JSON.stringify(reply.slice(0, 200));
+  const quoted = JSON.stringify(reply.replace(/\0{4,}/g, '\0…').slice(0, 200));
   if (match(replies.refused, reply, key, value)) return new Type('refused with ' + quoted);
   return Object.assign(new Type('unknown reply ' + quoted), { code: '${unknownReplyCode}', reply });
 }
@@ -75,13 +82,15 @@ async function write(node, { key, value }) {
   if (!match(replies.written, reply, key, value)) throw failure(Error, reply, key, value);
 }`;
 
-const writeAtLeader = `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
+const spareKey = 'ordealspare';
+
+const writeAtLeader = (key: string): string => `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
 // real writes only after it has accepted one to a spare key.
 const accepting = new WeakSet();
 
 async function writeAtLeader(node, entry) {
   if (!accepting.has(node)) {
-    await write(node, { key: 'ordealspare', value: 1 }).catch((error) => {
+    await write(node, { key: '${key}', value: 1 }).catch((error) => {
       throw Object.assign(new NotApplied(error.message), { code: error.code, reply: error.reply });
     });
     accepting.add(node);
@@ -127,7 +136,7 @@ export function adapterText(replay: Replay | undefined, setupRequests: readonly 
     header,
     hasSetup && `const setupRequests = [\n${setupRequests.map(setupLine).join('')}];`,
     ...(replay === undefined ? [] : [...protocolOf(replay), `const send = ${transport};`, matching]),
-    hasFollowers && writeAtLeader,
+    hasFollowers && writeAtLeader(spareKey.slice(0, roomFor('key', replay))),
     hasSetup && setup,
     transports.includes('overTcp') && overTcp,
     transports.includes('overHttp') && overHttp,
@@ -167,6 +176,7 @@ function protocolOf({ write, read, written, found, missing, refused }: Replay): 
     `// Whether a reply with a value is as long as it says, if it says so.\nconst isWhole = ${isWhole};`,
     `// Whether the reply for a missing key is also the start of a reply with a value.\nconst valueMayFollow = ${mayFollow};`,
     ...(parts.some((part) => part.kind === 'length' && part.digits === undefined) ? [byte] : []),
+    ...(parts.some(({ kind }) => kind === 'padding') ? [padding] : []),
     ...(parts.some(({ kind }) => kind === 'id') ? [newId] : []),
   ];
 }
@@ -181,15 +191,25 @@ function callText({ opening, request, halfCloses }: Call): string {
   return `({\n${fields.map((field) => `    ${field},\n`).join('')}  })`;
 }
 
+/** Long runs of NULs are counted. */
+function bytesText(bytes: string): string {
+  const pieces = String(bytes).split(/(\0{8,})/).filter((piece) => piece !== '');
+  const textOf = (piece: string): string =>
+    /^\0{8,}$/.test(piece) ? `${quoted('\0')}.repeat(${piece.length})` : quoted(piece);
+  return pieces.map(textOf).join(' + ') || quoted('');
+}
+
 /** The parts come from a process beside the program, so not even their names and numbers are copied. */
 function partText(part: Part): string {
   const variable = (name: string): string => (name === 'key' ? 'key' : 'value');
-  if (part.kind === 'bytes') return quoted(part.bytes);
+  const lengthsOf = ({ of }: Pick<Length, 'of'>): string[] => of.map((name) => `${variable(name)}.length`);
+  if (part.kind === 'bytes') return bytesText(part.bytes);
+  if (part.kind === 'padding')
+    return `padding(${quoted(part.fill)}, ${Number(part.width)}, ${lengthsOf(part).join(' + ')})`;
   if (part.kind === 'id') return `newId(${quoted(part.example)})`;
   if (part.kind === 'time') return `(Date.now() + '000000').slice(0, ${Number(part.digits)})`;
   if (part.kind !== 'length') return variable(part.kind);
-  const terms = part.of.map((name) => `${variable(name)}.length`);
-  const sum = [...(part.base === 0 ? [] : [Number(part.base)]), ...terms].join(' + ');
+  const sum = [...(part.base === 0 ? [] : [Number(part.base)]), ...lengthsOf(part)].join(' + ');
   // A varint needs a second byte from 128 on. A length that was seen near or beyond that is a plain byte.
   if (part.digits === undefined) return `byte(${sum}, ${part.base < 114 ? 127 : 255})`;
   return part.digits === 1 ? `String(${sum})` : `String(${sum}).padStart(${Number(part.digits)}, '0')`;

@@ -4,11 +4,13 @@ import type { Conversation, Listener } from '../../contract/demonstration.ts';
 import type { Call, Calls, Entry, Replay, Sample } from '../../contract/replay.ts';
 import { http2Preface } from '../protocol.ts';
 import { exchange } from './exchange.ts';
+import { roomFor } from './padding.ts';
 import { reportsFailure } from './shapes.ts';
 import {
   callsOf,
   entriesIn,
   isHttp,
+  isPacked,
   isText,
   pairIn,
   replaceWord,
@@ -27,6 +29,8 @@ export interface Recording {
 }
 
 const guessesMax = 4;
+/** Of the sampler's keys and values. */
+const usualLengthMax = 14;
 /** How long an acknowledged write may take to show. */
 const showMs = 1000;
 /** The key grows by one byte and the value by two, so the growth of a length tells what it counts. */
@@ -44,11 +48,7 @@ export async function learnReplay(recording: Recording, signal: AbortSignal): Pr
   for (const entry of entriesIn(conversations, commands).slice(0, guessesMax)) {
     const write = pairIn({ ...entry, conversations })?.write;
     if (write === undefined || signal.aborted) continue;
-    const mayHaveLengths = !isHttp(write.sent) && (!isText(write.sent) || /^\d/.test(write.sent));
-    const [one, other] = mayHaveLengths
-      ? await substitutedTakes(recording, entry)
-      : takes.map((take) => ({ ...entry, conversations: take }));
-    const calls = one && other && callsOf(one, other);
+    const calls = await callsFor(recording, entry, write.sent);
     if (calls === undefined) continue;
     const entrance = { host: write.conversation.host, port: write.conversation.port };
     for (const guess of [calls, withSpacedLengths(calls, entry)]) {
@@ -59,7 +59,17 @@ export async function learnReplay(recording: Recording, signal: AbortSignal): Pr
   return undefined;
 }
 
-/** Only the client knows how it encodes lengths, so it runs again with longer words. */
+/** `sent` is the recorded write. */
+async function callsFor(recording: Recording, entry: Entry, sent: string): Promise<Calls | undefined> {
+  const callsIn = ([one, other]: readonly Take[]): Calls | undefined => one && other && callsOf(one, other);
+  const mayHaveLengths = !isHttp(sent) && (!isText(sent) || /^\d/.test(sent));
+  if (mayHaveLengths) return callsIn(await substitutedTakes(recording, entry));
+  // The spaces in a text may also be mere layout.
+  const padded = isPacked(sent) ? callsIn(await substitutedTakes(recording, entry)) : undefined;
+  return padded ?? callsIn(recording.takes.map((take) => ({ ...entry, conversations: take })));
+}
+
+/** Only the client knows how it encodes lengths and pads fields, so it runs again with longer words. */
 async function substitutedTakes(recording: Recording, { key, value }: Entry): Promise<readonly Take[]> {
   const takes: Take[] = [];
   for (const entry of substitutes) {
@@ -82,9 +92,12 @@ export function counterpartsOf(entrance: Listener, servers: Recording['servers']
 class Sampler {
   private count = 0;
   private greeting = '';
+  /** The fields of the current guess need short words. */
+  private isNarrow = false;
 
   async sample(calls: Calls, nodes: readonly Listener[]): Promise<Omit<Replay, 'entrance'> | undefined> {
     const [written, found, missing, refused]: [Sample[], Sample[], Sample[], Sample[]] = [[], [], [], []];
+    this.isNarrow = Math.min(roomFor('key', calls), roomFor('value', calls)) < usualLengthMax;
     const readsBack = async (node: Listener, entry: Entry): Promise<boolean> => {
       const write = await this.ask(node, calls.write, entry);
       const read = await this.awaitValue(node, calls.read, entry);
@@ -129,9 +142,10 @@ class Sampler {
   /** Successive ones differ in length, so that no length in a reply looks constant. */
   private newEntry(): Entry {
     const count = ++this.count;
+    const [stem, base] = this.isNarrow ? ['q', 84_130] : ['sample', 841_300];
     return {
-      key: `sample${count}${'z'.repeat(1 + (count % 5))}`,
-      value: `${841_300 + count}${'7'.repeat(count % 3)}`,
+      key: `${stem}${count}${'z'.repeat(1 + (count % 5))}`,
+      value: `${base + count}${'7'.repeat(count % 3)}`,
     };
   }
 

@@ -3,12 +3,18 @@
  * stays literal unless it varied or names a node or a position, since any other may be a status. Pure.
  */
 import type { Sample } from '../../contract/replay.ts';
+import { isFill } from './padding.ts';
 import { isText, marks } from './templates.ts';
 
 const anyNumber = String.raw`\d+`;
 /** A name, an address or a hash. It has a digit and no sign, so it is neither `ERROR` nor `-1`. */
 const anyName = String.raw`(?=[\w.-]*\d)\w[\w.-]*`;
 const anyByte = '[^]';
+/** Runs of NULs or spaces that may be padding: beside a key or a value, or at the end of a reply that has one. */
+const binaryTokens = /(?<=[\u0100\u0101])(\0+| +)|(\0+| +)(?=[\u0100\u0101])|(?<=[\u0100\u0101][^]*)(\0+| +)$|[^]/g;
+const textTokens = /[\w.-]+| +|[^]/g;
+/** Too long for the high bytes of a number. */
+const finalPadding = /(\0{8,}| {8,})$/;
 /** What follows such a name changes with the leader or with time, though perhaps in no sample. */
 const changingField =
   /(term|index|idx|version|revision|epoch|view|ballot|slot|time|timestamp|node|leader|server|port|by|\bid|_id|(node|leader)id|localhost|127\.0\.0\.\d+)["']?[ :=]+["']?$/i;
@@ -37,13 +43,16 @@ interface Tokens {
   readonly isBinary: boolean;
   /** Each is the source of a regular expression. */
   readonly patterns: readonly string[];
+  /** Of the whole reply. */
+  readonly length: number;
 }
 
 function tokensOf({ key, value, reply }: Sample): Tokens {
   const prefixSize = prefixSizeOf(reply);
-  const marked = reply.slice(prefixSize).replaceAll(key, marks.key).replaceAll(value, marks.value);
+  const whole = reply.slice(prefixSize).replaceAll(key, marks.key).replaceAll(value, marks.value);
+  const [marked, padding] = splitPaddedText(whole);
   const isBinary = !isText(marked);
-  const patterns = [...marked.matchAll(isBinary ? /[^]/g : /[\w.-]+|[^]/g)].map(({ 0: token, index }) => {
+  const patterns = [...marked.matchAll(isBinary ? binaryTokens : textTokens)].map(({ 0: token, index }) => {
     if (token === marks.key) return '<key>';
     if (token === marks.value) return '<value>';
     if (isBinary) return literal(token);
@@ -52,7 +61,25 @@ function tokensOf({ key, value, reply }: Sample): Tokens {
     const isName = mayChange ? /^(\w[\w.-]*)?\d$/.test(token) : /^(n|node|server)[-_]?\d+$/i.test(token);
     return isName ? anyName : literal(token);
   });
-  return { isBinary, patterns: [...Array<string>(prefixSize).fill(anyByte), ...patterns] };
+  const prefix = Array<string>(prefixSize).fill(anyByte);
+  return { isBinary, patterns: [...prefix, ...patterns, ...padding], length: reply.length };
+}
+
+/** A text in a message of a fixed size, and the pattern of its padding, which shrinks as its numbers grow. */
+function splitPaddedText(reply: string): readonly [content: string, padding: readonly string[]] {
+  const text = reply.replace(finalPadding, '');
+  const isPadded = text !== reply && isText(text) && /[a-z]{2}|[\u0100\u0101]/i.test(text);
+  return isPadded ? [text, [anyRunOf(reply.at(-1)!)]] : [reply, []];
+}
+
+function anyRunOf(fill: string): string {
+  return `${literal(fill)}+`;
+}
+
+/** The byte of which this is the literal pattern of a run, if it is one. */
+function fillOf(pattern: string): string | undefined {
+  const bytes = pattern.replaceAll('\\x00', '\0');
+  return isFill(bytes) ? bytes[0] : undefined;
 }
 
 /** Undefined if they differ in more than numbers, names and binary bytes. */
@@ -69,6 +96,9 @@ function merged(group: readonly Tokens[]): readonly string[] | undefined {
 function generalised(seen: readonly string[], isBinary: boolean): string | undefined {
   if (seen.length === 1) return seen[0];
   if (seen.some((each) => each.startsWith('<'))) return undefined;
+  const [fill, ...otherFills] = seen.map(fillOf);
+  if (fill !== undefined && otherFills.every((other) => other === fill)) return anyRunOf(fill);
+  if (seen.some((each) => /^(\\x00| )(\1|\+)/.test(each))) return undefined;
   // A counter or a length takes more values. Two may be statuses such as 200 and 201, which say nothing about 500.
   const mayBeStatus = seen.length === 2 && (isBinary || seen.every((each) => /^\d{1,3}$/.test(each)));
   if (mayBeStatus) return `(?:${seen.join('|')})`;
@@ -92,7 +122,17 @@ export function shapesOf(samples: readonly Sample[]): readonly string[] {
     if (group === undefined) groups.push([tokens]);
     else group.push(tokens);
   }
-  return groups.map((group) => `^${withCarries(merged(group)!.join(''))}$`);
+  return groups.map(shapeOf);
+}
+
+function shapeOf(group: readonly Tokens[]): string {
+  const patterns = merged(group)!;
+  const { length } = group[0]!;
+  const isPadded = patterns.some((pattern) => pattern === anyRunOf('\0') || pattern === anyRunOf(' '));
+  // Padding of any length would also match a reply of which a part is still on its way.
+  const size = isPadded && group.every((each) => each.length === length) ? `(?=[^]{${length}}$)` : '';
+  const counted = (run: string): string => `\\x00{${run.length / literal('\0').length}}`;
+  return `^${size}${withCarries(patterns.join('')).replaceAll(/(\\x00){8,}(?!\+)/g, counted)}$`;
 }
 
 export function hasShape(shapes: readonly string[], { key, value, reply }: Sample): boolean {

@@ -1,7 +1,8 @@
-/** Finds the key, the value, lengths and identifiers in a client's recorded requests. */
+/** Finds the key, the value, lengths, padding and identifiers in a client's recorded requests. */
 import { randomInt } from 'node:crypto';
 import type { Conversation } from '../../contract/demonstration.ts';
-import type { Call, Calls, Entry, Length, Part, Turn } from '../../contract/replay.ts';
+import type { Call, Calls, Entry, Length, Padding, Part, Turn } from '../../contract/replay.ts';
+import { hasSpacePadding, isFill, unpaddedLength } from './padding.ts';
 
 /** One run of the client's commands, with the key and the value that it is supposed to have used. */
 export interface Take extends Entry {
@@ -19,6 +20,8 @@ const requestBytesMax = 2000;
 export const marks = { key: '\u{100}', value: '\u{101}' } as const;
 /** With a fixed expiry or timestamp, a correct program would seem to lose writes. */
 const fixedTime = /\b(ttl|expir\w*|[ep]x|p?setex|ts|time_?stamp)[\s"':=$]+[1-9]/i;
+/** What a length may count, or a padding fill up. */
+const fieldSets = [['key'], ['value'], ['key', 'value']] as const;
 const fieldName = /^(key|value|val|op|cmd|command|type|action|method|args|params|set|put|get|write|read)$/i;
 
 export function isText(bytes: string): boolean {
@@ -27,6 +30,11 @@ export function isText(bytes: string): boolean {
 
 function decoded(bytes: string): string {
   return Buffer.from(bytes.replaceAll(/[\u0100\u0101]/g, ''), 'latin1').toString();
+}
+
+/** Whether only a width or a length may separate the fields, so that one can touch another word. */
+export function isPacked(bytes: string): boolean {
+  return !isText(bytes) || (hasSpacePadding(bytes) && !isHttp(bytes));
 }
 
 export function isHttp(bytes: string): boolean {
@@ -43,7 +51,7 @@ export function withoutFraming(sent: string): string {
 function requestsIn(conversations: readonly Conversation[]): readonly Request[] {
   const all = conversations.flatMap((conversation) => {
     const turns = (conversation.turns ?? []).filter(
-      ({ sent }) => sent !== '' && sent.length < requestBytesMax,
+      ({ sent }) => sent !== '' && unpaddedLength(sent) < requestBytesMax,
     );
     return turns.map(({ sent, received }, at) => ({
       sent: withoutFraming(sent),
@@ -70,7 +78,7 @@ export function replaceWord(text: string, word: string, replacement: string): st
 /** In binary data, the byte beside a word may happen to be a letter. A short word may occur anywhere by chance. */
 function has(bytes: string, word: string): boolean {
   const isLong = word.length > 2;
-  return wordsIn(bytes).includes(word) || (isLong && !isText(bytes) && bytes.includes(word));
+  return wordsIn(bytes).includes(word) || (isLong && isPacked(bytes) && bytes.includes(word));
 }
 
 /** The words that may be the key and the value, likeliest first. A write shares only its key with a later read. */
@@ -84,9 +92,8 @@ export function entriesIn(
   const scored = requests.flatMap((write, at) =>
     requests.slice(at + 1).flatMap((read) => {
       const content = isHttp(write.sent) ? write.sent.replace(/ HTTP\/1[^]*?\r\n\r\n/, ' ') : write.sent;
-      const words = (
-        isText(content) ? wordsIn(content) : typed.filter((word) => has(content, word))
-      ).toReversed();
+      const embedded = isPacked(content) ? typed.filter((word) => has(content, word)) : [];
+      const words = [...new Set([...(isText(content) ? wordsIn(content) : []), ...embedded])].toReversed();
       const keys = words.filter((word) => has(read.sent, word));
       const values = words.filter((word) => !keys.includes(word));
       return keys.flatMap((key) =>
@@ -135,10 +142,13 @@ export function callsOf(one: Take, other: Take): Calls | undefined {
 }
 
 function tokensOf(bytes: string, { key, value }: Entry): readonly string[] {
-  const marked = isText(bytes)
-    ? replaceWord(replaceWord(bytes, key, marks.key), value, marks.value)
-    : bytes.replaceAll(key, marks.key).replaceAll(value, marks.value);
-  return marked.match(/[\da-f][\da-f-]{7,}|\d+|[^]/g) ?? [];
+  const marked = withMark(withMark(bytes, key, marks.key), value, marks.value);
+  return marked.match(/[\da-f][\da-f-]{7,}|\d+|\0+| +|[^]/g) ?? [];
+}
+
+function withMark(bytes: string, word: string, mark: string): string {
+  const isEmbedded = !isText(bytes) || (has(bytes, word) && !wordsIn(bytes).includes(word));
+  return isEmbedded ? bytes.replaceAll(word, mark) : replaceWord(bytes, word, mark);
 }
 
 type Sent = readonly [bytes: string, entry: Entry];
@@ -151,7 +161,7 @@ function partsOf(one: Sent, other: Sent): readonly Part[] | undefined {
     const part =
       token === twins[at]
         ? constantPart(token, tokens.slice(at + 1, at + 4).join(''), one[1])
-        : (lengthOf([token, one[1]], [twins[at]!, other[1]], tokens[at - 1]) ?? generatedPart(token));
+        : varyingPart([token, one[1]], [twins[at]!, other[1]], tokens[at - 1]);
     if (part === undefined) return undefined;
     const last = parts.at(-1);
     if (part.kind !== 'bytes' || last?.kind !== 'bytes') parts.push(part);
@@ -194,12 +204,26 @@ export function withSpacedLengths(calls: Calls, entry: Entry): Calls | undefined
     : { write, read: spaced(calls.read) };
 }
 
+function varyingPart(one: Sent, other: Sent, previous: string | undefined): Part | undefined {
+  if (isFill(one[0]) && isFill(one[0] + other[0])) return paddingOf(one, other);
+  return lengthOf(one, other, previous) ?? generatedPart(one[0]);
+}
+
+/** A run that shrank by as much as the key, the value or both grew. */
+function paddingOf([token, entry]: Sent, [twin, other]: Sent): Padding | undefined {
+  for (const of of fieldSets) {
+    const width = token.length + sizeOf(of, entry);
+    if (width === twin.length + sizeOf(of, other)) return { kind: 'padding', fill: token[0]!, width, of };
+  }
+  return undefined;
+}
+
 /** A number that grew by as much as the key, the value or both. */
 function lengthOf([token, entry]: Sent, [twin, other]: Sent, previous = ''): Length | undefined {
-  const isDecimal = /^\d+$/.test(token + twin) && previous !== '\0';
+  const isDecimal = /^\d+$/.test(token + twin) && !previous.endsWith('\0');
   if (!isDecimal && (token + twin).length !== 2) return undefined;
   const numberOf = (text: string): number => (isDecimal ? Number(text) : text.charCodeAt(0));
-  for (const of of [['key'], ['value'], ['key', 'value']] as const) {
+  for (const of of fieldSets) {
     const base = numberOf(token) - sizeOf(of, entry);
     if (base === numberOf(twin) - sizeOf(of, other))
       return {
@@ -227,6 +251,7 @@ export function bytesOf(parts: readonly Part[], entry: Entry): string {
     if (part.kind === 'bytes') return part.bytes;
     if (part.kind === 'time') return `${Date.now()}000000`.slice(0, part.digits);
     if (part.kind === 'id') return part.example.replaceAll(/(?<=\w)\w/g, () => String(randomInt(10)));
+    if (part.kind === 'padding') return part.fill.repeat(Math.max(0, part.width - sizeOf(part.of, entry)));
     if (part.kind !== 'length') return entry[part.kind];
     const length = part.base + sizeOf(part.of, entry);
     return part.digits === undefined

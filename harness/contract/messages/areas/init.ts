@@ -171,6 +171,12 @@ export const initMessages = {
     en: ({ file, command }) => `Correct the program or ${file}, then run: ${command}`,
     es: ({ file, command }) => `Corrige el programa o ${file} y ejecuta: ${command}`,
   }),
+  'init.check-start': entry<Texts<'file' | 'command'>>({
+    en: ({ file, command }) =>
+      `Check the commands in ${file}. Correct them or the program, then run: ${command}`,
+    es: ({ file, command }) =>
+      `Revisa los comandos de ${file}. Corrígelos, o corrige el programa, y ejecuta: ${command}`,
+  }),
   'init.adapter-missing': entry<Texts<'exchange'>>({
     en: ({ exchange }) =>
       `a read of a missing key counts as failed, so a lost write may go unnoticed: ${exchange}. If this reply can only mean that the key is missing, return null for it in the adapter`,

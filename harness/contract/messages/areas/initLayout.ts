@@ -225,6 +225,10 @@ export const initLayoutMessages = {
     en: () => 'the client reached no server',
     es: () => 'el cliente no llegó a ningún servidor',
   }),
+  'demo.server-threw': entry({
+    en: () => 'a request of the client got no reply, and a server printed an exception',
+    es: () => 'una solicitud del cliente no tuvo respuesta, y un servidor imprimió una excepción',
+  }),
   'demo.no-pair': entry({
     en: () => 'the client did not write a key and then read it',
     es: () => 'el cliente no escribió una clave para luego leerla',
