@@ -84,7 +84,9 @@ async function write(node, { key, value }) {
 
 const spareKey = 'ordealspare';
 
-const writeAtLeader = (key: string): string => `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
+const writeAtLeader = (
+  key: string,
+): string => `// A deposed leader may refuse a write that still takes effect, so a refusal proves nothing. A node therefore gets
 // real writes only after it has accepted one to a spare key.
 const accepting = new WeakSet();
 
@@ -193,7 +195,9 @@ function callText({ opening, request, halfCloses }: Call): string {
 
 /** Long runs of NULs are counted. */
 function bytesText(bytes: string): string {
-  const pieces = String(bytes).split(/(\0{8,})/).filter((piece) => piece !== '');
+  const pieces = String(bytes)
+    .split(/(\0{8,})/)
+    .filter((piece) => piece !== '');
   const textOf = (piece: string): string =>
     /^\0{8,}$/.test(piece) ? `${quoted('\0')}.repeat(${piece.length})` : quoted(piece);
   return pieces.map(textOf).join(' + ') || quoted('');

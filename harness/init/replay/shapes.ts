@@ -11,7 +11,8 @@ const anyNumber = String.raw`\d+`;
 const anyName = String.raw`(?=[\w.-]*\d)\w[\w.-]*`;
 const anyByte = '[^]';
 /** Runs of NULs or spaces that may be padding: beside a key or a value, or at the end of a reply that has one. */
-const binaryTokens = /(?<=[\u0100\u0101])(\0+| +)|(\0+| +)(?=[\u0100\u0101])|(?<=[\u0100\u0101][^]*)(\0+| +)$|[^]/g;
+const binaryTokens =
+  /(?<=[\u0100\u0101])(\0+| +)|(\0+| +)(?=[\u0100\u0101])|(?<=[\u0100\u0101][^]*)(\0+| +)$|[^]/g;
 const textTokens = /[\w.-]+| +|[^]/g;
 /** Too long for the high bytes of a number. */
 const finalPadding = /(\0{8,}| {8,})$/;
@@ -56,6 +57,7 @@ function tokensOf({ key, value, reply }: Sample): Tokens {
     if (token === marks.key) return '<key>';
     if (token === marks.value) return '<value>';
     if (isBinary) return literal(token);
+    if (alignsNumber(marked, token, index)) return ' *';
     const mayChange = changingField.test(marked.slice(0, index));
     if (mayChange && /^[A-Z]$/.test(token)) return '[A-Z]';
     const isName = mayChange ? /^(\w[\w.-]*)?\d$/.test(token) : /^(n|node|server)[-_]?\d+$/i.test(token);
@@ -70,6 +72,12 @@ function splitPaddedText(reply: string): readonly [content: string, padding: rea
   const text = reply.replace(finalPadding, '');
   const isPadded = text !== reply && isText(text) && /[a-z]{2}|[\u0100\u0101]/i.test(text);
   return isPadded ? [text, [anyRunOf(reply.at(-1)!)]] : [reply, []];
+}
+
+/** Whether the token is the spaces in a column with a number, which shrink when it gains a digit. */
+function alignsNumber(text: string, token: string, index: number): boolean {
+  const [before = '', after = ''] = [text[index - 1], text[index + token.length]];
+  return token.startsWith('  ') && /\d/.test(before + after) && !/[\u0100\u0101]/.test(before + after);
 }
 
 function anyRunOf(fill: string): string {

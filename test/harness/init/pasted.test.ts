@@ -42,6 +42,31 @@ const node = `
   if (role === 'first') setTimeout(() => (leads = true), 2000);
   if (role === '--join') ask(7001, 'ADD ' + port + ' self');`;
 
+/** A primary dials its backup once, and exits if that connection breaks. */
+const connectedNode = `
+  const net = require('node:net');
+  const [port, backup] = process.argv.slice(2).map(Number);
+  const table = new Map();
+  const link = backup && net.connect(backup, '127.0.0.1').on('close', () => process.exit(1));
+  function reply([verb, key, value]) {
+    if (verb === 'GET') return table.has(key) ? 'VALUE ' + table.get(key) : 'NONE';
+    if (verb !== (link ? 'SET' : 'COPY')) return 'NOT_LEADER';
+    table.set(key, value);
+    if (link) link.write(['COPY', key, value].join(' ') + '\\n');
+    return 'OK';
+  }
+  net.createServer((socket) => {
+    require('node:readline').createInterface(socket).on('error', () => {}).on('line', (line) => {
+      try {
+        const text = reply(line.split(' '));
+        if (!line.startsWith('COPY')) socket.end(text + '\\n');
+      } catch (error) {
+        console.error(error);
+        socket.end();
+      }
+    });
+  }).listen(port, '127.0.0.1');`;
+
 const client = `require('node:net').connect(7001, '127.0.0.1').resume().write(process.argv.slice(2).join(' ') + '\\n')`;
 
 const lineAdapter = tcpTemplate('en').replaceAll(/ {6}\/\/ (?=[a-z])|throw unfinished.*;/g, '');
@@ -104,6 +129,30 @@ describe('ordeal init with pasted commands', function () {
     ];
     const simulated = await runCommand(['sim', folder(), ...flags]);
     assert.equal(simulated.code, 0, simulated.stdout + simulated.stderr);
+  });
+
+  const pair = [
+    '--start',
+    '(exec -a replica node node.cjs 7002) & sleep 1; (exec -a replica node node.cjs 7001 7002) & wait',
+    ...each('--client', 'node client.cjs SET a 1', 'node client.cjs GET a'),
+  ];
+
+  it('keeps a connection between nodes, and sees through the names that a launcher gave them', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write('node.cjs', connectedNode);
+    write('client.cjs', client);
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...pair]);
+    assert.equal(code, 0, stderr);
+    assert.doesNotMatch(readFileSync(file(), 'utf8'), /replica/);
+  });
+
+  it('quotes the exception of a server that does not reply, and does not blame the protocol', async function () {
+    if (whyNoNamespaces() !== null) this.skip();
+    write('node.cjs', connectedNode.replace('table.set(', 'table.put('));
+    write('client.cjs', client);
+    const { code, stderr } = await runCommand(['init', folder(), '--in-memory', ...pair]);
+    assert.equal(code, 3, stderr);
+    assert.match(stderr, /got no reply[^]*printed: TypeError: table\.put is not a function/);
   });
 
   it('goes on through a filled-in adapter, and learns that data is lost', async () => {

@@ -29,6 +29,10 @@ const bulk = (word: string): string => `$${word.length}\r\n${word}\r\n`;
 const response = (status: number, body: string): string =>
   `HTTP/1.1 ${status} X\r\nConnection: close\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
 
+const struct = (...fields: readonly string[]): string => fields.map((one) => one.padEnd(24, '\0')).join('');
+const fieldsAt = (request: string, start: number): readonly (string | undefined)[] =>
+  [start, start + 24].map((at) => request.slice(at, at + 24).replaceAll(/^[\0 ]+|[\0 ]+$/g, '') || undefined);
+
 const lines: Protocol = {
   greeting: 'Welcome */ `${x}`\n> ',
   encode: (key, value) => (value === undefined ? `GET ${key}\n` : `SET ${key} ${value}\n`),
@@ -96,6 +100,40 @@ const protocols: Readonly<Record<string, Protocol>> = {
     found: (value) => `\0${sized(value)}`,
     missing: '\x01',
     refused: '\x02\0\0\0\0\0',
+  },
+  'a struct with a large, empty field': {
+    encode: (key, value) =>
+      `${value === undefined ? '\x02' : '\x01'}\0\0\0${struct(key, value ?? '')}`.padEnd(5000, '\0'),
+    decode: (request) => fieldsAt(request, 4),
+    written: (_, value) => `\0\0\0\0${struct(value)}`.padEnd(5000, '\0'),
+    found: (value) => `\0\0\0\0${struct(value)}`.padEnd(5000, '\0'),
+    missing: '\x01'.padEnd(5000, '\0'),
+    refused: '\x02'.padEnd(5000, '\0'),
+  },
+  'fields with NULs before them': {
+    encode: (key, value) =>
+      `${value ? 'W' : 'R'}${key.padStart(24, '\0')}${(value ?? '').padStart(24, '\0')}`,
+    decode: (request) => fieldsAt(request, 1),
+    written: () => struct('OK'),
+    found: (value) => value.padStart(24, '\0'),
+    missing: struct(''),
+    refused: struct('NO'),
+  },
+  'columns with spaces on either side': {
+    encode: (key, value) => `${value ? 'SET' : 'GET'} ${key.padEnd(24)}${(value ?? '').padStart(24)}\n`,
+    decode: (request) => fieldsAt(request, 4),
+    written: (index) => `OK ${String(index).padStart(8)}\n`,
+    found: (value) => `VALUE${value.padStart(24)}\n`,
+    missing: `NONE${''.padStart(25)}\n`,
+    refused: 'FOLLOWER\n',
+  },
+  'text in messages of one size': {
+    encode: (key, value) => lines.encode(key, value).padEnd(64, '\0'),
+    decode: (request) => lines.decode(request.slice(0, request.indexOf('\0'))),
+    written: (index) => `OK ${index};`.padEnd(64, '\0'),
+    found: (value) => `value=${value};`.padEnd(64, '\0'),
+    missing: 'none;'.padEnd(64, '\0'),
+    refused: 'follower;'.padEnd(64, '\0'),
   },
   'HTTP with a header, and a value inside text': {
     encode: (key, value) =>
@@ -217,6 +255,13 @@ describe('an adapter from recorded bytes', function () {
       const shapes = shapesOf(seen.map(sample));
       assert(hasShape(shapes, sample(accepted)) && !hasShape(shapes, sample(rejected)), shapes.join());
     }
+  });
+
+  it('takes no part of a padded reply for the whole', () => {
+    const sample = (value: string) => ({ key: 'pear', value, reply: value.padStart(24) });
+    const shapes = shapesOf(['841', '8413', '84130'].map(sample));
+    assert(hasShape(shapes, sample('7')));
+    assert(!hasShape(shapes, { ...sample('7'), reply: sample('75').reply.slice(0, -1) }));
   });
 
   it('is not written for requests with a checksum', async () => {
