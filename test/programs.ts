@@ -15,6 +15,7 @@ const packages = {
   flake8: 'flake8',
   mypy: 'mypy',
   cc: 'gcc libc6-dev',
+  'c++': 'g++',
   gdb: 'gdb',
   go: 'golang-go',
   make: 'make',

@@ -77,6 +77,8 @@ const since = {
   'varied-load': 3,
   /** The elements of a set start at 0, and have gaps between them. */
   'spaced-elements': 3,
+  /** C++'s `std::random_device` takes its numbers from the seed (guests/native/x64/randomDevice.ts). */
+  'seeded-random-device': 3,
 } as const;
 
 export function applies(behaviour: keyof typeof since, revision: number = newestRevision): boolean {

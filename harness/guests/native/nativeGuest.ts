@@ -21,6 +21,7 @@ import { LastWords } from './lastWords.ts';
 import { PrintedExceptions } from './printedExceptions.ts';
 import { SharedPage } from './sharedPage.ts';
 import { intercept, spawnStopped, type Start } from './spawn.ts';
+import { seedRandomDevice } from './x64/randomDevice.ts';
 import type { DiskLoss } from '../../simulator/virtualCluster.ts';
 import type { PowerCut } from '../powerCut.ts';
 import type { DataCopy, DataLimits } from '../../contract/dataCopy.ts';
@@ -75,6 +76,7 @@ export class NativeGuest implements Guest {
       return this.machine.exit(message('cannot-execute', { program: start.program, error: pid }).text);
     const { tracee, process } = kernel.addProcess(pid);
     intercept(tracee, kernel.page, kernel.randomBytes(16), hidesRoot(this.machine));
+    seedRandomDevice(tracee, 'executable', this.machine.revision);
     [this.stdin, this.output('stdout'), this.output('stderr')].forEach((file, fd) =>
       process.descriptors.set(fd, file),
     );

@@ -10,6 +10,7 @@ import { encodeAddress } from '../sockets/inetAddress.ts';
 import { interfacesOf, type Interface } from '../sockets/interfaces.ts';
 import { AF } from '../sockets/socket.ts';
 import { O } from '../x64/layouts.ts';
+import { isCppLibrary, seedRandomDevice } from '../x64/randomDevice.ts';
 import {
   absent,
   answer,
@@ -191,8 +192,16 @@ function listInterfaces(caller: Caller, address: number): Outcome {
   return answer(caller, address, longs(entries.length * ifreq.bytes));
 }
 
+function close({ kernel, process, tracee }: Caller, fd: number): Outcome {
+  const file = process.descriptors.find(fd);
+  // The dynamic linker closes a library once it has mapped it.
+  if (file instanceof DiskFile && isCppLibrary(file.location.path))
+    seedRandomDevice(tracee, fd, kernel.machine.revision);
+  return process.descriptors.close(fd) ? 'proceed' : -errno.EBADF;
+}
+
 export const descriptorCalls: Calls = {
-  close: call([int], ({ process }, fd) => (process.descriptors.close(fd) ? 'proceed' : -errno.EBADF)),
+  close: call([int], close),
   close_range: absent,
   dup: call([anyFile], duplicate),
   dup2: call([anyFile], duplicate),

@@ -10,6 +10,7 @@ import { errno, fail, refuseCall, requireFlags } from '../errors.ts';
 import { encodeSignal, SIG_IGN, signalOfEnd, signals } from '../kernel/signals.ts';
 import { restartable, supervisorId, type Outcome, type Process } from '../kernel/tasks.ts';
 import { prepareImage } from '../x64/image.ts';
+import { seedRandomDevice } from '../x64/randomDevice.ts';
 import { childTidArgument } from '../x64/layouts.ts';
 import { Tracee } from '../x64/tracee.ts';
 import { absent, call, int, pointer, text, type Caller, type Calls, type Parameter } from './call.ts';
@@ -102,6 +103,7 @@ function execute(caller: Caller, path: string, argv: number): Outcome {
   const result = tracee.perform([kernel.page.pass(executablePath(caller, path))]);
   if (result < 0) return result;
   prepareImage(tracee, kernel.randomBytes(16));
+  seedRandomDevice(tracee, 'executable', kernel.machine.revision);
   const stillOpen = new Set(readdirSync(`/proc/${process.pid}/fd`).map(Number));
   for (const fd of process.descriptors.numbers()) if (!stillOpen.has(fd)) process.descriptors.close(fd);
   for (const [number, { handler }] of process.actions)

@@ -12,8 +12,9 @@ import { printedForReal, simulated, withFiles, type Program } from '../python/ru
 export const programsFolder = fileURLToPath(new URL('programs', import.meta.url));
 
 /** By extension: the command that turns a source file into `main` or `Main.class`. Other files are run as they are. */
-const compilers: Readonly<Record<string, readonly ['cc' | 'go' | 'rustc' | 'javac', ...string[]]>> = {
+const compilers: Readonly<Record<string, readonly ['cc' | 'c++' | 'go' | 'rustc' | 'javac', ...string[]]>> = {
   '.c': ['cc', '-pthread', '-I', programsFolder, '-o', 'main'],
+  '.cpp': ['c++', '-o', 'main'],
   '.go': ['go', 'build', '-o', 'main'],
   '.java': ['javac', '-J-XX:TieredStopAtLevel=1'],
   '.rs': ['rustc', '--edition', '2021', '-o', 'main'],
