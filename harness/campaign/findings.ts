@@ -23,6 +23,7 @@ import type { ShrunkFailure, SimFailure, SimResult } from './result.ts';
 import type { RecordedRun } from './serve.ts';
 import { stepsOf } from './steps.ts';
 import { scriptedProfileOf } from './trials/scenario.ts';
+import { unrepeatedRun } from './unrepeated.ts';
 import type { Workers } from './workers.ts';
 
 export interface FindingOptions extends Storage {
@@ -39,11 +40,11 @@ export interface FindingOptions extends Storage {
   readonly onNote?: (note: Phrase) => void;
 }
 
-/** Failures that cannot be run a second time. */
-const unrepeatable = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
+/** Failures of which no run was recorded. Only the shards of earlier releases have the last. */
+const unrecorded = new Set(['endless-loop', 'out-of-memory', 'nondeterminism']);
 
-export function isRepeatable({ kind }: Pick<SimFailure, 'kind'>): boolean {
-  return !unrepeatable.has(kind ?? '');
+export function isRepeatable({ kind, isUnrepeated }: Pick<SimFailure, 'kind' | 'isUnrepeated'>): boolean {
+  return !unrecorded.has(kind ?? '') && isUnrepeated !== true;
 }
 
 /** Stores and shrinks the first failure. Without one, stores the first seed that was abandoned, as it is. */
@@ -54,13 +55,14 @@ export async function storeFirstFinding(
 ): Promise<SimResult> {
   const { shrink = false, store = shrink, signal } = options;
   const [first, ...others] = result.failures;
-  if (!store || (first !== undefined && !isRepeatable(first)) || signal?.aborted) return result;
+  if (!store || unrecorded.has(first?.kind ?? '') || signal?.aborted) return result;
   if (first === undefined) return storeAbandoned(result, workers, options);
-  const stored = shrink
-    ? await storeAndShrink(first, workers, options)
-    : await storeSeed(first, 'unshrunk', workers, options).catch(
-        warn(message('seed-not-stored', { seed: first.seed }), options),
-      );
+  const stored =
+    shrink && isRepeatable(first)
+      ? await storeAndShrink(first, workers, options)
+      : await storeSeed(first, 'unshrunk', workers, options).catch(
+          warn(message('seed-not-stored', { seed: first.seed }), options),
+        );
   return { ...result, failures: [stored ?? first, ...others] };
 }
 
@@ -103,9 +105,15 @@ async function storeSeed(
   workers: Workers,
   storage: Storage,
 ): Promise<SimFailure | undefined> {
-  const run = await workers.record({ kind: form === 'shrunk' ? 'shrink' : 'record', seed: failure.seed });
+  const again = await workers.record({ kind: form === 'shrunk' ? 'shrink' : 'record', seed: failure.seed });
+  const run = again && failure.isUnrepeated ? showing(failure, again, workers) : again;
   if (run?.trial.kind === null) throw new HarnessError(message('failure-not-repeated'));
   return run && { ...failure, ...(await storeRun(run, form, workers, storage)) };
+}
+
+/** A new run has messages and output, so it is preferred if it failed in the same way. */
+function showing({ seed, kind }: SimFailure, again: RecordedRun, workers: Workers): RecordedRun {
+  return unrepeatedRun(again.trial.kind === kind ? again : (workers.seenRun(seed) ?? again));
 }
 
 async function storeAbandoned(

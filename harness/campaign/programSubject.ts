@@ -10,7 +10,6 @@ import { simulateOnModel } from '../targets/reference/functionOnModel.ts';
 import type { PlannedRun } from '../run/plannedRun.ts';
 import { runPaths } from '../store/runFolder.ts';
 import { DebuggedRun } from './replay/debuggedRun.ts';
-import { Unsupported } from '../guests/machine.ts';
 import { ProgramSimulator, type ProgramSetup } from '../guests/simulateProgram.ts';
 import type { VirtualProgram } from '../guests/transport.ts';
 import { Watchdog } from '../guests/watchdog.ts';
@@ -82,7 +81,6 @@ export async function programSubject(
     campaign,
     options,
     simulateRun: simulate,
-    refuse: (feature) => rethrowUnsupported(new Unsupported(feature), options),
     async debug(each, request) {
       const debugged = new DebuggedRun(request);
       const run = runnerOf(each, { sampling: 'reported' });

@@ -13,7 +13,8 @@ export interface SeedRange {
   readonly count: number;
 }
 
-export interface SimFailure extends Coded, Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation'> {
+export interface SimFailure
+  extends Coded, Pick<Trial, 'seed' | 'profile' | 'kind' | 'explanation' | 'isUnrepeated'> {
   /** The command that reproduces it. */
   readonly repro: string;
   /** Only for the first failure: its run folder. */
@@ -111,9 +112,9 @@ export interface SimResult extends Omit<Summary, 'failures'> {
 }
 
 export function simFailureOf(trial: Trial, options: CampaignOptions): SimFailure {
-  const { seed, profile, revision, kind, explanation, coded } = trial;
+  const { seed, profile, revision, kind, explanation, coded, isUnrepeated } = trial;
   const repro = simReproLine(options, { seed, profile, revision });
-  return withCoded({ seed, profile, kind, explanation, coded, repro });
+  return withCoded({ seed, profile, kind, explanation, coded, repro, ...(isUnrepeated && { isUnrepeated }) });
 }
 
 export function simResultOf(summary: Summary, seedsPerMinute: number, options: CampaignOptions): SimResult {

@@ -1,5 +1,4 @@
 /** Runs one seed of a campaign in a worker, as often as its verdict needs. */
-import { message, phraseOf, withCoded } from '../contract/messages/index.ts';
 import { stallKind } from '../contract/results.ts';
 import type { Simulated } from '../simulator/simulation.ts';
 import type { RepeatedFailures } from './repeatedFailures.ts';
@@ -7,6 +6,7 @@ import type { SimSubject } from './subject.ts';
 import { shapeOf, unproven } from './stallSearch.ts';
 import { trialOf, type StallShape, type Trial } from './trials/trial.ts';
 import { hurried, planTrial, type TrialPlan } from './trials/trialPlan.ts';
+import { unrepeatedTrial } from './unrepeated.ts';
 
 interface Ran {
   readonly plan: TrialPlan;
@@ -47,7 +47,7 @@ async function run(subject: SimSubject, plan: TrialPlan): Promise<Ran> {
   return { plan, simulated, trial: { ...trialOf(plan, simulated), ...(statements && { statements }) } };
 }
 
-/** The trial, unless it failed and `repeated` gives another run the second time. */
+/** The trial, with a caveat if it failed and `repeated` gives another run the second time. */
 async function repeatable(
   subject: SimSubject,
   ran: Ran,
@@ -62,11 +62,6 @@ async function repeatable(
     earlier?.add(trial);
     return trial;
   }
-  if (simulated.isNative) subject.refuse?.(message('does-not-repeat', { seed: trial.seed }));
-  const explanation = message('nondeterminism', {
-    kind: trial.kind,
-    explanation: phraseOf(trial, trial.explanation),
-  });
-  const { others: _, isSeenByClients: __, ...rest } = trial;
-  return withCoded({ ...rest, kind: 'nondeterminism', explanation });
+  subject.onUnrepeated?.(ran.plan, simulated);
+  return unrepeatedTrial(trial);
 }

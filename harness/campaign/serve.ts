@@ -1,6 +1,5 @@
 /** The tasks of a campaign's worker process: run seeds, shrink a failure, or replay a scenario. */
 import { functionNamed } from '../contract/functionName.ts';
-import { message } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import { rosterOf } from '../contract/roster.ts';
 import type { RunConfig } from '../contract/config.ts';
@@ -33,6 +32,7 @@ import { debugScenario, type Debugged, type DebugWork } from './replay/debugTask
 import { runSeed } from './runSeed.ts';
 import { usualLimits } from './storageLimits.ts';
 import type { SimSubject } from './subject.ts';
+import { unrepeatedRun } from './unrepeated.ts';
 import type { Recorded } from '../contract/recorded.ts';
 import { asPlayed } from './session/storedSession.ts';
 import { workloads } from '../../workloads/index.ts';
@@ -65,6 +65,11 @@ export interface RecordedRun extends Recorded, SimTrace {
   readonly config: RunConfig;
   /** Set if the user's own checkers judged the run. They may read variables that only this process has seen change. */
   readonly results?: Results;
+}
+
+/** A trial as a worker returns it. The first of a subject that failed and did not repeat brings its run along. */
+export interface ServedTrial extends Trial {
+  readonly seen?: RecordedRun;
 }
 
 /** Limits on one shrink, which keep it under about a minute. */
@@ -135,12 +140,20 @@ export function serveCampaign(
 async function performWork(
   subject: SimSubject,
   task: Task,
-): Promise<readonly Trial[] | RecordedRun | Debugged> {
+): Promise<readonly ServedTrial[] | RecordedRun | Debugged> {
   if (task.kind === 'debug') return debugScenario(subject, task);
   if (task.kind === 'record') return recordNew(subject, task.seed, { attempts: 0, steps: 0 });
   if (task.kind === 'replay') return record(subject, task.scenario);
   if (task.kind === 'shrink') return recordNew(subject, task.seed, shrinkBudget);
-  const noting = { ...subject, simulate: (plan: TrialPlan) => subject.simulate(plan, undefined, sendNote) };
+  let seen: RecordedRun | undefined;
+  const noting: SimSubject = {
+    ...subject,
+    simulate: (plan) => subject.simulate(plan, undefined, sendNote),
+    onUnrepeated(plan, simulated) {
+      if (!withUnrepeated.has(subject)) seen = untracedRecording(subject, plan, simulated);
+      withUnrepeated.add(subject);
+    },
+  };
   // A task that is no part of a search asks about its own seeds, whatever came before.
   const earlier = task.provenStalls === undefined ? undefined : repeatedFailuresOf(subject);
   const trials: Trial[] = [];
@@ -150,7 +163,17 @@ async function performWork(
         rethrowWithRepro(error, subject, task.options, seed),
       ),
     );
-  return trials;
+  return trials.map((trial) => (trial.seed === seen?.trial.seed ? { ...trial, seen } : trial));
+}
+
+/** A worker gets its seeds in order, and only the first failure of a campaign is stored. */
+const withUnrepeated = new WeakSet<SimSubject>();
+
+/** A run of a search has a history, but no messages or output. Its scenario generates the operations anew. */
+function untracedRecording({ campaign }: SimSubject, plan: TrialPlan, simulated: Simulated): RecordedRun {
+  const scripted = recordSeed(campaign, plan.config.seed).scenarioOf(simulated.history);
+  const scenario = { ...scripted, operations: null, rate: plan.config.rate };
+  return recordingOf(plan, scenario, simulated, new Trace());
 }
 
 /** Shrinks a seed and records it, with free output if the same failure shows that way. */
@@ -294,7 +317,7 @@ export async function record<Model extends System>(
   const run = recordingOf(plan, scenario, simulated, trace);
   if (simulated.isNative && run.trial.kind !== null) {
     const again = await subject.simulate(planScenario(campaign, scenario), new Trace());
-    if (again.hash !== simulated.hash) subject.refuse?.(message('does-not-repeat', { seed: scenario.seed }));
+    if (again.hash !== simulated.hash) return unrepeatedRun(run);
   }
   return run;
 }

@@ -1,5 +1,4 @@
 /** What a worker runs its seeds on. */
-import type { Phrase } from '../contract/messages/index.ts';
 import type { System } from '../contract/system.ts';
 import type { DebugRequest } from './replay/debuggedRun.ts';
 import type { Simulated } from '../simulator/simulation.ts';
@@ -21,6 +20,6 @@ export interface SimSubject<Model extends System = System> {
   ): Simulated | Promise<Simulated>;
   /** For a user's program: runs it under a debugger. Returns the hash, or null if the user left before the end. */
   debug?(plan: TrialPlan<Model>, request: DebugRequest): Promise<string | null>;
-  /** For a user's program: ends the campaign, because this cannot be simulated. */
-  refuse?(feature: Phrase): never;
+  /** Told of a failing run that did not repeat. No later run may show its failure. */
+  onUnrepeated?(plan: TrialPlan<Model>, simulated: Simulated): void;
 }

@@ -33,7 +33,7 @@ import {
 import { withFallback } from './fallback.ts';
 import type { Debugged, DebugWork } from './replay/debugTask.ts';
 import type { SeedRange } from './result.ts';
-import type { RecordedRun, Task, Work } from './serve.ts';
+import type { RecordedRun, ServedTrial, Task, Work } from './serve.ts';
 import type { SeedNote } from './slowSeeds.ts';
 import type { OnNote } from '../engine/poolWorker.ts';
 import { withSoleWorker, type Perform } from './soleWorker.ts';
@@ -43,7 +43,7 @@ import { testsOf } from '../engine/applicableTests.ts';
 import { directedProfile, parseProfile } from './trials/profileName.ts';
 
 type SeedsTask = Extract<Task, { kind: 'seeds' }>;
-type SeedsPool = WorkerPool<SeedsTask, readonly Trial[]>;
+type SeedsPool = WorkerPool<SeedsTask, readonly ServedTrial[]>;
 
 /** Small enough for steady progress reports, large enough that workers rarely wait for the parent. */
 const seedsPerBatch = 8;
@@ -61,6 +61,8 @@ interface Subject {
   /** After a fallback, the caveat that says so. */
   readonly fallback: Phrase | undefined;
   readonly perform: Perform;
+  /** Failing runs that did not repeat. */
+  readonly seen: RecordedRun[];
   /** Without it, each call of `runSeeds` starts its own workers. */
   readonly pool?: SeedsPool;
 }
@@ -113,7 +115,7 @@ export class Workers {
       }
       const subject = { campaign: { ...campaign, test: tests[0] }, options, tests, folder, fallback };
       return withSoleWorker({ program: workerProgram(campaign) }, signal, (perform) =>
-        run(new Workers({ ...subject, given, perform }, signal)),
+        run(new Workers({ ...subject, given, perform, seen: [] }, signal)),
       );
     };
     try {
@@ -191,12 +193,12 @@ export class Workers {
     // A program can crash its worker, which must lose only the seed that it was running.
     const size =
       campaign.target.isSimulatable && functionNamed(campaign.test) === undefined ? seedsPerBatch : 1;
-    const work: PoolWork<SeedsTask, readonly Trial[]> = {
+    const work: PoolWork<SeedsTask, readonly ServedTrial[]> = {
       ...this.poolFor(range.count, jobs),
       tasks: batchesOf({ options, folder }, range, size, provenStalls),
       onNote: onNote as OnNote | undefined,
       signal,
-      onResult: (trials) => trials.forEach((trial) => onTrial(trial)),
+      onResult: (trials) => trials.forEach((trial) => onTrial(this.keepingRun(trial))),
       resultOnCrash: ({ seeds: [seed = 0] }, stderr) => {
         const trial = this.runawayTrial(seed, stderr);
         return trial && [trial];
@@ -208,11 +210,23 @@ export class Workers {
   /** Runs one seed in the worker that records. Returns no trial if the campaign was stopped. */
   async runSeed(seed: number): Promise<readonly Trial[]> {
     try {
-      return (await this.perform<readonly Trial[]>({ kind: 'seeds', seeds: [seed] }, seed)) ?? [];
+      const trials = await this.perform<readonly ServedTrial[]>({ kind: 'seeds', seeds: [seed] }, seed);
+      return trials?.map((trial) => this.keepingRun(trial)) ?? [];
     } catch (error) {
       if (error instanceof RunawayProgram) return [error.trial];
       throw error;
     }
+  }
+
+  /** The run in which a seed failed, if it was the first of its worker that did not repeat. */
+  seenRun(seed: number): RecordedRun | undefined {
+    const { test } = this.campaign;
+    return this.subject.seen.findLast(({ config }) => config.seed === seed && config.test === test);
+  }
+
+  private keepingRun({ seen, ...trial }: ServedTrial): Trial {
+    if (seen !== undefined) this.subject.seen.push(seen);
+    return trial;
   }
 
   /** Undefined if the campaign was stopped. Rejects with RunawayProgram. */

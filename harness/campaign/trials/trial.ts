@@ -73,6 +73,8 @@ export interface Trial extends Coded {
   readonly explanation: string;
   readonly isSeenByClients?: true;
   readonly crash?: Crash;
+  /** It failed, and a second run of the seed differed. */
+  readonly isUnrepeated?: true;
   /** Its failures of other kinds, if it has any. */
   readonly others?: readonly Finding[];
   /** Why there is no verdict; null if there is one. */

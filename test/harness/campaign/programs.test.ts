@@ -88,13 +88,26 @@ describe('simulating a program', function () {
     assert.equal(failures[0]?.kind, 'out-of-memory');
   });
 
-  it('reports a failure that cannot be reproduced as nondeterminism', async () => {
+  it('reports a failure that does not repeat as what it is', async () => {
     // The global object of the worker outlasts its runs.
     const outside = `const outside = Buffer.constructor('return globalThis')();`;
     const { failures } = await simulate(
       echo('leak', 'if (busy) body.echo = outside.leak = (outside.leak ?? 0) + 1;', outside),
     );
-    assert.equal(failures[0]?.kind, 'nondeterminism');
+    assert.deepEqual([failures[0]?.kind, failures[0]?.isUnrepeated], ['echoes', true]);
+  });
+
+  it('stores the run that failed, although no later one does', async () => {
+    // A file on the real disk outlasts the run.
+    const marker = JSON.stringify(join(folder, 'has-failed'));
+    const once = `const disk = Buffer.constructor('return process')().getBuiltinModule('fs');
+      if (busy && !disk.existsSync(${marker})) disk.writeFileSync(${marker}, (body.echo = 'wrong'));`;
+    const options = { ...echo('once', once), shrink: true, out: join(folder, 'runs') };
+    const [failure] = (await simulate(options)).failures;
+    assert.deepEqual([failure?.isUnrepeated, failure?.shrunk], [true, undefined]);
+    const results = JSON.parse(readFileSync(join(failure!.folder!, 'results.json'), 'utf8')) as Results;
+    assert.equal(results.valid, false);
+    assert.match(results.warnings.join('\n'), /did not repeat/);
   });
 
   for (const [name, onEcho, imports, named] of [

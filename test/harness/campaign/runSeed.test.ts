@@ -49,9 +49,17 @@ describe('a failing seed of a program', () => {
   });
 
   it('covers no later one if it did not repeat', async () => {
-    const { subject } = programThatCrashes(Array<string>(7).fill('no leader'), [0, 1, 2, 3, 4, 6]);
-    const kinds = await kindsIn(subject, seedsUpTo(7));
-    assert.deepEqual(kinds, [...Array<string>(5).fill('nondeterminism'), 'crash', 'nondeterminism']);
+    const { subject, runs } = programThatCrashes(Array<string>(7).fill('no leader'), [0, 1, 2, 3, 4, 6]);
+    assert.deepEqual(await kindsIn(subject, seedsUpTo(7)), Array(7).fill('crash'));
+    assert.deepEqual(twice(runs), seedsUpTo(7));
+  });
+
+  it('keeps its failure if it did not repeat, and gets a caveat', async () => {
+    const { subject } = programThatCrashes(['no leader', 'no leader'], [1]);
+    const [steady, unsteady] = [await runSeed(subject, 0), await runSeed(subject, 1)];
+    assert.deepEqual([steady.isUnrepeated, unsteady.isUnrepeated], [undefined, true]);
+    assert.equal(unsteady.explanation, steady.explanation);
+    assert.match(unsteady.caveats![0]!, /did not repeat/);
   });
 
   it('always runs again outside a search', async () => {

@@ -212,6 +212,12 @@ export const simulatorMessages = {
     es: ({ kind, explanation }) =>
       `dos ejecuciones de esta semilla difirieron, así que no se puede reproducir: el programa depende de algo que no se simula\nLa primera ejecución falló (${kind}): ${explanation}`,
   }),
+  'failure-unrepeated': entry({
+    en: () =>
+      'a failing run did not repeat, so the program depends on something that is not simulated. The failure did happen, but it is not shrunk, and its command may not show it again',
+    es: () =>
+      'una ejecución fallida no se repitió, así que el programa depende de algo que no se simula. El fallo ocurrió, pero no se reduce, y puede que su comando no vuelva a mostrarlo',
+  }),
   'seed-vacuous': entry<Texts<'seed' | 'why'>>({
     en: ({ seed, why }) => `seed ${seed} had nothing to check: ${why}`,
     es: ({ seed, why }) => `la semilla ${seed} no tenía nada que comprobar: ${why}`,

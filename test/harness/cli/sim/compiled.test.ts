@@ -113,16 +113,16 @@ describe('sim with a compiled program', () => {
     }),
   );
 
-  it('refuses a failure that does not repeat', function () {
+  it('reports a failure that does not repeat, and stores it whole', function () {
     needs(this, readFileSync('/proc/cpuinfo', 'utf8').includes(' rdrand') ? [] : ['RDRAND']);
     return withIdServer('{ __asm__("rdrand %0" : "=r"(id)); return dprintf(2, "%d", id); }', async (args) => {
-      const { code, stderr } = await runCommand([...args, '--seeds', '1']);
-      assert.equal(code, 254, stderr);
-      assert.match(stderr, /whose runs do not repeat[^]*jepsen/);
+      const { code, stdout, stderr } = await runCommand([...args, '--seeds', '1']);
+      assert.equal(code, 1, stderr);
+      assert.match(stdout, /did not repeat[^]*Seed 1, not shrunk/);
     });
   });
 
-  itLong('refuses a replayed failure that does not repeat', function () {
+  itLong('reports a replayed failure that does not repeat', function () {
     needs(this, readFileSync('/proc/cpuinfo', 'utf8').includes(' rdrand') ? [] : ['RDRAND']);
     const onRequest = `{
       if (access(strcat(strcpy(line, argv[0]), ".c"), F_OK)) __asm__("rdrand %0" : "=r"(id));
@@ -132,9 +132,9 @@ describe('sim with a compiled program', () => {
       const { stdout } = await runCommand([...args, '--seeds', '1', '--no-shrink', '--json']);
       const [found] = (JSON.parse(stdout) as SimResult).failures;
       rmSync(join(folder, 'main.c'));
-      const { code, stderr } = await runCommand(['sim', '--replay', found!.folder!, '--out', folder]);
-      assert.equal(code, 254, stderr);
-      assert.match(stderr, /whose runs do not repeat/);
+      const replayed = await runCommand(['sim', '--replay', found!.folder!, '--out', folder]);
+      assert.equal(replayed.code, 1, replayed.stderr);
+      assert.match(replayed.stdout, /did not repeat/);
     });
   });
 

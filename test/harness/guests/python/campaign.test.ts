@@ -89,7 +89,7 @@ describe('sim with a Python program', function () {
       const [hash = 'no hash'] = /^hash \w+$/m.exec(first.stdout) ?? [];
       assert(second.stdout.includes(hash), first.stdout + first.stderr + second.stdout);
       assert.match(first.stdout, /1 seed, [1-9]\d+ operations/);
-      assert.doesNotMatch(first.stdout, /nondeterminism/);
+      assert.doesNotMatch(first.stdout, /did not repeat/);
     });
   });
 
