@@ -1,6 +1,9 @@
 /** How a build or a node failed. Decisions read this, and never the sentence that describes it. */
 import { fieldsOf, type Json } from '../base/json.ts';
 
+/** A node may listen before it loads its data. If it exits this soon after a restart, the restart failed. */
+export const startupMs = 5000;
+
 const plainEndings = [
   /** Ordeal killed it for exceeding a limit of the sandbox. */
   'limit',

@@ -102,7 +102,7 @@ export interface Problem extends Coded {
 /** The kind of failure of a connected group that makes no progress. */
 export const stallKind = 'stall';
 
-/** A broken invariant, a reference node's failed assertion, or a crash or stall in a simulated run. The history need not show it. */
+/** A broken invariant, a reference node's failed assertion, a crash or stall in a simulated run, or a program's exit on its own files. The history need not show it. */
 export interface InternalFailure extends Coded {
   /** `crash`, `stall`, or the name of the invariant. */
   readonly kind: string;
@@ -111,6 +111,8 @@ export interface InternalFailure extends Coded {
   readonly explanation: string;
   /** Set for a stall in which writes succeed, but `node` does not catch up. */
   readonly isLeftBehind?: true;
+  /** For a crash in a real run: the nodes that exit whenever they restart on their own files. `node` is the first. */
+  readonly failedOnFiles?: readonly string[];
   /** Set for the crash of an executable. */
   readonly crash?: Crash;
   /** For a crash: the invariants that were broken by then, the earliest first. */

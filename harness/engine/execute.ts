@@ -14,6 +14,7 @@ import type { ClientCapture } from '../runtime/process/capture/clientCapture.ts'
 import { driveRun, type DriverOptions } from '../runtime/process/processDriver.ts';
 import type { RunningSystem, StartContext } from '../targets/systemUnderTest.ts';
 import { EarlyEnd } from './earlyEnd.ts';
+import { failureToRestart } from './failedRestarts.ts';
 import { NodeOutput } from './nodeOutput.ts';
 import type { Plan } from './plan.ts';
 import { deadlineMsOf, runnerOf } from './planned.ts';
@@ -105,7 +106,11 @@ export async function execute(
     const writeError = writes.error;
     const problem = interrupted || writeError ? null : preflight?.diagnose(history, cluster);
     if (problem) return { history, failure: null, problem };
-    return { ...recorded, ...(abandoned && { abandoned }), writeError, output, system };
+    // A mark has rules of its own for a node that does not come back, which also know what the grader's machine lacks.
+    const down = isGraded || writeError || abandoned ? [] : (system.downNodes?.() ?? []);
+    const failure =
+      recorded.failure ?? (await failureToRestart(plan, recorded, down, folder.paths.nodes, context.signal));
+    return { ...recorded, failure, ...(abandoned && { abandoned }), writeError, output, system };
   } finally {
     writes.attempt(() => writer.close());
     await linkWatch?.stop();

@@ -18,7 +18,7 @@ import { faultReports } from '../faults/faultReports.ts';
 import { History } from '../history/columns/history.ts';
 import { judgeHistory, type CheckRunInput, type Judgement } from './checkRun.ts';
 import { injectedFaults } from './evidence/faults.ts';
-import { withFailure } from './internalFailure.ts';
+import { withFailure, withoutRestartWarnings } from './internalFailure.ts';
 import { untestedSyncs } from './untestedSyncs.ts';
 
 /** The parts of a plan that say what a run has to show. */
@@ -71,7 +71,7 @@ function withoutDoubtOfPass(results: Results): Results {
 /** Adds what the history does not show. */
 function withObservations(ofHistory: Results, plan: ClaimedPlan, recorded: Recorded): Results {
   const { failure, linkCounts, interrupted = false } = recorded;
-  const checked = withSamples(ofHistory, recorded);
+  const checked = withoutRestartWarnings(withSamples(ofHistory, recorded), recorded);
   const results =
     failure?.kind === stallKind && checked.valid === false
       ? withCoded({

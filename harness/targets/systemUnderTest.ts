@@ -145,6 +145,8 @@ export interface RunningSystem {
   readonly grpc?: GrpcService | undefined;
   /** Set if its nodes could get around the run's network faults. Stop the watch before `warnings`. */
   watchLinks?(onBypass: BypassListener): BypassWatch;
+  /** Set if the nodes that are down after a run may be started again, to find out why. */
+  downNodes?(): ProcessCluster['down'];
   /** Problems noticed during the run. Call it before `close`. */
   warnings?(): Promise<readonly Phrase[]>;
   /** Set if the nodes record every change of their state. Use it before `close`. */

@@ -12,6 +12,17 @@ export function mentionsError(text: string): boolean {
   return /error|exception|panic|fatal/i.test(text);
 }
 
+/** The system's words for a lack of space, memory, descriptors or threads, and for a failing disk. */
+const shortages = [
+  /No space left on device|database or disk is full|Dis[ck] quota exceeded|File too large|Input\/output error/i,
+  /Too many open files|Cannot allocate memory|out of memory|can't start new thread|pthread_create/i,
+  /\b(ENOSPC|EDQUOT|EFBIG|EIO|EMFILE|ENFILE|ENOMEM|(OutOf)?MemoryError|bad_alloc)\b/,
+];
+
+export function mentionsShortage(text: string): boolean {
+  return shortages.some((pattern) => pattern.test(text));
+}
+
 /** A log is mostly routine, so only its last lines count, and only if they report a failure. */
 export function lastComplaintIn(log: string): string | undefined {
   const failure = /\b(bad|corrupt\w*|cannot|can't|could not|unable|failed|invalid)\b/i;

@@ -3,19 +3,29 @@ import type { ByLanguage, Language } from '../../harness/contract/language.ts';
 import { stallKind, type InternalFailure } from '../../harness/contract/results.ts';
 import { invariantName } from './invariantNames.ts';
 
-const english = { stalled: 'The system stalled', crashed: 'crashed', invariant: 'Invariant violated' };
+const english = {
+  stalled: 'The system stalled',
+  crashed: 'crashed',
+  cannotRestart: 'cannot restart',
+  invariant: 'Invariant violated',
+};
 
 const texts: ByLanguage<typeof english> = {
   en: english,
-  es: { stalled: 'El sistema se estancó', crashed: 'terminó con un error', invariant: 'Invariante violado' },
+  es: {
+    stalled: 'El sistema se estancó',
+    crashed: 'terminó con un error',
+    cannotRestart: 'no puede reiniciarse',
+    invariant: 'Invariante violado',
+  },
 };
 
 export function failureHeadline(
-  { kind, node }: Pick<InternalFailure, 'kind' | 'node'>,
+  { kind, node, failedOnFiles }: Pick<InternalFailure, 'kind' | 'node' | 'failedOnFiles'>,
   language: Language,
 ): string {
   const words = texts[language];
   if (kind === stallKind) return words.stalled;
-  if (kind === 'crash') return `${node} ${words.crashed}`;
+  if (kind === 'crash') return `${node} ${failedOnFiles ? words.cannotRestart : words.crashed}`;
   return `${words.invariant}: ${invariantName(kind, language)}`;
 }

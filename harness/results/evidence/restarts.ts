@@ -3,16 +3,14 @@ import { downNodes } from '../../checkers/objects/silence.ts';
 import { nsPerMs } from '../../contract/event.ts';
 import type { FaultEvent } from '../../contract/faultEvent.ts';
 import { endingIn } from '../../contract/functionEvents.ts';
-import { listOf, message, withCoded } from '../../contract/messages/index.ts';
+import { joined, listOf, message, withCoded } from '../../contract/messages/index.ts';
 import { storedPhrase } from '../../contract/messages/stored.ts';
+import { startupMs } from '../../contract/processFailure.ts';
 import type { Gap } from '../../contract/results.ts';
 import { startFailureIn, type FailedStart } from '../../faults/failedStarts.ts';
 import { faultNamed } from '../../faults/index.ts';
 import type { History } from '../../history/columns/history.ts';
 import { oneLine } from './errors.ts';
-
-/** A node may listen before it loads its data. If it exits this soon after a restart, the restart failed. */
-const startupMs = 5000;
 
 /** Healing retries a failed start, so a node that came back at last leaves no gap. */
 export function restartGap(history: History, events: readonly FaultEvent[]): Gap | undefined {
@@ -24,9 +22,13 @@ export function restartGap(history: History, events: readonly FaultEvent[]): Gap
   if (first === undefined) return undefined;
   const nodes = failures.map(({ node }) => node);
   const { error, failure } = first;
+  const sentences = [...new Set(failures.map((each) => each.error))].map((quoted) => {
+    const alike = failures.filter((each) => each.error === quoted).map(({ node }) => node);
+    return message('no-restart', { nodes: listOf(alike, 'and'), error: storedPhrase(quoted) });
+  });
   return withCoded({
     code: 'no-restart',
-    text: message('no-restart', { nodes: listOf(nodes, 'and'), error: storedPhrase(error) }),
+    text: sentences.length === 1 ? sentences[0]! : joined(sentences, '; '),
     nodes,
     error,
     ...(failure && { failure }),
@@ -41,20 +43,26 @@ function suspectsIn(history: History): readonly string[] {
   return ending.outcome === 'not-restarted' ? [ending.node] : [];
 }
 
+export interface FailedRestart extends FailedStart {
+  readonly timeNs: number;
+}
+
 /** Why the last restart of a node failed, if it did. */
-function failedRestart(events: readonly FaultEvent[], node: string): FailedStart | undefined {
+export function failedRestart(events: readonly FaultEvent[], node: string): FailedRestart | undefined {
   let restartedNs = -Infinity;
-  let failed: FailedStart | undefined;
+  let failed: FailedRestart | undefined;
   for (const event of events) {
+    const { timeNs } = event;
     if (restarts(event, node)) {
-      restartedNs = event.timeNs;
+      restartedNs = timeNs;
       failed = undefined;
     }
     if (event.kind === 'node-exited' && event.node === node) {
-      const isStarting = event.timeNs - restartedNs < startupMs * nsPerMs;
-      failed = isStarting ? { error: event.why, failure: event.failures?.get(node) } : undefined;
+      const isStarting = timeNs - restartedNs < startupMs * nsPerMs;
+      failed = isStarting ? { error: event.why, failure: event.failures?.get(node), timeNs } : undefined;
     }
-    failed = startFailureIn(event, node, restarts(event, node)) ?? failed;
+    const notStarted = startFailureIn(event, node, restarts(event, node));
+    if (notStarted !== undefined) failed = { ...notStarted, timeNs };
   }
   return failed;
 }

@@ -4,8 +4,9 @@
  */
 import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeId } from '../../base/ids.ts';
 import type { Prng } from '../../base/prng.ts';
 import { HarnessError } from '../../contract/exit.ts';
 import { joined, message } from '../../contract/messages/index.ts';
@@ -20,8 +21,10 @@ import { removeKept } from '../sandbox/temporaryFolders.ts';
 import { damageJournal, unsyncedBytes } from './damage.ts';
 import { whyClockIgnored } from './faketime.ts';
 import { freePort, releasePort } from './freePort.ts';
+import { KeptFiles } from './keptFiles.ts';
 import { NodeClock } from './nodeClock.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
+import type { TestedNode } from './ownFiles.ts';
 import type { NodePlace, NodeProgram, ProgramOf } from './program.ts';
 import { reportsPortInUse, listeningPorts, portProblem, WrongPortDetector } from './portProblem.ts';
 import { localeFor } from './pathLocale.ts';
@@ -78,11 +81,12 @@ export type Handshake = (place: NodePlace, readyMs: number, isOver: () => boolea
 
 export type NodeState = 'up' | 'paused' | 'down';
 
-export class NodeSlot {
+export class NodeSlot implements TestedNode {
   private readonly supervisor: SupervisorClient;
   private readonly options: SlotOptions;
   private readonly clock: NodeClock;
   private readonly disk: NodeDisk;
+  private readonly kept = new KeptFiles();
   private currentPlace: NodePlace;
   /** How the last start changed the program's own variables. */
   private changedEnv: Variables = {};
@@ -108,6 +112,14 @@ export class NodeSlot {
 
   get place(): NodePlace {
     return this.currentPlace;
+  }
+
+  get node(): NodeId {
+    return this.place.node;
+  }
+
+  get failure(): ProcessFailure | undefined {
+    return this.isUp ? undefined : this.failureOf(this.exit());
   }
 
   /** The first process of the last incarnation. */
@@ -192,6 +204,17 @@ export class NodeSlot {
     await this.discard();
     mkdirSync(this.place.dataDirectory, { recursive: true });
     this.options.program(this.place).restoreFiles?.();
+  }
+
+  async useFiles(which: 'own' | 'first'): Promise<void> {
+    await this.kill();
+    this.disk.release();
+    if (which === 'own') return this.kept.putBack();
+    const { workingDirectory = '', restoreFiles } = this.options.program(this.place);
+    const hasCopy = restoreFiles !== undefined && dirname(workingDirectory) === this.options.folder;
+    this.kept.setAside([this.place.dataDirectory, this.temporary, ...(hasCopy ? [workingDirectory] : [])]);
+    mkdirSync(this.place.dataDirectory);
+    if (hasCopy) restoreFiles();
   }
 
   pause(): Promise<void> {

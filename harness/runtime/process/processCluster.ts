@@ -24,6 +24,7 @@ import { LinkedNodes } from './links/linkedNodes.ts';
 import { postToHost } from './hostRequests.ts';
 import { NodeSlot, type Handshake, type NodeState } from './nodeSlot.ts';
 import type { NodeNetwork, Sandbox } from './nodeIsolation.ts';
+import type { TestedNode } from './ownFiles.ts';
 import type { NodePlace, ProgramOf } from './program.ts';
 import { describeExit, NotStarted } from './readiness.ts';
 import { ReadyClock } from './readyClock.ts';
@@ -238,6 +239,10 @@ export class ProcessCluster implements DrivenCluster {
 
   isDown(node: NodeId): boolean {
     return this.state(node) === 'down';
+  }
+
+  get down(): readonly TestedNode[] {
+    return [...this.slots.values()].filter(({ state }) => state === 'down');
   }
 
   /** The traffic counters of every link. */

@@ -58,7 +58,13 @@ export async function startMaelstrom(
   try {
     const installation = submission && installationOf(submission, context);
     const running = await startDeployment(deployment, config, context, installation);
-    return { ...running, client, connect: () => Promise.resolve(client), warnings: () => client.problems() };
+    return {
+      ...running,
+      client,
+      connect: () => Promise.resolve(client),
+      warnings: () => client.problems(),
+      downNodes: () => running.processes.down,
+    };
   } catch (error) {
     if (!(error instanceof ProgramError) || problems.length === 0) throw error;
     throw new ProgramError(

@@ -207,6 +207,7 @@ async function start(
     ...running,
     connect: () => connectTo(clients),
     grpc,
+    downNodes: () => cluster.down,
     close,
     warnings,
     ...(mayBypass && { watchLinks }),

@@ -109,6 +109,16 @@ export const gapMessages = {
     en: ({ nodes, error }) => `${nodes} could not restart: ${error}`,
     es: ({ nodes, error }) => `no se pudo reiniciar ${nodes}: ${error}`,
   }),
+  'exits-on-files': entry<Texts<'node' | 'error'>>({
+    en: ({ node, error }) => `${node} exits whenever it restarts on its own files: ${error}`,
+    es: ({ node, error }) => `${node} termina cada vez que se reinicia con sus propios archivos: ${error}`,
+  }),
+  'starts-without-files': entry<Texts<'folders'>>({
+    en: ({ folders }) =>
+      `The program starts without them. The files and the logs are in ${folders} of the run folder.`,
+    es: ({ folders }) =>
+      `El programa arranca sin ellos. Los archivos y los registros están en ${folders}, en la carpeta de la ejecución.`,
+  }),
   'never-responded': entry<Texts<'nodes' | 'detail'>>({
     en: ({ nodes, detail }) => `${nodes} never responded${detail}`,
     es: ({ nodes, detail }) => `nunca hubo respuesta de ${nodes}${detail}`,

@@ -341,11 +341,22 @@ describe('the gap in restarts', () => {
         unrecovered('n1'),
       ],
       [
-        'names every node',
-        { ...gap, text: 'n1 and n2 could not restart: n1 crashed', nodes: ['n1', 'n2'] },
+        'quotes the error of each node',
+        {
+          ...gap,
+          text: 'n1 could not restart: n1 crashed; n2 could not restart: n2 crashed',
+          nodes: ['n1', 'n2'],
+        },
         event('stop-restart-all'),
         exit('n1'),
         exit('n2'),
+      ],
+      [
+        'names the nodes with the same error together',
+        { ...gap, text: 'n1 and n2 could not restart: no', error: 'no', nodes: ['n1', 'n2'] },
+        event('heal', { started: ['n1', 'n2'] }),
+        event('node-exited', { node: 'n1', why: 'no' }),
+        event('node-exited', { node: 'n2', why: 'no' }),
       ],
     ],
   );
